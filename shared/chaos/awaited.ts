@@ -2,8 +2,8 @@ import type { PlanStep } from '../sim/model/plan.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /**
- * The milestone of a start position that these plans wait for now: the first that a step asks for whose time has come,
- * and that is not reached. Null where none holds the story up. `fromMs`: when a plan began.
+ * Returns the start position's milestone that the plans are waiting for: the first unreached one that a due step
+ * requires. Returns null if no step is blocked on a milestone. `fromMs` is a plan's start time.
  */
 export function awaitedMilestone(
   plans: readonly { fromMs: SimMs; steps: readonly PlanStep[] }[],

@@ -1,13 +1,11 @@
-import { z } from 'zod'
+// Zod schemas that reject invalid input as cheaply as they accept valid input. Zod's own records have no size limit,
+// and its arrays produce an issue for every invalid item, although only the first is ever reported.
 
-/**
- * Shapes that refuse as cheaply as they accept. Zod's records have no limit, and its lists describe every item that is
- * wrong, though only the first is ever told.
- */
+import { z } from 'zod'
 
 type Says = { error: string }
 
-/** A list of at most `most` items. It is counted first, and read no further than its first wrong item. */
+/** Returns a schema for a list of at most `most` items. It checks the length first and stops at the first bad item. */
 export const boundedList = <T>(item: z.ZodType<T>, most: number, says: Says): z.ZodType<T[]> =>
   z
     .array(z.unknown(), says)
@@ -25,9 +23,9 @@ export const boundedList = <T>(item: z.ZodType<T>, most: number, says: Says): z.
       return items
     })
 
-/** Fields of an object whose names are free: more than any fault, action or mission has. */
+/** Maximum number of keys in a record. No fault, action or mission needs as many. */
 export const FIELDS_MAX = 16
 
-/** Lets no object with more than `FIELDS_MAX` fields through to the shape that it is piped into. */
+/** Returns a schema that rejects objects with more than `FIELDS_MAX` keys. Pipe it into the record's schema. */
 export const fewFields = (says: Says): z.ZodUnknown =>
   z.unknown().refine(value => typeof value !== 'object' || Object.keys(value ?? {}).length <= FIELDS_MAX, says)

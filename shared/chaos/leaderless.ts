@@ -3,17 +3,20 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
-/** A time without a leader, from when to when. */
+/** An interval without a leader. */
 export interface Leaderless {
   fromMs: SimMs
   toMs: SimMs
 }
 
-/** Watches for how long nobody led at a time; the longest of these is what a class should talk about. */
+/** Tracks the longest interval without a leader, as a topic for class discussion. */
 export function watchLeaderless(mission: Pick<Scenario, 'leading'>): {
-  /** Facts come in order, from the first. */
+  /** Must be called with every fact of the run, in order. */
   take(fact: Fact): void
-  /** The longest until now, the first of equal ones; null where the mission has no leaders, or always had one. */
+  /**
+   * Returns the longest interval up to `nowMs`, the earliest if there is a tie. Returns null if the mission has no
+   * leaders or the cluster always had one.
+   */
   longest(nowMs: SimMs): Leaderless | null
 } {
   const leaders = watchLeaders(mission)

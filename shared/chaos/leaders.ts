@@ -2,24 +2,26 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
+/** The node that last acquired the lock. `isAtWork` is true between its read and its write. */
 export interface Holder {
   node: NodeId
   isAtWork: boolean
 }
 
-/** Who leads a cluster, or holds its lock, as its facts come. */
+/** A tracker of a cluster's leaders and lock holder. */
 export interface Leaders {
-  /** A fact as it happens, in order, from the first one on. */
+  /** Must be called with every fact of the run, in order. */
   take(fact: Fact): void
-  /** Who leads now: nobody, one, or several of which the first is meant by "the leader". */
+  /** Returns the current leaders. If there are several, the first counts as "the leader". */
   now(): readonly NodeId[]
-  /** Who took the lock last; null for nobody, and in a mission without `locking`. */
+  /** Returns the last node to acquire the lock, or null if there is none or the mission has no `locking`. */
   holder(): Holder | null
 }
 
 /**
- * The one way to ask who leads: the mission tells it, from facts. What a screen says of a node is for people and
- * changes with the language, so nobody aims by it. In a mission without `leading` nobody ever leads.
+ * Tracks the leaders and the lock holder with the mission's own folds over the facts. Always use this to find the
+ * leader: a node's on-screen label is display text and depends on the locale. A mission without `leading` never has a
+ * leader.
  */
 export function watchLeaders({ leading, locking }: Pick<Scenario, 'leading' | 'locking'>): Leaders {
   const led = leading?.init() ?? {}
@@ -37,5 +39,5 @@ export function watchLeaders({ leading, locking }: Pick<Scenario, 'leading' | 'l
   }
 }
 
-/** The node that matters most now: the leader, or else the holder of the lock. */
+/** Returns the leader, or else the lock holder. */
 export const foremost = (leaders: Leaders): NodeId | undefined => leaders.now()[0] ?? leaders.holder()?.node

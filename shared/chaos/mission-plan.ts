@@ -1,3 +1,5 @@
+// Adapts a mission's default fault plan to one round: fits it to the round's length and randomizes its times.
+
 import { drawBetween } from '../sim/engine/random.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
@@ -5,28 +7,32 @@ import type { Seed, SimMs } from '../sim/model/types.ts'
 import { lapsOf } from './repeat-plan.ts'
 import { positionOf } from '../sim/model/shown/position.ts'
 
-/** A mission's own plan, made ready for one round: as long as the round, and with times of its own. */
-
-/** A fault needs about so long to be noticed and answered, in simulated ms. */
+/** Approximate time that players need to notice a fault and react, in simulated ms. */
 const NOTICED_MS = 20_000
 
-/** Whether a round leaves time to play what is planned for `atMs`. What holds from its start always fits. */
+/** Returns whether the round leaves enough time to react to a step at `atMs`. A step at time 0 always fits. */
 export const fitsRound = (atMs: SimMs, durationMs: SimMs): boolean => atMs === 0 || atMs + NOTICED_MS <= durationMs
 
 type Planning = Pick<Scenario, 'chaos' | 'positions'>
 
-/** The steps that a round of this length has, each at its earliest time. Those of a start position come once. */
+/**
+ * Returns the steps for a round of this length, each at its earliest time. A start position's own plan is returned
+ * unchanged and does not repeat.
+ */
 export const fittedSteps = (mission: Planning, durationMs: SimMs, position?: string): readonly MissionStep[] =>
   positionOf(mission, position)?.chaos ??
   lapsOf(durationMs, () => mission.chaos).filter(({ atMs }) => fitsRound(atMs, durationMs))
 
-/** Draws how late each step is, in whole seconds: a class that saw one replay does not know the next round. */
+/**
+ * Delays each step by a random whole number of seconds, up to its `lateMs`, so that a class cannot predict a round from
+ * an earlier replay.
+ */
 export const drawnSteps = (steps: readonly MissionStep[], seed: Seed): PlanStep[] =>
   steps.map(({ lateMs = 0, ...step }, place) => ({
     ...step,
     atMs: step.atMs + 1_000 * drawBetween(seed, 'late step', place, 0, 0, Math.floor(lateMs / 1_000)),
   }))
 
-/** The plan of the round with this seed and this length. */
+/** Returns the mission's fault plan for the round with this seed and length. */
 export const missionSteps = (mission: Planning, seed: Seed, durationMs: SimMs, position?: string): PlanStep[] =>
   drawnSteps(fittedSteps(mission, durationMs, position), seed)

@@ -1,36 +1,36 @@
 import type { Expected, FaultRefusal } from '../sim/model/refusals.ts'
 
-/** What is wrong with a plan: a code, and what its sentence is made of. `path`: of the field, e.g. `steps[2].type`. */
+/** An error in a fault plan: a code and the values for its text. `path` names the field, e.g. `steps[2].type`. */
 export type PlanError =
   | { code: 'text-too-long'; most: number }
-  /** `reason`: what the engine that reads JSON says, in its own words; null when it says nothing. */
+  /** `reason` is the JSON parser's error message, or null if there is none. */
   | { code: 'not-json'; reason: string | null }
   | { code: 'wrong-shape' }
   | { code: 'other-format'; found: Found; reads: string }
   | { code: 'other-mission'; madeFor: string; mission: string }
   | { code: 'too-long'; chars: number; most: number }
   | { code: 'unknown-field'; path: string }
-  /** `other`: the path of the step that has the name. */
+  /** `other` is the path of the other step with this name. */
   | { code: 'same-name'; path: string; other: string; name: string }
-  /** Steps that wait for each other, by their names. */
+  /** `names` lists the steps that wait for each other in a cycle. */
   | { code: 'circle'; path: string; names: readonly string[] }
-  /** The path is empty for the plan itself. */
+  /** `path` is empty for the plan itself. */
   | { code: 'must-be'; path: string; expected: PlanExpected; found: Found }
   | { code: 'refused'; path: string; refusal: FaultRefusal }
 
-/** What a field of a plan must be. */
+/** The expected value of a plan's field. */
 export type PlanExpected =
   | Expected
   | { code: 'whole-or-null'; least: number; most: number; unit: string }
   | { code: 'one-of-or-null'; options: readonly string[] }
-  /** A node, or a word that stands for some. */
+  /** A node id, or a selector such as `leader`. */
   | { code: 'node-or-word'; words: readonly string[] }
-  /** The name of another step; there may be none. */
+  /** The name of another step. `names` may be empty. */
   | { code: 'other-step'; names: readonly string[] }
   | { code: 'milestone'; names: readonly string[] }
-  /** The milestone is one of this start position, and the round begins elsewhere. */
+  /** The milestone belongs to `position`, but the round does not start from that position. */
   | { code: 'own-milestone'; position: string }
-  /** The mission has no lock. */
+  /** The condition needs a lock, and the mission has none. */
   | { code: 'no-lock' }
   | { code: 'step-name'; most: number }
   | { code: 'line'; most: number }
@@ -45,10 +45,10 @@ export type PlanExpected =
   | { code: 'plain-value' }
   | { code: 'plain-values' }
 
-/** What was found instead, as far as a few words can say it. */
+/** A short description of the value that was found instead. */
 export type Found =
   | { code: 'nothing' }
-  /** As JSON, cut off where it is long. */
+  /** The value as JSON, truncated if it is long. */
   | { code: 'value'; text: string }
   | { code: 'list'; length: number }
   | { code: 'object' }

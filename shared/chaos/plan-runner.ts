@@ -9,32 +9,35 @@ import { registry } from '../faults/index.ts'
 import type { Holder } from './leaders.ts'
 import { resolve } from './targets.ts'
 
-/** How often a step that waits for a condition looks for it, in simulated ms. */
+/** Polling interval for the conditions of steps, in simulated ms. */
 export const LOOK_MS = 500
 
 type FaultInput = Extract<Input, { kind: 'fault' }>
-/** What a plan puts in. */
+/** An input that a plan submits. A `halt` ends all faults. */
 export type PlanInput = FaultInput | Extract<Input, { kind: 'halt' }>
 
-/** What a plan looks at. */
+/** The cluster state that a plan needs to evaluate its conditions and choose its targets. */
 export interface Scene {
   world: Pick<World, 'nowMs' | 'faults' | 'broken' | 'seed'>
   ids: readonly NodeId[]
-  /** Who leads, to the eye from above; null for nobody. */
+  /** The leader according to the global state, or null. */
   leader: NodeId | null
-  /** Who took the lock last; absent or null for nobody. */
+  /** The last node to acquire the lock; absent or null if there is none. */
   holder?: Holder | null
-  /** Absent where all nodes are alike. */
+  /** Absent if the mission has no roles. */
   roles?: Roles | undefined
-  /** Whether the cluster is at a milestone of its start position; absent: at none. */
+  /** Returns whether the cluster has reached a milestone of its start position. If absent, none is reached. */
   hasReached?: (milestone: string) => boolean
 }
 
-/** A step is named by itself, or by its place in the plan. */
+/** Returns a step's explicit id, or one derived from its index in the plan. */
 export const idOf = (step: PlanStep, place: number): string =>
   step.do === 'fault' && step.id !== undefined ? step.id : `plan${place}`
 
-/** The fault input of a planned fault, its words resolved. Without a leader the first node stands in for it. */
+/**
+ * Returns the input for a planned fault, with its node selectors resolved. If there is no leader, the first node is
+ * used instead.
+ */
 export function inputOf(
   planned: PlannedFault,
   id: string,
@@ -60,42 +63,44 @@ export function inputOf(
 
 const conditionOf = (step: PlanStep): PlanCondition | null => step.when ?? null
 
-/** A step that is still to come; `dueMs`: its time, the earliest one if it waits for a condition. */
+/** A pending step. `dueMs` is its start time, or its earliest start time if it has a condition. */
 interface Waiting {
   step: PlanStep
   id: string
   dueMs: SimMs
 }
 
-/** What a plan is called, when it began, and what its chance is. */
+/** The name, start time and seed of a running plan. */
 export interface PlanStart {
-  /** Stands before the names of its faults, so that two plans of one round never clash; empty for the round's own. */
+  /** Prefix of the plan's step ids, which keeps two plans in one round distinct. Empty for the round's own plan. */
   name?: string
-  /** When it began: the times of its steps count from here. */
+  /** The plan's start time. The times of its steps are relative to it. */
   fromMs?: SimMs
-  /** For words that leave a choice; the round's own seed when null. */
+  /** The seed for random node selectors. If null, the round's seed is used. */
   seed?: Seed | null
 }
 
 /**
- * A chaos plan as it runs: says when it wants to look at the cluster, and what is to be put in then. It holds no truth:
- * what it put in is in the recording. One that is shown a recording again, by `took`, and looks at the cluster at the
- * same times, goes on where that left off.
+ * Executes a fault plan. The caller advances the simulation to `nextAtMs()`, calls `look`, submits the returned inputs
+ * and reports each applied input to `took`.
+ *
+ * The recording is the source of truth, so this state need not be persisted. A new instance that receives the recorded
+ * inputs through `took` and polls at the same times continues where the original stopped.
  */
 export class RunningPlan {
   readonly #name: string
   readonly #fromMs: SimMs
   readonly #seed: Seed | null
-  /** What is still to come, by time; steps of one time in the order of the plan. */
+  /** Pending steps, sorted by time and then by their order in the plan. */
   #waiting: Waiting[]
-  /** When each of the plan's faults that began was first seen to be over; null while it acts. */
+  /** For each started fault, the time of the first poll after it ended; null while it is active. */
   readonly #ended = new Map<string, SimMs | null>()
-  /** When conditions are looked for next: twice a second from the plan's beginning, since they ask for how long. */
+  /** Time of the next poll. Polls run from the start of the plan, because some conditions measure a duration. */
   #lookAtMs: SimMs
   #ledSinceMs: SimMs | null = null
   #leaderlessSinceMs: SimMs | null = null
 
-  /** Throws `AssertionFailed` for two steps of one name: check files with `readPlan`. */
+  /** Throws `AssertionFailed` if two steps have the same id. Validate plans from outside with `readPlan` first. */
   constructor(steps: readonly PlanStep[], { name = '', fromMs = 0, seed = null }: PlanStart = {}) {
     this.#name = name
     this.#fromMs = fromMs
@@ -112,23 +117,23 @@ export class RunningPlan {
     return this.#name === '' ? id : `${this.#name}.${id}`
   }
 
-  /** When the plan wants to look next; null when nothing is left. */
+  /** Returns the time at which `look` should next be called, or null if no steps remain. */
   nextAtMs(): SimMs | null {
     const atMs = Math.min(this.nextStepMs() ?? Infinity, this.#nextLookMs() ?? Infinity)
     return atMs === Infinity ? null : atMs
   }
 
-  /** When the first of the steps that wait for no condition is due; null when there is none. */
+  /** Returns the time of the next unconditional step, or null if there is none. */
   nextStepMs(): SimMs | null {
     return this.#waiting.find(({ step }) => conditionOf(step) === null)?.dueMs ?? null
   }
 
-  /** When conditions are looked for next; null when no step waits for one. */
+  /** Returns the time of the next poll, or null if no pending step has a condition. */
   #nextLookMs(): SimMs | null {
     return this.#waiting.some(({ step }) => conditionOf(step) !== null) ? this.#lookAtMs : null
   }
 
-  /** Looks at the cluster at its time, and takes off the plan what is to be put in now. */
+  /** Removes the steps that are due and whose conditions hold, and returns their inputs. */
   look(scene: Scene): PlanInput[] {
     const { nowMs } = scene.world
     const looks = nowMs >= this.#lookAtMs
@@ -150,7 +155,7 @@ export class RunningPlan {
     return inputs
   }
 
-  /** An input of the recording was applied: if it is a step of this plan, that is done. */
+  /** Records that an input was applied. If it came from a step of this plan, that step is no longer pending. */
   took(input: Input): void {
     const id = input.kind === 'fault' ? input.id : input.kind === 'halt' ? input.step : undefined
     if (id === undefined || !this.#isOwn(id)) return
@@ -158,7 +163,7 @@ export class RunningPlan {
     if (input.kind === 'fault') this.#ended.set(id, null)
   }
 
-  /** Takes note of how things are, and puts nothing in. */
+  /** Updates the times that conditions depend on, and schedules the next poll. */
   #notice({ world, leader }: Scene): void {
     const { nowMs } = world
     if (leader === null) {

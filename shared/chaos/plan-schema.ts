@@ -1,3 +1,6 @@
+// The Zod schema for untrusted fault plans. Each field's error encodes the expected value as a `PlanExpected`, so that
+// the error text can be produced later in any language.
+
 import { z } from 'zod'
 import { NODES_MAX, TIME_MS_MAX } from '../sim/model/limits.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
@@ -5,30 +8,28 @@ import { PLAN_FORMAT } from './plan.ts'
 import type { PlanExpected } from './plan-errors.ts'
 import { boundedList, fewFields, FIELDS_MAX } from './bounded-shapes.ts'
 
-/** The shape of a chaos plan from outside. Each field says what it must be, as a value. */
-
-// Our pages may not make code from text (their Content-Security-Policy says so): Zod need not try, and be reported for
-// it.
+// The pages' Content-Security-Policy forbids `eval`. Stop Zod from trying it, which would be reported as a policy
+// violation.
 z.config({ jitless: true })
 
-/** Steps of one plan. */
+/** Maximum number of steps in a plan. */
 export const PLAN_STEPS_MAX = 40
-/** Characters of a plan as JSON without blanks: a page's message holds 8,192 bytes. */
+/** Maximum length of a plan as compact JSON. It must fit in a WebSocket message of 8,192 bytes. */
 export const PLAN_CHARS_MAX = 7_000
 const TITLE_LENGTH_MAX = 80
 const WORD_LENGTH_MAX = 40
 
-/** What each field must be, by the text that Zod hands on for it: Zod carries nothing but texts. */
+/** Expected values by Zod error message, because a Zod message can only be a string. */
 const expectations = new Map<string, PlanExpected>()
 
-/** Has Zod say what a field must be. */
+/** Returns Zod error options whose message encodes `expected`. */
 function must(expected: PlanExpected): { error: string } {
   const error = JSON.stringify(expected)
   expectations.set(error, expected)
   return { error }
 }
 
-/** What an issue of these shapes says that the field must be; null for a message of Zod's own. */
+/** Returns the expected value that an issue's message encodes, or null for one of Zod's built-in messages. */
 export const expectedBy = (message: string): PlanExpected | null => expectations.get(message) ?? null
 
 const whole = (least: number, most: number, says: { error: string }) => z.int(says).min(least, says).max(most, says)
@@ -42,13 +43,13 @@ const stepName = word(STEP_NAME).regex(/^[A-Za-z0-9-]+$/, must(STEP_NAME))
 const title = must({ code: 'line', most: TITLE_LENGTH_MAX })
 
 /**
- * Values by name: plain ones and lists of them, nothing deeper. `lengthMax`: characters of a text. Zod alone leaves out
- * `__proto__` without a word; here it is unknown like any other.
+ * Returns a schema for a record whose values are primitives or flat lists of primitives. `lengthMax` limits the length
+ * of strings. Zod would silently drop a `__proto__` key; this schema rejects it as an unknown field.
  */
 export function plainValues(
   lengthMax: number,
 ): z.ZodType<{ [name: string]: string | number | boolean | null | (string | number | boolean | null)[] }> {
-  // Of a union in which one member almost fits, Zod tells what is wrong with that one: so each says what it must be.
+  // If one member of a union almost matches, Zod reports that member's error, so each member needs its own.
   const text = z.string().max(lengthMax, must({ code: 'text', most: lengthMax }))
   const plain = z.union([z.null(), z.boolean(), z.number(), text], must({ code: 'plain-value' }))
   const list = z.array(plain).max(NODES_MAX, must({ code: 'list', most: NODES_MAX }))
@@ -65,7 +66,7 @@ export function plainValues(
     .pipe(record)
 }
 
-/** What a union tells apart by one of its fields must be, and what that field must be. */
+/** Returns error options for a discriminated union: the value must be an object with one of these discriminators. */
 const either = (...options: string[]): { error: (issue: { code: string }) => string } => ({
   error: issue => must(issue.code === 'invalid_union' ? { code: 'one-of', options } : { code: 'object' }).error,
 })
@@ -103,7 +104,7 @@ const STEPS = { code: 'steps', most: PLAN_STEPS_MAX } as const
 const steps: z.ZodType<PlanStep[]> = boundedList(step, PLAN_STEPS_MAX, must(STEPS))
 const seed = wholeOrNull(0, Number.MAX_SAFE_INTEGER, '')
 
-/** The steps and the seed of a plan, as a recording holds them. */
+/** The schemas of a plan's steps and seed, which recordings also contain. */
 export const planParts = { steps, seed }
 
 export const planShape = z.strictObject(

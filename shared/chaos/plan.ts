@@ -1,20 +1,20 @@
 import type { PlanCondition, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, Json } from '../sim/model/types.ts'
 
-/** A chaos plan as a file: what an instructor saves, loads and shares. `shared/chaos/validate-plan.ts` reads one. */
+/** Format tag of the fault plan files that instructors save, load and share. `validate-plan.ts` parses them. */
 export const PLAN_FORMAT = 'netsplit-plan/1'
 
 export interface ChaosPlan {
   format: typeof PLAN_FORMAT
   title: string
-  /** The mission that it was made for; null: any. */
+  /** The mission that the plan was written for, or null for any mission. */
   scenario: string | null
-  /** For words that leave a choice, such as `half`; null: each round draws afresh. */
+  /** The seed for random node selectors such as `half`. If null, each round uses its own seed. */
   seed: Seed | null
   steps: readonly PlanStep[]
 }
 
-/** JSON in one line, with a blank after each comma and colon. */
+/** Formats JSON on one line, with a space after each comma and colon. */
 function line(value: Json): string {
   if (Array.isArray(value)) return `[${(value as readonly Json[]).map(line).join(', ')}]`
   if (value === null || typeof value !== 'object') return JSON.stringify(value)
@@ -23,7 +23,7 @@ function line(value: Json): string {
     .join(', ')} }`.replace('{  }', '{}')
 }
 
-/** A step with its fields in one order, whatever the order in which they were written. */
+/** Returns a step with its fields in canonical order. */
 function ordered(step: PlanStep): { [field: string]: Json } {
   if (step.do === 'halt') return waiting({ do: step.do, atMs: step.atMs }, step.when)
   const { id, atMs, type, params, durationMs, when } = step
@@ -31,7 +31,7 @@ function ordered(step: PlanStep): { [field: string]: Json } {
   return waiting({ do: step.do, ...(id === undefined ? {} : { id }), atMs, type, params: sorted, durationMs }, when)
 }
 
-/** The fields of a step, and behind them its condition with its fields in one order. */
+/** Appends the condition, with its fields in canonical order, to a step's other fields. */
 function waiting(begun: { [field: string]: Json }, when: PlanCondition | undefined): { [field: string]: Json } {
   if (when === undefined) return begun
   switch (when.kind) {
@@ -49,7 +49,7 @@ function waiting(begun: { [field: string]: Json }, when: PlanCondition | undefin
   }
 }
 
-/** A plan as the text of a file: JSON, one line a step, the same text for the same plan. */
+/** Serializes a plan as canonical JSON with one line per step. Equal plans produce the same text. */
 export function encodePlan({ format, title, scenario, seed, steps }: ChaosPlan): string {
   const head = Object.entries({ format, title, scenario, seed }).map(
     ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,

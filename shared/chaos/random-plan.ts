@@ -8,14 +8,14 @@ import type { ChaosLimits, Scenario } from '../sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import { registry } from '../faults/index.ts'
 
-/** Time between two faults of a monkey, in ms: about one every 12 s, overlapping freely. */
+/** Minimum and maximum time between the starts of two random faults, in ms. Faults may overlap. */
 const GAP_MS = [1_000, 24_000] as const
-/** How long a fault lasts where the mission says nothing, in ms. */
+/** Minimum and maximum duration of a fault if the mission sets none, in ms. */
 const LASTS_MS = [2_000, 60_000] as const
-/** Tries at parameters that go together; each fault finds some soon, or the mission's limits are wrong. */
+/** Maximum attempts to draw a valid combination of parameters. A few suffice unless the mission's limits are wrong. */
 const TRIES_MAX = 50
 
-/** A whole number from `least` to `most` for (seed, what, n). */
+/** Returns an integer from `least` to `most` inclusive, determined by the seed, `what` and `n`. */
 type Pick = (what: string, n: number, least: number, most: number) => number
 
 function sample(
@@ -76,9 +76,10 @@ function paramsFor(
 }
 
 /**
- * A monkey's plan: random faults within a mission's limits between `fromMs` and `untilMs`, every one of them over by
- * then; then all is healed, so that liveness can be asked for. The same seed gives the same plan. Faults that a cluster
- * of this size cannot have are left out. Throws `AssertionFailed` when the limits name a fault that there is not.
+ * Generates a plan of random faults within a mission's limits. All faults start after `fromMs` and end by `untilMs`,
+ * when a final step heals everything so that liveness can be checked. The same seed gives the same plan. Faults that
+ * are invalid for this cluster size are skipped. Throws `AssertionFailed` if it draws a fault type from `limits` that
+ * does not exist.
  */
 export function monkeyPlan(
   seed: Seed,
@@ -105,7 +106,7 @@ export function monkeyPlan(
   return [...plan, { do: 'halt', atMs: untilMs }]
 }
 
-/** What a monkey does in a round of this length: faults until three fifths of it are over, then all is healed. */
+/** Generates the random faults for a round of this length. They end after 60% of the round. */
 export function monkeySteps(scenario: Scenario, seed: Seed, nodes: number, durationMs: SimMs): PlanStep[] {
   return monkeyPlan(seed, scenario.chaosLimits, nodeIds(nodes), 5_000, Math.floor(durationMs * 0.6))
 }

@@ -6,12 +6,12 @@ import { monkeySteps } from './random-plan.ts'
 import { idOf } from './plan-runner.ts'
 
 /**
- * Missions' plans and monkeys' are made for a round of five simulated minutes. In a longer one they begin again each
- * time these are over, in ms.
+ * The length of a lap. Default and random fault plans are designed for five simulated minutes, and start again with
+ * each lap of a longer round.
  */
 export const LAP_MS = 300_000
 
-/** Steps of a later lap have names of their own, by which words that leave a choice draw anew. */
+/** Shifts a step into a lap. Faults in later laps get new ids, so their random node selectors are drawn afresh. */
 function inLap(step: MissionStep, place: number, lap: number): MissionStep {
   const atMs = step.atMs + lap * LAP_MS
   const nameOf = (id: string): string => `${id}-${lap + 1}`
@@ -25,8 +25,8 @@ function inLap(step: MissionStep, place: number, lap: number): MissionStep {
 }
 
 /**
- * What `stepsOf` plans for each lap, from 0 on, for as long as a round lasts. A round of one lap has the plan as it is
- * written.
+ * Concatenates the steps that `stepsOf` returns for each lap of the round, numbered from 0. The first lap's steps are
+ * unchanged.
  */
 export function lapsOf(durationMs: SimMs, stepsOf: (lap: number) => readonly MissionStep[]): MissionStep[] {
   return Array.from({ length: Math.max(1, Math.ceil(durationMs / LAP_MS)) }, (_, lap) =>
@@ -34,13 +34,13 @@ export function lapsOf(durationMs: SimMs, stepsOf: (lap: number) => readonly Mis
   ).flat()
 }
 
-/** What a monkey does in one lap. */
+/** Generates the random faults for one lap. */
 export const monkeyLap = (mission: Scenario, seed: Seed, nodes: number): PlanStep[] =>
   monkeySteps(mission, seed, nodes, LAP_MS)
 
 /**
- * The steps of a plan that somebody chose, for as long as a round lasts. One that is just what a monkey makes of its
- * seed goes on as that monkey would, with other faults; what a person wrote happens once, as it is written.
+ * Returns the steps of a user's chosen plan for a round of this length. If the plan equals the random plan for its
+ * seed, it continues with new random faults in each lap. Any other plan runs once, as written.
  */
 export function chosenSteps(
   { seed, steps }: { readonly seed: Seed | null; readonly steps: readonly PlanStep[] },

@@ -4,7 +4,7 @@ import type { Simulation } from '../sim/simulation.ts'
 import type { Leaders } from './leaders.ts'
 import type { RunningPlan, Scene } from './plan-runner.ts'
 
-/** What a plan looks at, now. `leaders` was shown all facts of this simulation. */
+/** Returns the current cluster state for a plan. `leaders` must have received all facts of `sim`. */
 export const sceneOf = (sim: Simulation, leaders: Leaders): Scene => ({
   world: sim.world,
   ids: sim.ids,
@@ -15,8 +15,8 @@ export const sceneOf = (sim: Simulation, leaders: Leaders): Scene => ({
 })
 
 /**
- * Runs a world through all that its plan does before `beforeMs`, or until it ends. `submit` hands an input to the world
- * and tells the plan.
+ * Advances the simulation through all of the plan's steps and polls before `beforeMs`, or until the run ends. `submit`
+ * must apply the input to the simulation and pass it to `plan.took`.
  */
 export function runPlanned(
   sim: Simulation,

@@ -1,20 +1,23 @@
+// Node selectors such as `leader`, `minority` or `any`, which presets and fault plans use in place of node ids. A
+// selector is resolved when its fault starts, so one plan works for any leader and cluster size.
+
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import type { Json, NodeId, Roles } from '../sim/model/types.ts'
 
-/** Who is there when a fault is started, and chance for words that leave a choice. */
+/** The cluster state and random source needed to resolve selectors. */
 export interface Cast {
   ids: readonly NodeId[]
-  /** Who leads, or a node to take instead. */
+  /** The leader, or a substitute if there is none. */
   leader: NodeId
-  /** Who took the lock last; absent where nobody did. */
+  /** The last node to acquire the lock, if any. */
   holder?: NodeId | undefined
-  /** Absent where all nodes are alike, or before the roles are dealt. */
+  /** Absent if the mission has no roles, or before they are assigned. */
   roles?: Roles | undefined
-  /** A whole number from `least` to `most`; the same `what` gives the same number. */
+  /** Returns an integer from `least` to `most` inclusive. The same `what` gives the same number. */
   pick(what: string, least: number, most: number): number
 }
 
-/** So many of `from`, drawn without putting back, in the order of the seats. */
+/** Draws `count` nodes from `from` without replacement, and returns them in seat order. */
 function some({ pick, ids }: Cast, what: string, from: readonly NodeId[], count: number): NodeId[] {
   const pool = [...from]
   const chosen = Array.from(
@@ -26,15 +29,13 @@ function some({ pick, ids }: Cast, what: string, from: readonly NodeId[], count:
 
 const others = ({ ids, leader }: Cast): NodeId[] => ids.filter(id => id !== leader)
 const minority = ({ ids }: Cast): number => Math.max(1, (ids.length - 1) >> 1)
-/** The nodes of a role. Where nobody has it, the node that stands in for a leader does for them too. */
+/** Returns the nodes that have a role. Falls back to the leader, or its substitute, if there are none. */
 function ofRole({ ids, leader, roles = {} }: Cast, role: string): NodeId[] {
   const found = ids.filter(id => roles[id] === role)
   return found.length === 0 ? [leader] : found
 }
 
-/**
- * Words for nodes in presets and plans, and whom they mean. A minority is the largest one: in a cluster of five, two.
- */
+/** The node selectors. `minority` is the largest minority: two nodes in a cluster of five. */
 export const TARGET_WORDS = {
   leader: ({ leader }) => [leader],
   others,
@@ -66,7 +67,7 @@ export type TargetWord = keyof typeof TARGET_WORDS
 export const isTargetWord = (value: unknown): value is TargetWord =>
   typeof value === 'string' && Object.hasOwn(TARGET_WORDS, value)
 
-/** The role that a word aims at. */
+/** The role that each role-specific selector requires. */
 const ROLE_AIMED_AT: { readonly [W in TargetWord]?: string } = {
   bank: 'bank',
   'any-till': 'till',
@@ -75,7 +76,7 @@ const ROLE_AIMED_AT: { readonly [W in TargetWord]?: string } = {
   holder: 'worker',
 }
 
-/** The words that mean something in a mission with these roles. */
+/** Returns the selectors that are valid in a mission with these roles. */
 export const targetWordsWith = (roles: readonly string[]): TargetWord[] =>
   Object.keys(TARGET_WORDS)
     .filter(isTargetWord)
@@ -85,8 +86,8 @@ export const targetWordsWith = (roles: readonly string[]): TargetWord[] =>
     })
 
 /**
- * The parameters with every word resolved to nodes of this cluster, in the order of the seats; what is neither stays as
- * it is, for `wrongParams` to complain of.
+ * Returns the parameters with every selector resolved to nodes, in seat order. A value that is neither a selector nor a
+ * node of this cluster is kept, so that `wrongParams` can report it.
  */
 export function resolve(fault: Fault, params: { readonly [name: string]: Json }, cast: Cast): FaultParams {
   const nodesOf = (value: Json): Json[] => (isTargetWord(value) ? TARGET_WORDS[value](cast) : [value])
@@ -107,8 +108,8 @@ export function resolve(fault: Fault, params: { readonly [name: string]: Json },
 }
 
 /**
- * One end of some links, without the node that is alone at the other end: no node has a link to itself, and nobody
- * should read "from A to A and D".
+ * Removes a node from one end of a link fault if it is the only node at the other end. A node has no link to itself,
+ * and "from A to A and D" would confuse the reader.
  */
 const withoutOnly = (end: readonly Json[], other: readonly Json[]): Json[] =>
   other.length === 1 && end.length > 1 ? end.filter(one => one !== other[0]) : [...end]

@@ -1,3 +1,7 @@
+// Validates untrusted fault plans once, where they enter the program. The schema is checked first, and then the plan's
+// faults, selectors and conditions against the mission. Only the first error is returned, with the path of the
+// offending field.
+
 import type { z } from 'zod'
 import { registry } from '../faults/index.ts'
 import { idOf } from './plan-runner.ts'
@@ -17,23 +21,21 @@ import type { FaultRefusal } from '../sim/model/refusals.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 
-/** Chaos plans from outside, checked once at the edge; what is wrong comes with the path of the field. */
-
 export type ReadPlan = { ok: true; plan: ChaosPlan } | { ok: false; error: PlanError }
 /**
- * What a plan is to be used for: in this mission, in clusters of this size. Without either it need only be of use
- * somewhere.
+ * The mission and cluster size in which a plan will run. If either is omitted, the plan only has to be valid for some
+ * value of it.
  */
 export interface PlanUse {
   mission?: Scenario
   nodes?: number
-  /** The id of the round's start position; null: it has none. */
+  /** The id of the round's start position, or null if it has none. */
   position?: string | null
 }
 
-/** Longest text that is looked at, in characters: blanks count here. */
+/** Maximum length of the text to parse, in characters, including whitespace. */
 const TEXT_LENGTH_MAX = 65_536
-/** Size of a cluster where nothing names a mission. */
+/** Default cluster size when no mission is known. */
 const NODES_USUAL = 5
 
 type Path = readonly (string | number)[]
@@ -43,7 +45,7 @@ const pathText = (path: Path): string =>
     .join('')
     .replace(/^\./, '')
 
-/** A value in a few words. Never throws. */
+/** Returns a short description of a value for an error message. Never throws. */
 function foundIn(value: unknown): Found {
   switch (typeof value) {
     case 'string':
@@ -67,7 +69,7 @@ const must = (path: Path, expected: PlanExpected, value: unknown): PlanError => 
   found: foundIn(value),
 })
 
-/** The value at a path of what was given, if there is one. */
+/** Returns the value at `path`, or undefined. */
 function valueAt(value: unknown, path: readonly PropertyKey[]): unknown {
   let at: unknown = value
   for (const name of path)
@@ -75,7 +77,7 @@ function valueAt(value: unknown, path: readonly PropertyKey[]): unknown {
   return at
 }
 
-/** The first thing wrong with the shape. */
+/** Converts the first Zod issue to a `PlanError`. */
 function wrongShape(error: z.ZodError, value: unknown): PlanError {
   const issue = error.issues[0]
   if (issue === undefined) return { code: 'wrong-shape' }
@@ -88,8 +90,9 @@ function wrongShape(error: z.ZodError, value: unknown): PlanError {
 }
 
 /**
- * Reads a plan: the text of a file, or a value that came over the wire. `shared/describe/plan-errors.ts` makes a
- * sentence of the error, e.g. `steps[2].params.share must be a whole number from 1 to 100 %, not 120.`
+ * Parses and validates a plan, given as the text of a file or as a value from a network message.
+ * `shared/describe/plan-errors.ts` formats the error, e.g. `steps[2].params.share must be a whole number from 1 to 100
+ * %, not 120.`
  */
 export function readPlan(given: unknown, use: PlanUse = {}): ReadPlan {
   const value = typeof given === 'string' ? parsed(given) : { ok: true as const, value: given }
@@ -109,13 +112,13 @@ function parsed(text: string): { ok: true; value: unknown } | { ok: false; error
   try {
     return { ok: true, value: JSON.parse(text) }
   } catch (error) {
-    // The engine quotes the text around the spot, line breaks and all.
+    // The parser's message quotes the text around the error, including line breaks.
     const reason = error instanceof Error ? error.message.replace(/[\s\p{C}]+/gu, ' ').replace(/\.$/, '') : null
     return { ok: false, error: { code: 'not-json', reason } }
   }
 }
 
-/** What is wrong with a plan of the right shape for this use, with the path of the field; null when nothing is. */
+/** Validates a plan that matches the schema against its intended use. Returns the first error, or null. */
 export function wrongPlan(plan: ChaosPlan, use: PlanUse = {}): PlanError | null {
   const { scenario, steps } = plan
   const made = scenario === null ? undefined : Object.hasOwn(scenarios, scenario) ? scenarios[scenario] : null
@@ -135,7 +138,7 @@ export function wrongPlan(plan: ChaosPlan, use: PlanUse = {}): PlanError | null 
       if (condition !== null) return condition
       continue
     }
-    // A halt has a name too, that of its place.
+    // A `halt` step has an implicit id too, derived from its index.
     const other = names.findIndex(
       (name, at) => at !== place && name === names[place] && (at < place || steps[at]?.do === 'halt'),
     )
@@ -147,7 +150,7 @@ export function wrongPlan(plan: ChaosPlan, use: PlanUse = {}): PlanError | null 
   return circle(steps, names)
 }
 
-/** Steps that wait for each other's end, with the path of the first of them; none of them would ever begin. */
+/** Returns an error if steps wait for each other in a cycle, because none of them would ever start. */
 function circle(steps: readonly PlanStep[], names: readonly string[]): PlanError | null {
   const next = (place: number): number => {
     const step = steps[place]
@@ -178,7 +181,7 @@ function wrongStep(
   const word = wrongWord(fault, step, [...path, 'params'], mission)
   if (word !== null) return word
   const error = wrongAt(fault, step, [...path, 'params'], usual)
-  // A plan need not fit clusters of every size: it may name a node that only large ones have.
+  // A plan need not fit every cluster size: it may name a node that only large clusters have.
   const sizes =
     nodes === undefined
       ? Array.from({ length: NODES_MAX }, (_, at) => at + 1).filter(
@@ -193,7 +196,8 @@ function wrongStep(
 }
 
 /**
- * Nodes may be named by words, by those for roles in their mission alone; all else is wrong in a cluster of any size.
+ * Checks that each node parameter is a node id or a selector. Role selectors are valid only in a mission with that
+ * role. These errors do not depend on the cluster size.
  */
 function wrongWord(
   fault: Fault,
@@ -214,7 +218,7 @@ function wrongWord(
   return null
 }
 
-/** The parameters with their words resolved for these nodes: the first one leads, and chance takes the first it can. */
+/** Resolves the selectors for validation, with the first node as leader and the lowest value for each random draw. */
 function resolved(fault: Fault, { params }: PlannedFault, ids: readonly NodeId[]): FaultParams {
   return resolve(fault, params, { ids, leader: ids[0] ?? '', pick: (_what, least) => least })
 }
@@ -224,7 +228,7 @@ const refused = (path: Path, refusal: FaultRefusal): PlanError => ({ code: 'refu
 function wrongAt(fault: Fault, step: PlannedFault, path: Path, ids: readonly NodeId[]): PlanError | null {
   const wrong = wrongParams(fault, { ...resolved(fault, step, ids) }, ids)
   if (wrong === null) return null
-  // What stands in the plan is told, and not what its words were resolved to.
+  // Report the value as written in the plan, not with its selectors resolved.
   if (wrong.code === 'must-be') return must([...path, wrong.name], wrong.expected, step.params[wrong.name])
   return refused(wrong.code === 'unknown-parameter' ? [...path, wrong.name] : path, wrong)
 }

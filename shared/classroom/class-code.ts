@@ -1,16 +1,20 @@
 import { CODE_ALPHABET, CODE_LENGTH } from './limits.ts'
 
 /**
- * A class code as people write it: in any case and width, with the figures of their own script, with blanks between.
+ * Normalises class codes as people type or paste them: in any case or character width, with digits of any script, and
+ * with separators.
  */
 
 const FIGURE = /\p{Nd}/u
-/** What people and their programs put between the letters: blanks, dashes of any kind, and marks that nobody sees. */
+/** Separators to ignore: whitespace, all kinds of dashes, and invisible format characters. */
 const BETWEEN = /[\s\p{Pd}\p{Cf}\u30FC]/gu
-/** Longer texts are not looked at. */
+/** `readCode` rejects longer input without normalising it. */
 const TYPED_LENGTH_MAX = CODE_LENGTH * 4
 
-/** The figures of a script stand in one row, from 0 to 9 (Unicode, chapter 4.6). Some rows follow each other. */
+/**
+ * Converts a digit of any script to ASCII. Each script's digits are contiguous from 0 to 9 (Unicode, chapter 4.6). Some
+ * of these runs are adjacent, hence the modulo.
+ */
 function valueOf(figure: string): string {
   const point = figure.codePointAt(0) ?? 0
   let zero = point
@@ -18,7 +22,9 @@ function valueOf(figure: string): string {
   return String((point - zero) % 10)
 }
 
-/** Full-width `ｈ` is `H` (NFKC), and Arabic `٥` is `5`. Only a to z become capitals: `ß` must not become `SS`. */
+/**
+ * Maps full-width `ｈ` to `H` (NFKC) and Arabic `٥` to `5`. Only a to z are upper-cased, so `ß` does not become `SS`.
+ */
 const folded = (typed: string): string =>
   typed
     .normalize('NFKC')
@@ -26,37 +32,37 @@ const folded = (typed: string): string =>
     .replace(/\p{Nd}/gu, valueOf)
     .replace(/[a-z]/g, letter => letter.toUpperCase())
 
-/** Whether a text is a class code, letter for letter. */
+/** Returns true if `text` is a well-formed class code without any normalisation. */
 export const isCode = (text: string): boolean =>
   text.length === CODE_LENGTH && [...text].every(letter => CODE_ALPHABET.includes(letter))
 
-/** The code that somebody typed; null when the text cannot be one. */
+/** Normalises a typed code. Returns null if the result is not a well-formed code. */
 export function readCode(typed: string): string | null {
   const code = typed.length > TYPED_LENGTH_MAX ? '' : folded(typed)
   return isCode(code) ? code : null
 }
 
-/** Whether a text was meant as a code: six letters and figures, though some of them may stand in no code. */
+/** Returns true if `typed` normalises to six letters and digits, even ones outside the code alphabet. */
 export const looksLikeCode = (typed: string): boolean => /^[A-Z\d]{6}$/.test(folded(typed))
 
-/** Of a pasted address of a class, the code; any other text as it is. */
+/** Extracts the code from a pasted class URL. Returns any other text unchanged. */
 const withoutAddress = (typed: string): string =>
   /[?&]code=(\w+)/.exec(typed)?.[1] ?? /[.:].*[/#](\w{6})\/?(?:[?#]\S*)?\s*$/.exec(typed)?.[1] ?? typed
 
-/** As much of a code as has been typed or pasted so far. What stands in no code is left out. */
+/** Returns the partial code typed or pasted so far, without characters outside the code alphabet. */
 export const cleanCode = (typed: string): string =>
   [...folded(withoutAddress(typed))]
     .filter(letter => CODE_ALPHABET.includes(letter))
     .slice(0, CODE_LENGTH)
     .join('')
 
-/** Letters that `cleanCode` leaves out, each once, and why. */
+/** The distinct characters that `cleanCode` drops, and the reason. */
 export interface LeftOut {
   why: 'lookAlike' | 'otherScript'
   letters: string
 }
 
-/** What to tell whoever typed this; null when no letter of it is lost. */
+/** Returns the characters that the user should be warned about, or null if `cleanCode` drops no letter or digit. */
 export function leftOut(typed: string): LeftOut | null {
   const all = [...new Set(folded(withoutAddress(typed)))].join('')
   const foreign = all.match(/(?![A-Z])[\p{L}\p{M}]/gu)

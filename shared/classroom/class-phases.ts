@@ -10,11 +10,11 @@ import { nextTurn, noteSeats } from './seatings.ts'
 import { atBestSeats, formClusters } from './seats.ts'
 import { positionOf, wrongPosition } from '../sim/model/shown/position.ts'
 
-/** From the lobby through briefing, round and debrief to the end of a class. */
+/** Phase transitions of a class: lobby, briefing, round, debrief and closed. */
 
 /**
- * Chooses mission, help level and size of the clusters, between rounds. From a briefing it leads back to the lobby:
- * what was read out may be true no more.
+ * Sets the mission, help level and cluster size, between rounds. A class in a briefing returns to the lobby, because
+ * the briefing may no longer apply.
  */
 export function setUp(record: ClassRecord, wanted: SetUp): Change {
   if (record.phase === 'round' || record.phase === 'closed') return no('The mission can be chosen between rounds.')
@@ -35,8 +35,8 @@ export function setUp(record: ClassRecord, wanted: SetUp): Change {
 }
 
 /**
- * Chooses the plan of the next rounds, between rounds; null: the mission's own. Whether it fits the mission is asked
- * when a round starts with it.
+ * Sets the fault plan for the next rounds, between rounds. Null restores the mission's default. The plan is checked
+ * against the mission only when a round starts with it.
  */
 export function choosePlan(record: ClassRecord, plan: ChaosPlan | null): Change {
   if (record.phase === 'round' || record.phase === 'closed')
@@ -45,7 +45,7 @@ export function choosePlan(record: ClassRecord, plan: ChaosPlan | null): Change 
   return yes(plan === null ? rest : { ...rest, plan })
 }
 
-/** lobby or debrief -> briefing: clusters are formed from the students who are here. */
+/** Moves from the lobby or debrief to the briefing, and forms clusters from the connected students (`here`). */
 export function brief(record: ClassRecord, here: readonly string[]): Change {
   if (record.phase !== 'lobby' && record.phase !== 'debrief')
     return no('The briefing comes after the lobby or a debrief.')
@@ -61,8 +61,8 @@ export function brief(record: ClassRecord, here: readonly string[]): Change {
 }
 
 /**
- * briefing -> round. `clusters` names each cluster's recording and seed, in order; `here`: who plays their seat from
- * the start.
+ * Moves from the briefing to the round. `clusters` gives each cluster's recording id and seed, in order. Students in
+ * `here` play their seats from the start, and bots play the others.
  */
 export function startRound(
   record: ClassRecord,
@@ -101,7 +101,7 @@ export function startRound(
   return yes(noteSeats({ ...rest, phase: 'round', round, playing }, turns))
 }
 
-/** round -> debrief, once every cluster has ended. */
+/** Moves from the round to the debrief. Call it once every cluster has ended. */
 export function debrief(record: ClassRecord): Change {
   const { question: _asked, ...rest } = record
   return record.phase === 'round' ? yes({ ...rest, phase: 'debrief' }) : no('No round is being played.')

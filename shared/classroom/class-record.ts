@@ -11,59 +11,55 @@ import type { Question } from './asking/question.ts'
 import type { Sittings } from './asking/sittings.ts'
 
 /**
- * The record of a class: who is in it, in which phase it is, and which rounds it has played. It holds all that is
- * personal, so that it can be emptied; the rounds' recordings hold none of it. Every change is a pure function from a
- * record to the next one or a sentence that says why not. What happens inside a round is not here: that is the
- * recording's.
+ * The persistent state of a class: its roster, phase, settings and past rounds. All personal data is here and none is
+ * in the recordings, so that it can be erased separately. Each update is a pure function that returns a `Change`: the
+ * next record, or the reason for rejecting it. Events within a round belong to its recordings.
  */
 export interface ClassRecord {
   version: 1
   title: string
   phase: Phase
-  /** Rounds begun so far; 0 before the first. */
+  /** Number of rounds started so far. */
   round: number
   students: readonly Student[]
   setUp: SetUp
-  /** What the next rounds run instead of the mission's own plan; absent: the mission's own. */
+  /** The fault plan for the next rounds. Defaults to the mission's own. */
   plan?: ChaosPlan
-  /** Formed at `brief`; empty before. */
+  /** Empty until the first briefing forms the clusters. */
   clusters: readonly SeatedCluster[]
-  /** The round being played, or the last one that was. */
+  /** The current or most recent round. */
   playing: Playing | null
   /**
-   * The instructors' latest commands that changed this record, as `appliedMark` names them: one sent again is not
-   * applied again.
+   * Ids (from `appliedMark`) of the latest instructor commands that changed this record, used to discard duplicates.
    */
   applied: readonly (number | string)[]
-  /** Hashes of the keys that the host hands on; absent until the host of an older class comes. */
+  /** Hashes of the co-instructor and projector keys. Absent in an older class until its instructor next joins. */
   keys?: { coHash: string; wallHash: string }
-  /** Who sat where in the latest rounds, the oldest first; absent: from before this was noted. */
+  /** Seatings of the latest rounds, oldest first. Absent in records that predate this field. */
   seatings?: readonly Seating[]
-  /** Who sat where in the rounds before those; absent: there were none. */
+  /** Seatings of the rounds before those, in compact form. */
   earlierSeatings?: EarlierSeatings
-  /** The homework that was set, the oldest first; absent: none. */
+  /** The assigned homework, oldest first. */
   exercises?: readonly Exercise[]
-  /** How many votes were called so far; absent: none. */
+  /** Number of votes opened so far. Absent means 0. */
   questions?: number
-  /** What the class is asked; absent: nothing. */
+  /** The current question to the class. */
   question?: Question
-  /** The questions before and after the course; absent: neither time was begun. */
+  /** The pre- and post-course surveys. Absent if neither was opened. */
   survey?: Sittings
-  /** Whether students and the wall see scores while they play. */
+  /** Whether students and the projector view see scores during a round. */
   scoresLive?: boolean
-  /**
-   * After so many seconds of letting things wait a student's node plays by its rules; 0: never, absent: the usual time.
-   */
+  /** Seconds of inactivity after which a bot stands in for a student. 0 means never. Defaults to `STAND_IN_S_USUAL`. */
   standInAfterS?: number
-  /** What the class is shown between rounds; absent: its phase. A briefing and a round take it away. */
+  /** The slide shown between rounds. If absent, pages show the phase. Starting a briefing or a round clears it. */
   shown?: Shown
-  /** The session plan that the class follows; absent: none. */
+  /** The session plan that the class follows. */
   session?: RunningSession
   /** Whether one browser may take several seats. */
   sharedLaptops?: boolean
 }
 
-/** `id` is public in the class; of the seat's token only a hash is kept. */
+/** `id` is public within the class. Only a hash of the student's token is stored. */
 export interface Student {
   id: string
   name: string
@@ -71,9 +67,9 @@ export interface Student {
 }
 
 /**
- * `minutes`: the length of a round by the wall's clock, at the speed with which it begins; absent: the usual five.
- * `sameLuck`: all clusters of a round have one seed; absent: each its own. `chosen`: numbers that each whole cluster
- * shares, where they are not as usual. `position`: the start position; absent: the mission's beginning.
+ * The settings for the next round. `minutes` is its wall-clock length at the initial speed and defaults to five.
+ * `sameLuck` gives all clusters the same seed. `chosen` holds the cluster-wide parameters that differ from their
+ * defaults. `position` is the start position and defaults to the mission's initial state.
  */
 export interface SetUp {
   scenario: string
@@ -85,14 +81,15 @@ export interface SetUp {
   position?: string | undefined
 }
 
-/** `seats`: the student's id, or null for a bot's seat. */
+/** `seats` has a student id for each seat, or null for a bot. */
 export interface SeatedCluster {
   name: string
   seats: readonly (string | null)[]
 }
 
 /**
- * All that the headers of a round's recordings are made from, kept first, so that a kill between the two loses nothing.
+ * Everything needed to build the headers of a round's recordings. It is persisted before the recordings are created, so
+ * that a crash between the two writes loses nothing.
  */
 export interface Playing {
   round: number
@@ -108,7 +105,7 @@ interface PlayingCluster {
   seed: Seed
   name: string
   playedBy: readonly PlayedBy[]
-  /** The seat that has the rare role; absent where the mission has no roles. */
+  /** The seat with the role that only one node has. Absent in missions without roles. */
   turn?: number
 }
 
@@ -142,19 +139,19 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
 
 export const hasHomework = (record: ClassRecord | null): boolean => (record?.exercises?.length ?? 0) > 0
 
-/** Who asked for a change, and with which of their numbers. */
+/** The author and sequence number of a command. */
 export interface Commanded {
   author: string
   seq: number
 }
 
-/** The author of commands from a page that has no name of its own. */
+/** The author of commands from an instructor page that has no device id. */
 export const HOST = 'host'
 
-/** How a command is named among those that are done. */
+/** Returns the id under which a command is listed in `applied`. */
 export const appliedMark = ({ author, seq }: Commanded): number | string => (author === HOST ? seq : `${author} ${seq}`)
 
-/** Notes that an instructor's command is done. */
+/** Records that an instructor's command has been applied. */
 export function applied(record: ClassRecord, commanded: Commanded): ClassRecord {
   return { ...record, applied: [...record.applied, appliedMark(commanded)].slice(-APPLIED_KEPT) }
 }

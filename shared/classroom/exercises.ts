@@ -1,31 +1,35 @@
 import type { Level } from '../sim/model/types.ts'
 
-/** The homework of a class. What a solution is, `shared/lesson/homework` knows. */
+/** The homework of a class, as stored in its record. Solutions are handled in `shared/lesson/homework`. */
 
-/** Of one class: two a week for a long term. */
+/** Maximum number of exercises in a class: two a week for a long term. */
 export const EXERCISES_MAX = 32
-/** Worksheets of one exercise. */
+/** Maximum number of worksheets in an exercise. */
 export const EXERCISE_SHEETS_MAX = 3
-/** Lengths of its round, in minutes by the wall's clock. */
+/** Allowed lengths of an exercise's round, in wall-clock minutes. */
 export const EXERCISE_MINUTES: readonly number[] = [2, 3, 5, 10]
 
-/** What a lecturer sets: a round alone against bots, and the worksheets that follow it, by their ids. */
+/**
+ * An exercise as an instructor defines it: a solo round with bots, followed by the worksheets with the ids in `sheets`.
+ */
 export interface WantedExercise {
   mission: string
   level: Level
   nodes: number
   minutes: number
   seed: number
-  /** The student's; absent where all nodes are alike. */
+  /** The student's role. Absent in missions without roles. */
   role?: string | undefined
   sheets: readonly string[]
-  /** The end of the last day where the lecturer lives, in ms since 1970. What comes later is taken, and is late. */
+  /** The end of the due date in the instructor's time zone, in Unix ms. Later work is accepted and counts as late. */
   dueAtMs: number
 }
 
-/** Its address names `id`, which the server draws, and nothing else of it: there is nothing in it to edit. */
+/**
+ * An assigned exercise. Its URL contains the random, server-generated `id` and no settings that a student could edit.
+ */
 export interface Exercise extends WantedExercise {
   id: string
-  /** What bots earn: the median, and where most of their rounds lie. Null until a lecturer's page has reckoned it. */
+  /** The bots' reference score: the median and the range of most runs. Null until an instructor's page computes it. */
   par: { total: number; low: number; high: number } | null
 }

@@ -1,17 +1,20 @@
-/** How much a class may hold, and how its code is written. */
+/** Limits of a class, and the format of its code. */
 
-/** Characters of a class code: capitals and digits without look-alikes. */
+/** The alphabet of class codes: capital letters and digits, without look-alikes. */
 export const CODE_ALPHABET = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
 
 export const CODE_LENGTH = 6
 
-/** Longest title of a class, in characters. */
+/** Maximum length of a class title, in characters. */
 export const TITLE_LENGTH_MAX = 60
 
-/** Students of one class: twelve clusters of seven. */
+/** Maximum number of students in a class: twelve clusters of seven. */
 export const STUDENTS_MAX = 84
 
-/** Open pages of the host, and as many of co-instructors: each is sent every fact of every cluster. */
+/**
+ * Maximum number of open instructor pages, and separately of co-instructor pages. Each one receives every fact of every
+ * cluster.
+ */
 export const COCKPITS_MAX = 8
 
 export const CLUSTERS_MAX = 12
@@ -20,16 +23,13 @@ export const CLUSTER_SIZE_MIN = 3
 
 export const CLUSTER_SIZE_MAX = 7
 
-/**
- * A student who lets things wait for so many seconds has their node play by its rules, unless the instructor chose
- * another time.
- */
+/** Default seconds of inactivity after which a bot stands in for a student. */
 export const STAND_IN_S_USUAL = 30
-/** What the instructor may choose; 0: never. */
+/** The stand-in delays that an instructor can choose, in seconds. 0 means never. */
 export const STAND_IN_S: readonly number[] = [0, 15, STAND_IN_S_USUAL, 60, 120]
 
 /**
- * A round lasts at most so many minutes: a lesson. Where the world runs faster it is fewer
- * (`shared/classroom/round-length.ts`).
+ * Maximum wall-clock length of a round: one lesson. The limit is lower for missions that run at a high speed (see
+ * `round-length.ts`).
  */
 export const ROUND_MINUTES_MAX = 60

@@ -1,26 +1,23 @@
 import { charactersOf, legible } from './legible.ts'
 
 /**
- * Names of students and of clusters. A student's name is shown to the whole class: it is text, never markup, and it
- * fits its place.
+ * Names of students and clusters. A student's name is shown to the whole class, so it is sanitised, limited in length,
+ * and always treated as text and never as markup.
  */
 
-/** Longest name of a student, in characters as a reader counts them. */
+/** Maximum length of a student's name, in user-perceived characters. */
 export const NAME_LENGTH_MAX = 20
-/** What a name may bring along before it is looked at: emoji with modifiers are long. */
+/** Maximum length of a name before sanitising, in UTF-16 code units. Emoji with modifiers take many units. */
 export const NAME_UNITS_MAX = 400
 
 export type CleanName = { ok: true; name: string } | { ok: false; reason: string }
 
-/**
- * A name as it may be shown (`legible`). Refused with a sentence when nothing is left of it or when it is too long.
- * Never throws.
- */
+/** Sanitises a name with `legible`. Returns an error message if the result is empty or too long. Never throws. */
 export function cleanName(raw: string): CleanName {
   return clean(raw, NAME_LENGTH_MAX, 'A name')
 }
 
-/** The title of a class, by the same rules. */
+/** Like `cleanName`, for the title of a class. */
 export function cleanTitle(raw: string, lengthMax: number): CleanName {
   return clean(raw, lengthMax, 'A title')
 }
@@ -33,10 +30,7 @@ function clean(raw: string, lengthMax: number, what: string): CleanName {
   return charactersOf(name).length > lengthMax ? tooLong : { ok: true, name }
 }
 
-/**
- * The words of proposed names in the order in which a language has them. Spanish takes adjectives that are the same for
- * every noun.
- */
+/** Word lists for suggested names, in each language's word order. The Spanish adjectives do not inflect for gender. */
 const PARTS = {
   en: [
     [
@@ -148,14 +142,14 @@ const PARTS = {
   ],
 } as const
 
-/** A two-word name for who does not want to type one. `draw`: any whole number, from whatever chance the caller has. */
+/** Suggests a two-word name for a student who does not want to type one. `draw` is any random integer. */
 export function proposeName(draw: number, language: keyof typeof PARTS = 'en'): string {
   const [first, second] = PARTS[language]
   const at = Math.abs(Math.trunc(draw)) % (first.length * second.length)
   return `${first[at % first.length]} ${second[Math.floor(at / first.length)]}`
 }
 
-/** Names of the clusters of a class, in their order. */
+/** Cluster names, in the order in which they are assigned. */
 export const CLUSTER_NAMES: readonly string[] = [
   'Heron',
   'Plover',

@@ -3,26 +3,23 @@ import type { Level, SimMs } from '../sim/model/types.ts'
 import { ROUND_MINUTES_MAX } from './limits.ts'
 
 /**
- * How long a round lasts: people choose minutes of their own clock, and the world, which may run slower or faster,
- * counts its own time.
+ * Converts the length of a round from wall-clock minutes, which users choose, to simulated time, which may run slower
+ * or faster.
  */
 
-/** Minutes of a round where nobody chose. */
+/** Default length of a round, in wall-clock minutes. */
 export const MINUTES_USUAL = 5
 /**
- * Longest simulated time of a round, in ms: ten minutes at ten times the usual pace. Seven nodes that beat as often as
- * they can come to 300,000 facts by then; a replay bears `REPLAY_FACTS_MAX`, and the server holds those of twelve
- * clusters.
+ * Maximum simulated length of a round: ten minutes at ten times normal speed. Seven nodes at the highest heartbeat rate
+ * produce 300,000 facts in that time. A replay is limited to `REPLAY_FACTS_MAX`, and the server holds the facts of
+ * twelve clusters.
  */
 export const ROUND_MS_MAX = 6_000_000
 
-/** The most minutes that a round of a mission may last at a level. */
+/** Returns the maximum length of a round in wall-clock minutes, for a mission and help level. */
 export const minutesMost = ({ speed }: Pick<Scenario, 'speed'>, level: Level): number =>
   Math.min(ROUND_MINUTES_MAX, Math.floor(ROUND_MS_MAX / 60_000 / speed(level)))
 
-/**
- * What so many minutes by the wall's clock are in simulated ms, at the speed with which a round of this mission begins
- * at this level.
- */
+/** Converts wall-clock minutes to simulated ms at the mission's initial speed for `level`, capped at `ROUND_MS_MAX`. */
 export const simulatedMs = ({ speed }: Pick<Scenario, 'speed'>, level: Level, minutes: number): SimMs =>
   Math.min(ROUND_MS_MAX, Math.round(minutes * 60_000 * speed(level)))

@@ -1,23 +1,26 @@
-/** Who sat where in the rounds of a class: a part of its record, since a recording holds nothing that is personal. */
+/**
+ * The history of which student had which seat in each round. It is part of the class record, because recordings contain
+ * no personal data.
+ */
 
 /**
- * One round's seats by cluster and seat: the id of the last student who had it while the round was played, or null when
- * none had.
+ * The seating of one round, indexed by cluster and seat. Each entry is the id of the last student who had the seat
+ * during the round, or null if no student did.
  */
 export interface Seating {
   round: number
   clusters: readonly (readonly (string | null)[])[]
-  /** Of a mission with roles: which it was, and the seat of each cluster that had the rare role. */
+  /** For a mission with roles: its id, and the seat in each cluster with the role that only one node has. */
   turns?: { scenario: string; seats: readonly number[] }
 }
 
-/** The seats of rounds long past, in a fifth of the room: a seat is a place in `students`, or -1 for nobody's. */
+/** Old seatings, packed into a fifth of the space. Each seat is an index into `students`, or -1 for no student. */
 export interface EarlierSeatings {
   students: readonly string[]
   rounds: readonly { round: number; clusters: readonly (readonly number[])[] }[]
 }
 
-/** What of a class's record seats are noted from, and where. */
+/** The fields of the class record that this module uses. */
 interface Seated {
   phase: string
   round: number
@@ -28,17 +31,19 @@ interface Seated {
 }
 
 /**
- * Rounds whose seats are remembered in full; beyond this the oldest is packed. The record is written anew at every
- * change, so it must stay small.
+ * Number of recent rounds whose seatings are stored in full. Older ones are packed, because the whole record is
+ * rewritten on every change and must stay small.
  */
 export const SEATINGS_KEPT_MAX = 40
-/** Packed rounds; beyond this the oldest is forgotten. Ten rounds a day for twenty weeks, in 160 KB for 40 students. */
+/**
+ * Maximum number of packed rounds; older ones are dropped. Ten rounds a day for twenty weeks take 160 KB for 40
+ * students.
+ */
 export const EARLIER_SEATINGS_MAX = 1_000
 
 /**
- * The record with the seats of now noted for the round that is played. A seat that is empty now keeps the student who
- * had it before, and one of another student's is theirs from now on. Nothing changes while no round is played.
- * `dealt`: the turns of a round that begins.
+ * Records the current seats as the seating of the running round. A vacated seat stays attributed to its previous
+ * student until another takes it. Does nothing outside a round. `dealt` gives the role assignment when a round starts.
  */
 export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns']): R {
   if (record.phase !== 'round') return record
@@ -61,7 +66,9 @@ export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns'])
   }
 }
 
-/** The earlier seatings with some more. Whoever was taken off the list is forgotten, which bounds `students`. */
+/**
+ * Adds `more` to the packed seatings. Students who are no longer on the roster are dropped, which bounds `students`.
+ */
 function packed({ students: listed, earlierSeatings: earlier }: Seated, more: readonly Seating[]): EarlierSeatings {
   const students = listed.map(({ id }) => id)
   const before = earlier?.rounds.map(one => unpacked(one, earlier)) ?? []
@@ -79,7 +86,7 @@ const unpacked = ({ round, clusters }: EarlierSeatings['rounds'][number], { stud
   clusters: clusters.map(seats => seats.map(place => students[place] ?? null)),
 })
 
-/** Who sat where in a round; null for a round that is not remembered, as in a record from before seats were noted. */
+/** Returns the seating of a round, or null if it was dropped or never recorded. */
 export function seatingOf({ seatings, earlierSeatings: earlier }: Seated, round: number): Seating | null {
   const old = earlier?.rounds.find(one => one.round === round)
   if (earlier !== undefined && old !== undefined) return unpacked(old, earlier)
@@ -87,9 +94,9 @@ export function seatingOf({ seatings, earlierSeatings: earlier }: Seated, round:
 }
 
 /**
- * The seat of a cluster that gets the rare role in the next round of a mission: that of the student who has not had it
- * for longest. So all have it before anybody has it again, wherever they sat. A student who is alone with bots has it
- * every other round.
+ * Picks the seat that gets the mission's single-node role in the next round: that of the student who had it least
+ * recently, in any cluster. Every student therefore gets the role before anyone repeats it. A student who is alone with
+ * bots gets it every other round.
  */
 export function nextTurn(
   { seatings = [] }: Pick<Seated, 'seatings'>,

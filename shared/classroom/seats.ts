@@ -6,9 +6,8 @@ import { noteSeats } from './seatings.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
-/** Who sits where in a class. */
+/** Assigns students to clusters and seats. */
 
-/** Where a student sits. */
 export function seatOf(record: ClassRecord, student: string): Place | null {
   for (const [cluster, { seats }] of record.clusters.entries()) {
     const seat = seats.indexOf(student)
@@ -17,7 +16,7 @@ export function seatOf(record: ClassRecord, student: string): Place | null {
   return null
 }
 
-/** Where somebody sits: the cluster, and the node of it. */
+/** A cluster index and a seat index within that cluster. */
 export interface Place {
   cluster: number
   seat: number
@@ -25,8 +24,8 @@ export interface Place {
 const NOBODY: ReadonlySet<string> = new Set()
 
 /**
- * The seat that a latecomer takes: a bot's, in the cluster with the fewest humans, else that of a student who is gone
- * (`absent`). Null when every student is there.
+ * Picks a seat for a latecomer. Prefers a bot's seat to an `absent` student's, and then the cluster with the fewest
+ * students present. Returns null if every seat has a student who is present.
  */
 export function freeSeat(record: ClassRecord, absent = NOBODY): Place | null {
   const places = record.clusters.flatMap(({ seats }, cluster) => {
@@ -51,8 +50,8 @@ export function withSeat(record: ClassRecord, at: Place, student: string | null)
 }
 
 /**
- * The class with a student in a seat who has none: null where there is no room for one more. Before a round another
- * cluster is formed when all are full.
+ * Seats a student who has no seat, or returns null if there is no room. During a briefing, adds a cluster if all are
+ * full.
  */
 function seated(record: ClassRecord, student: string, absent: ReadonlySet<string>): ClassRecord | null {
   const free = freeSeat(record, absent)
@@ -63,26 +62,26 @@ function seated(record: ClassRecord, student: string, absent: ReadonlySet<string
   return clusters === null ? null : { ...record, clusters }
 }
 
-/** Whether somebody new would find a seat. Before clusters are formed, and between rounds, none is needed. */
+/** Returns true if a new student could join. No seat is needed before clusters are formed or during a debrief. */
 export const hasSeat = (record: ClassRecord, absent = NOBODY): boolean =>
   record.clusters.length === 0 || record.phase === 'debrief' || seated(record, '', absent) !== null
 
 /**
- * Seats a student who has none, in a bot's seat or in that of somebody who is gone. Nothing changes for one who has a
- * seat, or before clusters are formed. Refused for one who is not on the list.
+ * Gives a student a bot's seat or an absent student's. Does nothing if the student has a seat or no clusters exist yet.
+ * Fails if the student is not on the roster or, outside a debrief, if the class is full.
  */
 export function takeSeat(record: ClassRecord, student: string, absent = NOBODY): Change {
   if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')
   if (record.clusters.length === 0 || seatOf(record, student) !== null) return yes(record)
   const found = seated(record, student, absent)
   if (found !== null) return yes(found)
-  // Between rounds there is nothing to be late for: the next briefing makes room.
+  // No seat is needed during a debrief, because the next briefing forms the clusters again.
   return record.phase === 'debrief'
     ? yes(record)
     : no('This class is full: every seat has its student. Try again after this round.')
 }
 
-/** Gives a student another seat; whoever sits there takes theirs. */
+/** Moves a student to another seat, swapping with its occupant. */
 export function moveStudent(record: ClassRecord, student: string, to: Place): Change {
   if (record.clusters.length === 0) return no('Clusters are formed at the briefing. Move students after it.')
   const there = record.clusters[to.cluster]?.seats[to.seat]
@@ -95,8 +94,9 @@ export function moveStudent(record: ClassRecord, student: string, to: Place): Ch
 }
 
 /**
- * Seats for these students in clusters of `size`, filled up with bots: everybody keeps the seat they had if the size is
- * still the same; newcomers go where the fewest humans are. Null when they do not fit into twelve clusters.
+ * Distributes students over clusters of `size`, with bots in the remaining seats. Students keep their seats from
+ * `before` if the size is unchanged. The others go to the cluster with the fewest students. Returns null if more than
+ * `CLUSTERS_MAX` clusters would be needed.
  */
 export function formClusters(
   students: readonly string[],
@@ -134,8 +134,8 @@ export function formClusters(
 }
 
 /**
- * A cluster whose students have as many of the `best` nodes as they can, the first of them first. Whoever sits at one
- * of those stays.
+ * Moves a cluster's students to the nodes in `best`, which is in order of preference. With n students, the first n of
+ * those nodes are filled. A student who is already at one of them stays there.
  */
 export function atBestSeats({ name, seats }: SeatedCluster, best: readonly NodeId[]): SeatedCluster {
   const wanted = best.slice(0, seats.filter(who => who !== null).length).map(node => NODE_IDS.indexOf(node))

@@ -1,7 +1,7 @@
 /**
- * Turns wall time into simulated time: pause, 0.25x to 4x. Wall time is a monotonic clock in ms (`performance.now()`),
- * so that setting the computer's clock moves no class. Timers may be late; they never add up, since time is always
- * reckoned from a base.
+ * Maps wall-clock time to simulated time, with pausing and a variable speed. `wallMs` must come from a monotonic clock
+ * (`performance.now()`), so that setting the system clock affects no class. Time is always computed from a base point,
+ * so the delays of late timers do not accumulate.
  */
 export class Pace {
   #baseSimMs: number
@@ -21,17 +21,19 @@ export class Pace {
     return this.#speed
   }
 
-  /** Simulated time, with a fraction. */
+  /** Returns the simulated time at `wallMs`, not rounded. */
   at(wallMs: number): number {
     return this.#running ? this.#baseSimMs + Math.max(0, wallMs - this.#baseWallMs) * this.#speed : this.#baseSimMs
   }
 
-  /** When simulated time will be `simMs`; Infinity while paused. */
+  /** Returns the wall-clock time at which simulated time reaches `simMs`, or Infinity while paused. */
   wallAt(simMs: number): number {
     return this.#running ? this.#baseWallMs + (simMs - this.#baseSimMs) / this.#speed : Infinity
   }
 
-  /** Goes on from `simMs`: after a step, or when the world had to wait, so that the time waited is not made up for. */
+  /**
+   * Continues from `simMs`. Used after a single step or a stall, so that the simulation does not catch up on lost time.
+   */
   set(simMs: number, wallMs: number): void {
     this.#baseSimMs = simMs
     this.#baseWallMs = wallMs

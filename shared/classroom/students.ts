@@ -5,11 +5,11 @@ import { distinctName } from './distinct-name.ts'
 import { cleanName } from './names.ts'
 import { seatOf, takeSeat, withSeat } from './seats.ts'
 
-/** The list of a class: who comes, who is called what, who goes. */
+/** Updates to the roster of a class. */
 
 /**
- * A new student. Once clusters are formed they take a seat at once: a bot's, or that of a student who is gone
- * (`absent`). Before that they wait. The name is cleaned and made distinct.
+ * Adds a student to the roster, under a sanitised and distinct name. If clusters exist, the student immediately takes a
+ * bot's seat or an `absent` student's.
  */
 export function joinClass(
   record: ClassRecord,
@@ -23,7 +23,7 @@ export function joinClass(
   return !listed.ok || record.clusters.length === 0 ? listed : takeSeat(listed.record, id, absent)
 }
 
-/** A new name on the list alone, of a class that has ended too: somebody who hands in work needs no seat. */
+/** Adds a student to the roster without a seat, even if the class has ended. Submitting work needs no seat. */
 export function listStudent(record: ClassRecord, id: string, rawName: string, tokenHash: string): Change {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
@@ -35,7 +35,7 @@ export function listStudent(record: ClassRecord, id: string, rawName: string, to
   return yes({ ...record, students: [...record.students, { id, name, tokenHash }] })
 }
 
-/** Another token opens a student's place from now on. */
+/** Replaces a student's token, which invalidates the old one. */
 export function renewToken(record: ClassRecord, student: string, tokenHash: string): Change {
   if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')
   return yes({ ...record, students: record.students.map(one => (one.id === student ? { ...one, tokenHash } : one)) })
@@ -52,17 +52,17 @@ export function renameStudent(record: ClassRecord, student: string, rawName: str
   return yes({ ...record, students: record.students.map(one => (one.id === student ? { ...one, name } : one)) })
 }
 
-/** Chooses how long a student may let things wait before their node plays by its rules; 0: for ever. */
+/** Sets the seconds of inactivity after which a bot stands in for a student. 0 means never. */
 export function chooseStandIn(record: ClassRecord, afterS: number): Change {
   return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, standInAfterS: afterS })
 }
 
-/** Lets one browser take several seats, or no more. Seats that were taken stay. */
+/** Sets whether one browser may take several seats. Seats that are already taken are unaffected. */
 export function allowSharedLaptops(record: ClassRecord, allowed: boolean): Change {
   return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, sharedLaptops: allowed })
 }
 
-/** Takes a student off the roster; their seat is a bot's from now on, and their token worth nothing. */
+/** Removes a student from the roster. A bot takes their seat, and their token becomes invalid. */
 export function removeStudent(record: ClassRecord, student: string): Change {
   if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')
   const at = seatOf(record, student)

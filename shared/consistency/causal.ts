@@ -22,7 +22,7 @@ function witnessOf(
   const suspects = suspectsOf(whole.registers, whole.found)
   const few = fewest(history, suspects, ofOneClient, some => look(some).verdict === 'violated')
   const again = look(few)
-  // A budget that ends here leaves what was found first: larger, and as true.
+  // If the budget runs out here, fall back to the original violation, which is larger but equally valid.
   const { operations, registers, found } =
     again.verdict === 'violated' ? { ...again, operations: few } : { ...whole, operations: suspects }
   return {
@@ -59,26 +59,23 @@ function check(level: Level, title: string, words: string, promised: string): Ch
 }
 
 /**
- * Causal consistency of registers: `read` and `write`, or `get` and `put`. For other operations the verdict is
- * `unknown`, which says so.
+ * Causal consistency of register histories: `read` and `write`, or `get` and `put`. Other operations give the verdict
+ * `unknown`.
  *
- * One thing comes causally before another if the same client did it earlier, if it is the write that the other read, or
- * by a chain of these (Ahamad and others, "Causal memory", 1995, after Lamport, 1978). The literature knows three
- * strengths of keeping that order, told apart by Bouajjani, Enea, Guerraoui and Hamza (POPL 2017), and each is offered:
- * - `weak-causal` (their CC): each read by itself is explained by some order of what came causally before it. A client
- *   may see two overlapping writes one way
- *   round now and the other way round later.
- * - `causal` (their CM): each client sees all it knows of in one order that explains all its reads; two clients may see
- *   overlapping writes in different
- *   orders. The plain name means this one. It is the definition of the paper that named it, it is what textbooks teach
- *   ("all see causally related writes in
- *   the same order, others may be seen in different orders"), and a student expects that nobody sees a value come back.
- * - `causal-convergence` (their CCv): all clients agree on one order of overlapping writes. Neither of the last two
- *   implies the other.
+ * Causal order is the transitive closure of program order and the reads-from relation (Ahamad et al., "Causal memory",
+ * 1995, after Lamport, 1978). There is a check for each of the three variants that Bouajjani, Enea, Guerraoui and Hamza
+ * distinguish (POPL 2017):
+ * - `weak-causal` (CC): each read on its own is explained by some order of its causal past. A client may see two
+ *   concurrent writes in one order now and in the opposite order later.
+ * - `causal` (CM): each client sees its causal past in one order that explains all its reads. Two clients may see
+ *   concurrent writes in different orders. This variant gets the plain name because it is the original definition,
+ *   textbooks teach it, and students expect that a client never sees an overwritten value return.
+ * - `causal-convergence` (CCv): all clients agree on one order of concurrent writes. Neither CM nor CCv implies the
+ *   other.
  *
- * A read reads one write: where values are equal, a history keeps a level when it would if equal values could be told
- * apart in some way. An unanswered write happened if somebody read it, and comes before nothing that its client did
- * later. A read without an answer says nothing.
+ * Each read reads from one write. If writes have equal values, a history passes when some reads-from assignment does.
+ * An indeterminate write took effect if it was read, and does not precede its client's later operations. A read without
+ * a result is ignored.
  */
 export const causalChecks = {
   'weak-causal': check(

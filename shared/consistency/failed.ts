@@ -12,27 +12,27 @@ import { tell } from './tell.ts'
 import { Meter } from './verdict.ts'
 import type { Witness } from './verdict.ts'
 
-/** Failed operations that are tried, the last ones; steps for each try; and how many a sentence names. */
+/** Limits on the failed operations considered (the latest), the steps per attempt, and the operations named. */
 const TRIED_MAX = 50
 const STEPS_TRY = 10_000
 const TOLD_MAX = 3
 
-/** What the checks call an answer with a value that nobody wrote. */
+/** Anomaly names that the checks use for a read of a value that was never written. */
 const THIN_AIR: readonly string[] = ['thin-air', 'thin-air-read']
 
 /**
- * Failed operations with which the witness would be linearizable, had they taken effect; none of them can be spared.
- * Empty if none are found.
+ * Returns a minimal set of failed operations that would make the witness linearizable if they had taken effect. Returns
+ * an empty list if none is found.
  */
 function explaining(witness: Witness, answered: readonly Operation[], history: History): readonly Operation[] {
   const { type, init } = history.model
   const model = models[type]!.make(init)
-  // A long history has failed writes of every value. Only those between the answers that conflict tell something.
+  // A long history has failed writes of every value. Only those around the conflicting responses are informative.
   const since = answered.at(-2)?.call ?? -Infinity
   const failed = history.operations.filter(({ status, ret }) => status === 'fail' && ret! > since)
   const asPossible = (one: Operation): Operation => {
     const left = leaves(one)
-    // The witness of a value out of thin air does not show what a compare-and-set would have had to find.
+    // A thin-air witness omits the value that a compare-and-set would have had to find, so treat it as a write.
     return one.f === 'cas' &&
       THIN_AIR.includes(witness.shape) &&
       left !== undefined &&
@@ -56,10 +56,12 @@ function explaining(witness: Witness, answered: readonly Operation[], history: H
 }
 
 /**
- * A witness of any check, with the failed operations of its history that would explain it, and a sentence that names
- * them; the same witness where there are none. Checks leave out what failed, but a store that says "failed" and writes
- * all the same is a common fault: the aborted read, G1a, of Adya ("Weak consistency", 1999). They keep their status, so
- * the witness still breaks the check.
+ * Extends a witness of any check with the failed operations that would explain it, and names them in its sentence.
+ * Returns the witness unchanged if there are none.
+ *
+ * The checks ignore failed operations, but a store that reports failure and still applies the write is a common fault:
+ * Adya's aborted read, G1a ("Weak consistency", 1999). The added operations keep their status, so the witness still
+ * violates the check.
  */
 export function withFailed(witness: Witness, history: History): Witness {
   const answered = witness.operations.filter(({ status }) => status === 'ok')

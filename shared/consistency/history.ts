@@ -1,37 +1,41 @@
 import type { Json } from '../sim/model/json.ts'
 
 /**
- * `fail`: it certainly had no effect. `info`: nobody knows; it may take effect at any time after its call, or never.
+ * The outcome of an operation. `ok`: it completed. `fail`: it certainly had no effect. `info`: it is indeterminate, and
+ * may take effect at any time after its call, or never.
  */
 export type Status = 'ok' | 'fail' | 'info'
 
 /**
- * One operation of a client on an object. `call` and `ret` are positions in one total order of events, each used once:
- * A ends before B begins exactly when `A.ret < B.call` (Herlihy and Wing, "Linearizability", 1990).
+ * One operation of a client on an object. `call` and `ret` are distinct positions in a total order of events: A
+ * precedes B in real time exactly when `A.ret < B.call` (Herlihy and Wing, "Linearizability", 1990).
  */
 export interface Operation {
-  /** Its number in the history, unique. */
+  /** Unique within the history. */
   id: number
   client: number
-  /** What is done, one of the model's operations, e.g. `write`. */
+  /** The name of one of the model's operations, such as `write`. */
   f: string
-  /** Which object; null in a history of one object. */
+  /** The object operated on. Null in a single-object history. */
   key: string | null
-  /** Null when the operation takes none. */
+  /** Null if the operation takes no argument. */
   arg: Json
   status: Status
   call: number
-  /** Null when it was never answered (`info`). */
+  /** Null if the operation never returned (`info`). */
   ret: number | null
-  /** What was answered; undefined: any answer is allowed. */
+  /** The response. Undefined matches any response. */
   result: Json | undefined
-  /** When it was called and answered in ms, where that is known: for sentences and drawings, never for the verdict. */
+  /** Call and return times in ms, if known. Used in explanations and diagrams, never for the verdict. */
   atMs?: readonly [call: number, ret: number | null]
-  /** What its file gave as `call` and `ret`, in digits, where those were times and not positions: for tables only. */
+  /**
+   * The `call` and `ret` of the source file as digit strings, if they were timestamps rather than positions. Used only
+   * in tables.
+   */
   stamps?: readonly [call: string, ret: string | null]
 }
 
-/** Operations in the order of their calls, with the name of the object's model and its state at the start. */
+/** Operations in call order, with the name and initial state of the object's model. */
 export interface History {
   model: { type: string; init: Json }
   operations: readonly Operation[]

@@ -3,11 +3,12 @@ import { linearizable } from './linearizable/index.ts'
 import { orders } from './orders.ts'
 import type { Budget, Check, Verdict } from './verdict.ts'
 
-/** All checks of whole histories. A check is one file and one line here; the key is its name for users. */
+/** Registry of the checks that run on complete histories, by the name that users give. Register a new check here. */
 export const checks: { readonly [id: string]: Check } = { linearizable, ...orders }
 
 /**
- * Runs one check. Every operation of the history fits its model. A name that is not in the registry gives `unknown`.
+ * Runs one check. Every operation must be valid for the history's model. Returns `unknown` if `checkId` is not in the
+ * registry.
  */
 export function checkHistory(history: History, checkId: string, budget: Budget): Verdict {
   const check = Object.hasOwn(checks, checkId) ? checks[checkId] : undefined

@@ -1,6 +1,6 @@
 import type { Json } from '../sim/model/json.ts'
 
-/** Whether two values are the same JSON, whatever the order of an object's keys. */
+/** Returns whether two JSON values are deeply equal, ignoring the order of object keys. */
 export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
@@ -27,7 +27,7 @@ function hashText(hash: number, text: string): number {
   return mix(now, 0x5bd1e995)
 }
 
-/** A 32-bit integer, the same for values that `sameJson` calls the same. */
+/** Returns a 32-bit hash that is consistent with `sameJson`. */
 export function hashOf(value: Json | undefined): number {
   if (typeof value === 'number')
     return Number.isInteger(value) && Math.abs(value) < 0x7fffffff
@@ -37,17 +37,17 @@ export function hashOf(value: Json | undefined): number {
   if (value === null || value === undefined) return 0x3c6ef372
   if (typeof value === 'boolean') return value ? 0x6a09e667 : 0x510e527f
   if (Array.isArray(value)) return value.reduce((hash: number, one: Json) => mix(hash, hashOf(one)), 0x1f83d9ab)
-  // Keys may come in any order.
+  // A sum makes the hash independent of key order.
   let sum = 0x7ed55d16
   for (const [key, one] of Object.entries(value as { readonly [key: string]: Json | undefined }))
     sum = (sum + mix(hashText(0x165667b1, key), hashOf(one))) | 0
   return sum
 }
 
-/** The only member of a value that JSON has no word for. */
+/** The only key of an object that wraps an EDN literal. */
 export const EDN_MARK = '#edn'
 
-/** A value that JSON has no word for, by its text in EDN, e.g. `:a`, `42.0` or `#{1 2}`. */
+/** Wraps the EDN text of a value that JSON cannot represent, such as `:a`, `42.0` or `#{1 2}`. */
 export const literal = (text: string): Json => ({ [EDN_MARK]: text })
 
 export type Members = { readonly [name: string]: Json | undefined }
@@ -55,14 +55,16 @@ export type Members = { readonly [name: string]: Json | undefined }
 export const isObject = (value: Json | undefined): value is Members =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** The text that `literal` was given; null for any other value. */
+/** Returns the text that `literal` wrapped, or null for any other value. */
 export function literalText(value: Json | undefined): string | null {
   if (!isObject(value)) return null
   const text = value[EDN_MARK]
   return typeof text === 'string' && Object.keys(value).length === 1 ? text : null
 }
 
-/** A value for a reader: as JSON, and a literal as its file wrote it, but for characters that move a cursor. */
+/**
+ * Formats a value as JSON for display. EDN literals appear as in their file, with control characters replaced by `?`.
+ */
 export function valueText(value: Json | undefined): string {
   if (Array.isArray(value)) return `[${value.map(valueText).join(',')}]`
   if (!isObject(value)) return JSON.stringify(value ?? null)
@@ -70,7 +72,7 @@ export function valueText(value: Json | undefined): string {
   return literalText(value)?.replace(/\p{Cc}/gu, '?') ?? `{${members.join(',')}}`
 }
 
-/** A key for a `Map`: two values have the same one exactly when `sameJson` calls them the same. */
+/** Returns a `Map` key. Two values have the same key exactly when they are equal by `sameJson`. */
 export function identityOf(value: Json | undefined): string | number {
   if (typeof value === 'number') return value
   if (Array.isArray(value)) return `[${value.map(identityOf).join(',')}]`
@@ -79,7 +81,7 @@ export function identityOf(value: Json | undefined): string | number {
   return `{${members.sort().join(',')}}`
 }
 
-/** A total order of values, for sorting: numbers by size, and all others after them. */
+/** Compares two values in a total order: numbers first, ascending, then all other values. */
 export function compareJson(a: Json, b: Json): number {
   const left = identityOf(a)
   const right = identityOf(b)

@@ -1,86 +1,88 @@
 import type { Json } from '../sim/model/json.ts'
 import type { Operation } from './history.ts'
 
-/** `begin` may be infinite: never. */
+/** An interval of positions in a history. An infinite `begin` means that the event never happens. */
 export interface Span {
   begin: number
   end: number
 }
 
 /**
- * A sequential object, as small as it can be said. States are plain JSON, so that an online check can be stored, cloned
- * and forked, and are never changed in place.
+ * The sequential specification of an object. States are immutable plain JSON, so that an online check can be stored,
+ * cloned and forked.
  */
 export interface Model<S extends Json = Json> {
   readonly init: S
   /**
-   * The state after `operation`, or undefined if it cannot happen in this state with the answer that it got. An absent
-   * answer (`result` undefined) may be any. Depends on `f`, `arg` and `result` alone.
+   * Returns the state after `operation`, or undefined if the operation cannot produce its result in `state`. An
+   * undefined `result` matches any response. Must depend only on the operation's `f`, `arg` and `result`.
    */
   step(state: S, operation: Operation): S | undefined
   equal(a: S, b: S): boolean
-  /** A 32-bit integer, the same for equal states. */
+  /** Returns a 32-bit integer that is the same for equal states. */
   hash(state: S): number
-  /** In words for a reader, e.g. `write 4` or `read 3`; an unanswered one says what was asked. */
+  /**
+   * Returns a short label such as `write 4` or `read 3`. For an operation without a result, describes only the request.
+   */
   describe(operation: Operation): string
   /**
-   * Operations of different partitions never affect each other, so each is checked alone (Herlihy and Wing's locality;
-   * Horn and Kroening's P-compositionality, 2015).
+   * Returns the operation's partition, usually its key. Operations in different partitions never affect each other, so
+   * each partition is checked separately (Herlihy and Wing's locality; Horn and Kroening's P-compositionality, 2015).
    */
   partition(operation: Operation): string
   /**
-   * Whether it changes no state, whichever it meets and whatever it answers. A write of the value already there is not
-   * such an operation.
+   * Returns whether the operation is read-only in every state and with any result. A write of the current value does
+   * not qualify.
    */
   pure(operation: Operation): boolean
   /**
-   * Whether it changes no state in which it can happen with the answer that it got, e.g. a compare-and-set that was
-   * refused. Absent: what is pure. So it may be put in order as soon as it fits. Not for an operation whose answer is
-   * still to come.
+   * Returns whether the operation is read-only given its result: it changes no state in which that result is possible.
+   * A rejected compare-and-set is an example. Such an operation can be linearized as soon as it matches the state.
+   * Defaults to `pure`. Must not be called for a pending operation.
    */
   still?(operation: Operation): boolean
   /**
-   * The state that it leaves behind if it changes anything, where that depends on the operation alone, e.g. what a
-   * write wrote. `always`: it leaves that state in any case; a compare-and-set without an answer may have been refused.
-   * Undefined for all other operations.
+   * Returns the state that the operation sets, if that depends only on the operation, such as the value of a write.
+   * Returns undefined otherwise. `always` is true if the operation certainly sets the state, and false if it may change
+   * nothing, like a compare-and-set without a result.
    */
   sets?(operation: Operation): { state: S; always: boolean } | undefined
   /**
-   * Whether `state` can never lead to one in which `read` (an operation that is still, with an answer) is possible,
-   * whatever comes between but operations that `sets` knows. A sound no is enough: this prunes a search, and absent it
-   * prunes nothing. E.g. a text that only grows and already differs from the answer.
+   * Returns true if `state` cannot lead to a state that satisfies `read` (a read-only operation with a result), except
+   * through an operation for which `sets` is defined. An example is an append-only string that is not a prefix of the
+   * result. This only prunes the search, so it is always safe to return false or to omit the method.
    */
   hopeless?(state: S, read: Operation): boolean
   /**
-   * What else must have happened, unseen, for an answer to be possible in a state in which it is not; null where
-   * nothing simple would do. E.g. a write of 3 for a read of 3. So a judge can go on after a break: what one fault left
-   * behind is not told again.
+   * Returns an unobserved operation that would make the result of `operation` possible in `state`, such as a write of 3
+   * for a read of 3. Returns null if there is no simple one. The online check uses it to continue after a violation
+   * without reporting the effects of the same fault again.
    */
   amend?(state: S, operation: Operation): Pick<Operation, 'f' | 'arg'> | null
   /**
-   * True when all but operations that are still can happen in every state, and all that `sets` knows set always. So a
-   * state of which nothing is ever read again may be any. Not said of changes that answer what they found.
+   * True if every operation that is not read-only is possible in every state, and `sets` always reports `always`.
+   * States that are never read again are then interchangeable. Does not cover updates that return the previous value.
    */
   readonly total?: boolean
   /**
-   * For each of all operations of a partition the span, in positions of the history, in which an answer shows its place
-   * in the order, where one does: one whose span ends before another's begins comes before that one. E.g. what left a
-   * queue first was put in first. `from`: the states in which the object may have been at the start.
+   * Takes all operations of a partition and returns, for each, the interval in which a response reveals its place in
+   * the order, or null. An operation must be linearized before another if its interval ends before the other's begins.
+   * For example, the item that left a FIFO queue first was enqueued first. `from` lists the possible initial states.
    */
   spans?(operations: readonly Operation[], from: readonly S[]): readonly (Span | null)[]
 }
 
-/** A model by name: what a history file may say of it. */
+/** An entry of the model registry: creates the model and validates what a history file says about it. */
 export interface ModelKind {
   title: string
-  /** What `init` stands for when a file does not say. */
+  /** The default `init` for a file that gives none. */
   usualInit: Json
-  /** The model from its first state. Throws nothing: `init` was checked before. */
+  /** Creates the model with an initial state. Does not throw: `init` must already have been validated. */
   make(init: Json): Model
-  /** What the `arg` of an operation stands for when a file does not say. Absent: null. */
+  /** Returns the default `arg` for an operation that gives none. Without this method, the default is null. */
   usualArg?(operation: Operation): Json
-  /** What `init` should have been, or null if it is right. */
+  /** Returns an error message if `init` is invalid, otherwise null. */
   refuseInit(init: Json): string | null
-  /** What `f`, `arg` or `result` should have been, in words, or null if they are right. */
+  /** Returns an error message if the operation is invalid for this model, otherwise null. */
   refuse(operation: Pick<Operation, 'f' | 'arg' | 'result' | 'status' | 'key'>): string | null
 }

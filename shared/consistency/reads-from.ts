@@ -2,26 +2,27 @@ import { OPEN } from './registers.ts'
 import type { Registers } from './registers.ts'
 import type { Meter } from './verdict.ts'
 
-/** For each access: the write that it read, `INITIAL`, or `OPEN`; writes are `OPEN`. */
+/** For each operation, the index of the write that it read from, `INITIAL` or `OPEN`. Writes are always `OPEN`. */
 export type ReadsFrom = Int32Array
 
-/** The reads of which it is clear what they read; all others are open. */
+/** Assigns the reads that have exactly one candidate write, and leaves the others `OPEN`. */
 export function certainReads({ sources }: Registers): ReadsFrom {
   return Int32Array.from(sources, from => (from.length === 1 ? from[0]! : OPEN))
 }
 
-/** Every read with its likeliest write. */
+/** Assigns every read to its most likely write. */
 export function likelyReads({ sources }: Registers): ReadsFrom {
   return Int32Array.from(sources, from => from[0] ?? OPEN)
 }
 
 /**
- * Whether equal values can be told apart such that nothing breaks: tries to give each read of `reads` one of the writes
- * that it may have read. `breaks` says whether what is given so far breaks already, open reads left out, and takes from
- * the meter what it costs; more reads given never mend it, so such a branch is left. For the same reason many reads can
- * be given their likeliest write before one look, twice as many after each look that finds nothing: a break is then
- * narrowed down by halves, and what is tried is the same as one by one. Takes exponential time at worst: the meter ends
- * it.
+ * Searches by backtracking for an assignment of `reads` to their candidate writes that causes no violation. Modifies
+ * `given`. Takes exponential time at worst, bounded by the meter.
+ *
+ * `breaks` returns whether a partial assignment is already a violation, ignoring unassigned reads, and charges its own
+ * cost to the meter. Assigning more reads never removes a violation, so such a branch is pruned. For the same reason,
+ * reads can be assigned in batches: the batch size doubles after each success and halves to locate a violation. The
+ * search explores the same assignments as it would one read at a time.
  */
 export function assignReads(
   { sources }: Registers,
@@ -33,8 +34,7 @@ export function assignReads(
   const broken = breaks(given)
   if (!meter.step()) return 'unknown'
   if (broken) return 'violated'
-  // Which of its writes each read tries next: a stack of its own, since a history may have more reads than calls may
-  // nest.
+  // The candidate that each read tries next. An explicit stack, because recursion could overflow on a long history.
   const next = reads.map(() => 0)
   let at = 0
   for (let stride = 1; at < reads.length;) {

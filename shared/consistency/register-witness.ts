@@ -7,8 +7,8 @@ import { models } from './models/index.ts'
 import { register } from './models/register.ts'
 
 /**
- * The fewest operations of registers found that still break a check, in the order of their calls. `before`: what the
- * check keeps in order whatever happens.
+ * Returns the smallest set of register operations found that still violates a check, in call order. `before` is the
+ * order that the check always enforces.
  */
 export function fewest(
   { model: { type, init } }: History,

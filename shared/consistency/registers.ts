@@ -4,53 +4,54 @@ import type { History, Operation } from './history.ts'
 import { Numbering } from './linearizable/numbering.ts'
 import { answersOld } from './models/replaced.ts'
 
-/** What a read is said to have read before any write: the value at the start. */
+/** The reads-from source of a read that returned the initial value. */
 export const INITIAL = -1
-/** A read that no write was found for yet; it says nothing. */
+/** The reads-from source of a read that is not assigned yet. Such a read imposes no constraint. */
 export const OPEN = -2
 
 const READS: readonly string[] = ['read', 'get']
 const WRITES: readonly string[] = ['write', 'put']
 
 export const isRead = (operation: Operation): boolean => READS.includes(operation.f)
-/** The object that an operation is on. */
+/** Returns the operation's key, or an empty string in a single-object history. */
 export const keyOf = (operation: Operation): string => operation.key ?? ''
-/** The value written, or the value that was read. */
+/** Returns the value written or read. */
 export const valueOf = (operation: Operation): Json | undefined =>
   isRead(operation) ? operation.result : operation.arg
 
 /**
- * A history of registers as the checks see it that reason by "who read from whom": causal consistency and session
- * guarantees. An access is a number, its place in `operations`.
+ * A register history prepared for the checks that use the reads-from relation: causal consistency and the session
+ * guarantees. Operations are identified by their index in `operations`.
  *
- * What is left out says nothing: operations that failed, reads without an answer, and unanswered writes of values that
- * nobody read. (Nothing comes after such a write: its client does not wait for it, and nobody saw it. So it takes part
- * in no contradiction.)
+ * It omits operations that impose no constraint: failed operations, reads without a result, and indeterminate writes of
+ * values that were never read. Such a write precedes nothing, because its client did not wait for it and no client saw
+ * it, so it cannot be part of a violation.
  */
 export interface Registers {
-  /** In the order of their calls. */
+  /** In call order. */
   operations: readonly Operation[]
-  /** Which object each is on, as a number from 0. */
+  /** The object of each operation, numbered from 0. */
   keys: readonly number[]
   /**
-   * For each read, the writes that it may have read, the likeliest first; `INITIAL` among them where the value fits.
-   * Empty for writes.
+   * For each read, the writes that it may have read from, most likely first. Includes `INITIAL` if the read returned
+   * the initial value. Empty for writes.
    */
   sources: readonly (readonly number[])[]
   /**
-   * The answered accesses of each client, in its order; and each unanswered write by itself, since nothing comes after
-   * it.
+   * Chains in program order: one for each client's completed operations, and one for each indeterminate write, since
+   * such a write precedes nothing.
    */
   lanes: readonly (readonly number[])[]
   /**
-   * For each lane, the answered access after which it begins: for an unanswered write the last one before it of its
-   * client; else -1.
+   * For each chain, the operation that precedes it. For an indeterminate write this is its client's previous completed
+   * operation, if any. Otherwise -1.
    */
   after: readonly number[]
 }
 
 /**
- * Why `what` cannot be checked, or null when it can: every operation that may have happened reads or writes a register.
+ * Returns why the property named `what` cannot be checked on this history. Returns null if every operation that may
+ * have taken effect is a plain register read or write.
  */
 export function refuseRegisters(history: History, what: string): string | null {
   const swap = history.operations.find(answersOld)
@@ -66,8 +67,8 @@ export function refuseRegisters(history: History, what: string): string | null {
 }
 
 /**
- * Reads registers from operations; `refuseRegisters` was asked before. Near linear time, unless many writes have the
- * same value.
+ * Prepares a history that `refuseRegisters` has accepted. Takes near-linear time unless many writes have the same
+ * value.
  */
 export function registersOf(history: Pick<History, 'operations' | 'model'>): Registers {
   const values = new Numbering()
@@ -96,7 +97,7 @@ export function registersOf(history: Pick<History, 'operations' | 'model'>): Reg
   const sources = operations.map(one => {
     if (!isRead(one)) return []
     const writes = writers.get(place(one)) ?? []
-    // Most likely it read the newest of the writes called before it was answered.
+    // The most likely source is the latest write that was called before the read returned.
     const before = writes.filter(at => operations[at]!.call < one.ret!).reverse()
     const later = writes.filter(at => operations[at]!.call > one.ret!)
     return [...before, ...(numberOf(one.result as Json) === initial ? [INITIAL] : []), ...later]

@@ -19,14 +19,11 @@ import { tellClients } from './tell.ts'
 import { spendOf } from './verdict.ts'
 import type { Budget, Check, Spend, Verdict, Witness } from './verdict.ts'
 
-/** Steps for a quick look, of which there may be one for each partition and a few more. */
+/** Step budget of a quick check. There can be one per partition, and a few more. */
 const STEPS_QUICK = 200_000
-/** Steps to find out what follows from who read from whom. */
+/** Step budget for deriving constraints from the reads-from relation. */
 const STEPS_REASONS = 2_000_000
-/**
- * Steps for one question of those that make a witness smaller, and for all of them. Beyond, the witness stays as small
- * as it is by then.
- */
+/** Step budgets for minimising a witness: per candidate, and in total. Minimisation stops when the total is used up. */
 const STEPS_QUESTION = 20_000
 const STEPS_QUESTIONS = 2_000_000
 
@@ -46,8 +43,8 @@ function breaksOf({ model, budget }: Case): (operations: readonly Operation[]) =
 }
 
 /**
- * The witness of operations that break, few if what is wrong is known. If they turn out to be of one partition, it is
- * told as a break of one object.
+ * Builds a witness from operations that violate sequential consistency. The caller passes only a few if it knows the
+ * cause. If the minimised operations are all in one partition, they are explained as a single-object anomaly.
  */
 function witness(here: Case, operations: readonly Operation[]): Witness {
   const {
@@ -59,7 +56,7 @@ function witness(here: Case, operations: readonly Operation[]): Witness {
   } = here
   const breaks = breaksOf(here)
   let few = relax(operations, breaks, rules)
-  // One that cannot help may only show as such when others have gone, and then more can be relaxed.
+  // An operation may become useless only after others are removed, and dropping it can allow further relaxation.
   for (let next = rules.helpful(few); next.length < few.length; next = rules.helpful(few))
     few = relax(next, breaks, rules)
   few = few.toSorted((a, b) => a.call - b.call)
@@ -90,9 +87,9 @@ function witness(here: Case, operations: readonly Operation[]): Witness {
 }
 
 /**
- * What follows from who read from whom, if that is a break of any one order; null if it is none, which proves nothing,
- * or if not all are registers. Of that and of a break of causal convergence, which is one too, the one that rests on
- * fewer operations.
+ * Returns a violation if the reads-from relation rules out every total order. Returns null if it does not, which proves
+ * nothing, or if this is not a register history. A violation of causal convergence also violates sequential
+ * consistency, and is returned instead if it involves fewer operations.
  */
 function againstCausality({ history, spend }: Case): { registers: Registers; found: CausalBreak } | null {
   if (refuseRegisters(history, 'Causality') !== null) return null
@@ -107,7 +104,10 @@ function againstCausality({ history, spend }: Case): { registers: Registers; fou
     : one
 }
 
-/** Whether time keeps each client's own order. It does not where an answer and the next call have one time. */
+/**
+ * Returns whether real-time order implies program order. It does not if a response and the client's next call have the
+ * same time.
+ */
 const timeKeepsClients = (operations: readonly Operation[]): boolean =>
   [...grouped(operations, ({ client }) => client).values()].every(own =>
     own.every((one, at) => one.status !== 'ok' || at + 1 === own.length || inTime(one, own[at + 1]!)),
@@ -122,7 +122,7 @@ function run(history: History, budget: Budget): Verdict {
   const spend = spendOf(budget)
   const helpful = rules.helpful(history.operations.filter(({ status }) => status !== 'fail'))
   const here: Case = { history: { ...history, operations: helpful }, model, rules, budget, spend }
-  // What is linearizable key by key is so as a whole (Herlihy and Wing's theorem 1), and so sequential.
+  // If every key is linearizable, so is the history (Herlihy and Wing, theorem 1), which makes it sequential.
   const suspects = [...grouped(helpful, one => model.partition(one)).values()].filter(
     some => spend(STEPS_QUICK, meter => decide(type, model, some, meter).outcome) !== 'fine',
   )
@@ -140,13 +140,16 @@ function run(history: History, budget: Budget): Verdict {
 }
 
 /**
- * Sequential consistency (Lamport, "How to make a multiprocessor computer that correctly executes multiprocess
- * programs", 1979), for every model. It is about all objects together: two that are each sequentially consistent may
- * not be so together, unlike linearizability, so there is one order for all keys. Time does not count, but each
- * client's own order does: a client does one operation at a time, or goes on without an answer. An unanswered operation
- * comes after what its client did before, not before what it does later, and may never happen. Whether some order
- * exists is searched for within the budget, after quicker looks: at linearizability, which is more; at what follows
- * from who read from whom, and at each key alone, which are less. A witness is made smaller as for linearizability.
+ * Sequential consistency for any model (Lamport, "How to make a multiprocessor computer that correctly executes
+ * multiprocess programs", 1979). Unlike linearizability it is not compositional, so the check looks for one order
+ * across all keys.
+ *
+ * The order must respect program order but not real time. A client runs one operation at a time, or moves on without a
+ * response. An indeterminate operation follows its client's earlier operations, does not precede the later ones, and
+ * may never take effect.
+ *
+ * Cheaper checks run before the full search: linearizability, which is sufficient, then the reads-from constraints and
+ * each key on its own, which are necessary. Witnesses are minimised as for linearizability.
  */
 export const sequential: Check = {
   title: 'Sequential consistency',

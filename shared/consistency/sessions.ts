@@ -12,8 +12,8 @@ import { Meter } from './verdict.ts'
 import type { Budget, Check, Edge, Verdict, Witness } from './verdict.ts'
 
 /**
- * The accesses that a break is about, and the writes that were read. Only a break that needed no guess is so small; of
- * others all.
+ * Returns the operations involved in a violation, including the writes that were read. Returns all operations if the
+ * violation was found by trying every reads-from assignment.
  */
 function suspectsOf({ operations }: Registers, found: SessionBreak): readonly Operation[] {
   switch (found.kind) {
@@ -28,11 +28,12 @@ function suspectsOf({ operations }: Registers, found: SessionBreak): readonly Op
   }
 }
 
-/** A guarantee as a label for an arrow, e.g. `read your writes`. */
+/** Returns an edge's session guarantee as a label, such as `read your writes`. */
 const labelOf = ({ guarantee }: VersionEdge): string => guarantee.replaceAll('-', ' ')
 
 /**
- * The circle as reasons between operations. The initial value is no operation: there the read that saw it stands in.
+ * Converts a cycle of versions to edges between operations. The initial value has no write, so the read that returned
+ * it takes its place.
  */
 function reasonsOf({ operations }: Registers, found: SessionBreak): Edge[] {
   if (found.kind !== 'circle') return []
@@ -61,8 +62,8 @@ function witnessOf(
 ): Witness {
   const { init } = history.model
   const look = (some: readonly Operation[]) => decideSessions(some, init, chosen, meter)
-  // Each guarantee by itself allows some reads of what the client writes only later, so nothing rules a write out
-  // beforehand.
+  // Assume no order between operations: each guarantee on its own allows some reads of a value that the client writes
+  // only later, so no write can be ruled out in advance.
   const suspects = suspectsOf(whole.registers, whole.found)
   const few = fewest(
     history,
@@ -71,7 +72,7 @@ function witnessOf(
     some => look(some).verdict === 'violated',
   )
   const again = look(few)
-  // A budget that ends here leaves what was found first: larger, and as true.
+  // If the budget runs out here, fall back to the original violation, which is larger but equally valid.
   const { operations, registers, found } =
     again.verdict === 'violated' ? { ...again, operations: few } : { ...whole, operations: suspects }
   return {
@@ -116,30 +117,29 @@ function check(
 const UNKNOWN_WHY = 'Many writes have equal values, and the budget ended before all ways to tell them apart were tried.'
 
 /**
- * The session guarantees of Terry and others (1994), for histories of registers: `read` and `write`, or `get` and
- * `put`. For other operations the verdict is `unknown`, which says so. A history keeps a guarantee when there is, for
- * each object, some order of all versions (its writes, with the initial value before them) such that within each
- * session, which is one client:
- * - read your writes: a write w before a read means w <= the version read;
- * - monotonic reads: a read before a read means the version of the first <= that of the second;
- * - monotonic writes: a write before a write means the first < the second;
- * - writes follow reads: a read before a write means the version read < the write. So to read what the same client
- *   writes only later breaks it: no store
- *   can show what was not written yet. (Linearizability and all causal checks forbid it too; the other three guarantees
- *   say nothing of it.)
+ * The session guarantees of Terry et al. (1994), for register histories: `read` and `write`, or `get` and `put`. Other
+ * operations give the verdict `unknown`.
  *
- * The order is one for all clients, as with a store whose copies converge; so two clients that see two writes in
- * different orders break monotonic reads, although causal memory allows that. A client alone hardly ever breaks
- * anything: what one session says of an order is refuted by what others say. Monotonic writes alone can never be
- * refuted: it orders the writes of each client as that client made them, and such orders of different clients always
- * fit together. It takes a reader that saw two of them the other way round, whose own guarantee is monotonic reads or
- * read your writes. That is why there is `sessions`, all four together: it finds the circles that lead through several
- * clients, such as "c1 wrote 1 and then 2, c2 read 2 and then 1".
+ * A session is one client. A history satisfies a guarantee if each object has an order of its versions (the initial
+ * value, then its writes) such that within every session:
+ * - Read your writes: if a write w precedes a read, then w <= the version read.
+ * - Monotonic reads: if a read precedes another, then the version of the first <= that of the second.
+ * - Monotonic writes: if a write precedes another, then the first < the second.
+ * - Writes follow reads: if a read precedes a write, then the version read < the write. This forbids reading a value
+ *   that the same client writes only later. So do linearizability and all causal checks, but not the other three
+ *   guarantees.
  *
- * A read of what nobody wrote breaks each of them. An unanswered write comes after what its client did before, and
- * before nothing: nobody waited for it. If values are equal, a history is fine when some way to tell them apart is: a
- * search, until the budget ends. Where they differ linear, but for reads of own writes that were overwritten long
- * before, by which `read-your-writes` alone is quadratic at worst.
+ * All clients share the version order, as in a store whose replicas converge. Two clients that see two writes in
+ * opposite orders therefore violate monotonic reads, although causal memory allows it. A single session rarely shows a
+ * violation: most are conflicts between the orders that several sessions imply. Monotonic writes alone implies no such
+ * conflict, because the write orders of different clients can always be merged. It also takes a client that saw two of
+ * the writes in reverse order, under monotonic reads or read your writes. The check `sessions` therefore combines all
+ * four guarantees, and finds cycles through several clients such as "c1 wrote 1 and then 2, c2 read 2 and then 1".
+ *
+ * A read of a value that was never written violates every guarantee. An indeterminate write follows its client's
+ * earlier operations and precedes nothing, because the client did not wait for it. If writes have equal values, the
+ * check searches for a valid reads-from assignment until the budget runs out. With distinct values it takes linear
+ * time, except that `read-your-writes` alone is quadratic at worst when clients read their own long-overwritten writes.
  */
 export const sessionChecks = {
   'read-your-writes': check(

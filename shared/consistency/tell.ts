@@ -4,25 +4,25 @@ import { valueOf } from './registers.ts'
 
 const LISTED_MAX = 8
 
-/** Who did what, e.g. `client 3 read 4 from x`. */
+/** Describes an operation with its client, such as `client 3 read 4 from x`. */
 export const tell = (operation: Operation): string => didWords(operation, plainWords)
 
-/** What was done, e.g. `read 4 from x`. */
+/** Describes an operation without its client, such as `read 4 from x`. */
 export const tellDone = (operation: Operation): string => didWords(operation, { client: () => '' }).slice(1)
 
-/** The value written or read. */
+/** Formats the value written or read. */
 export const tellValue = (operation: Operation): string => valueWords(valueOf(operation))
 
-/** A write as a thing, e.g. `the 4 of client 3`. */
+/** Describes a write as a noun phrase, such as `the 4 of client 3`. */
 export const tellWrite = (operation: Operation): string =>
   `the ${tellValue(operation)} of ${plainWords.client(operation.client)}`
 
-/** The object, after a word such as `of`; nothing in a history of one object. */
+/** Formats the operation's key after a preposition such as `of`. Returns an empty string in a single-object history. */
 export const objectOf = (operation: Operation, word: string): string => place(word, operation)
 
 /**
- * Operations in a row, those of one client after each other together: `client 1 wrote 2 to x and then wrote 3 to y;
- * client 2 read 3 from y`.
+ * Describes a sequence of operations, joining consecutive ones of the same client: `client 1 wrote 2 to x and then
+ * wrote 3 to y; client 2 read 3 from y`.
  */
 export function tellRow(operations: readonly Operation[]): string {
   return operations
@@ -37,12 +37,12 @@ export function tellRow(operations: readonly Operation[]): string {
     .join('')
 }
 
-/** What each client did, in its order; of long lists the first operations. */
+/** Describes the operations client by client, in program order. Truncates long lists. */
 export function tellClients(operations: readonly Operation[]): string {
   const told = operations.slice(0, LISTED_MAX)
   const more = operations.length - told.length
   const clients = [...new Set(told.map(({ client }) => client))]
-  // An unanswered operation comes before nothing: "and then" would say too much.
+  // An indeterminate operation precedes nothing, so joining it with "and then" would imply an order.
   const rows = clients.flatMap(client => {
     const own = told.filter(one => one.client === client)
     return [

@@ -2,15 +2,15 @@ import type { Json } from '../sim/model/json.ts'
 import type { History, Operation } from './history.ts'
 
 /**
- * What a check may spend. `steps`: units of search, so that the same history gets the same verdict everywhere. `spent`:
- * the caller's own reason to stop, such as time; asked now and then.
+ * The limits of a check. `steps` counts search steps, so that a history gets the same verdict on every machine. `spent`
+ * is polled periodically and lets the caller stop for its own reasons, such as a timeout.
  */
 export interface Budget {
   steps: number
   spent?(): boolean
 }
 
-/** Enough for any history of a class, and a bound for those of strangers. */
+/** The default step budget. It suffices for any history from a class, and bounds the work on untrusted ones. */
 export const STEPS_USUAL = 20_000_000
 
 /** Counts down a budget. */
@@ -21,7 +21,7 @@ export class Meter {
     this.budget = budget
     this.left = budget.steps
   }
-  /** Takes one step; false when the budget is spent, from then on for ever. */
+  /** Consumes one step. Returns false once the budget is exhausted, and on every later call. */
   step(): boolean {
     if (this.left <= 0) return false
     this.left--
@@ -29,8 +29,8 @@ export class Meter {
     return this.left > 0
   }
   /**
-   * Takes so many steps at once: for work that is done in one go, counted so that a step costs about the same
-   * everywhere.
+   * Like `step`, but consumes several steps. Callers charge bulk work with it, so that a step represents about the same
+   * cost everywhere.
    */
   take(steps: number): boolean {
     if (this.left <= 0) return false
@@ -39,15 +39,15 @@ export class Meter {
     if (Math.floor(before / 1024) !== Math.floor(this.left / 1024) && this.budget.spent?.() === true) this.left = 0
     return this.left > 0
   }
-  /** Steps taken; all of them once the budget is spent, for whatever reason. */
+  /** The number of steps consumed. Equals the whole budget once that is exhausted, even if `spent` ended it. */
   get used(): number {
     return this.budget.steps - this.left
   }
 }
 
 /**
- * Hands a look a meter of at most so many steps, as long as any are left of a budget for many looks. Returns what it
- * saw.
+ * Runs `look` with a meter of at most `steps` steps, charges the steps used to a shared budget, and returns the result
+ * of `look`.
  */
 export type Spend = <T>(steps: number, look: (meter: Meter) => T) => T
 
@@ -61,9 +61,7 @@ export function spendOf(budget: Budget): Spend {
   }
 }
 
-/**
- * Why an operation comes before another in a witness that is a cycle: `why` completes `1 before 2: ...` in a few words.
- */
+/** An edge of a cycle in a witness, between operation ids. `why` is a short phrase that completes `1 before 2: ...`. */
 export interface Edge {
   from: number
   to: number
@@ -71,31 +69,33 @@ export interface Edge {
 }
 
 /**
- * The smallest set of operations found that still breaks the check, from each of the states `from`. Made smaller by
- * relaxing: a read is dropped, a write is turned into one that may happen at any time after its call, or never
- * (`status: 'info'`), and left out if it can then explain nothing. What was over early may be replaced by all the
- * states that it can have led to (`from`). So whatever explains the history would explain the witness too.
+ * The smallest set of operations found that still violates the check from every state in `from`.
+ *
+ * It is obtained by relaxing the history. Reads are dropped. Writes are made indeterminate (`status: 'info'`), and
+ * dropped if they then cannot explain any response. A prefix of the history may be replaced by all the states that it
+ * can lead to (`from`). Any order that explains the history would therefore also explain the witness.
  */
 export interface Witness {
-  /** In the order of their calls, relaxed ones included; failed ones only after `withFailed`. */
+  /** In call order, including relaxed operations. Only `withFailed` adds failed ones. */
   operations: readonly Operation[]
-  /** Which partition they are of; null for all. */
+  /** The partition of the operations, or null if the witness is not confined to one. */
   partition: string | null
-  /** The states in which the object may have been before them. */
+  /** The possible states of the object before these operations. */
   from: readonly Json[]
-  /**
-   * Where the check orders operations by reasons: the reasons that lead round in a circle, in order. Empty for others.
-   */
+  /** The edges of the cycle in order, if the check found a cycle of ordering constraints. Otherwise empty. */
   edges: readonly Edge[]
-  /** Which sort of break it is, e.g. `stale-read`: what the sentence says, to be checked again. */
+  /**
+   * The name of the anomaly that `sentence` describes, such as `stale-read`. It allows the explanation to be verified.
+   */
   shape: string
-  /** Says what is wrong, with these operations' clients, values and times; true of the witness alone. */
+  /** An explanation of the violation with clients, values and times. It follows from the witness alone. */
   sentence: string
 }
 
 /**
- * At most `max` operations of a witness to show, each with its number in it from 1. Of too many the unanswered ones are
- * left out first: a set that lost one element has an unanswered add in its witness for each of the others.
+ * Returns at most `max` operations of a witness for display, each with its 1-based position. If there are more than
+ * `max`, omits the indeterminate ones: the witness for a set that lost one element has an indeterminate add for every
+ * other element.
  */
 export function foremost<T extends Pick<Operation, 'status'>>(
   operations: readonly T[],
@@ -107,24 +107,24 @@ export function foremost<T extends Pick<Operation, 'status'>>(
     .slice(0, max)
 }
 
-/** A search that passes its budget says so, and never says `fine`. */
+/** The result of a check. A search that exhausts its budget reports `unknown`, never `fine`. */
 export type Verdict =
   | { verdict: 'fine' }
   | { verdict: 'violated'; witness: Witness }
   | { verdict: 'unknown'; why: string }
 
-/** A check of whole histories: one file, and one line in the registry `checks`. */
+/** A consistency check of complete histories. Each one is registered in `checks`. */
 export interface Check {
   title: string
-  /** What holds, in words. */
+  /** A one-sentence statement of the property. */
   words: string
   /**
-   * Every operation fits the model: who reads a history from outside has refused it otherwise. `unknown` also when the
-   * check does not apply to such histories, which is said.
+   * Checks a history. Every operation must be valid for the model, so the caller must validate external histories
+   * first. Also returns `unknown`, with the reason, if the check does not apply to this kind of history.
    */
   run(history: History, budget: Budget): Verdict
-  /** Which concept of the lesson it is about. */
+  /** The course concept that the check illustrates. */
   concept: string
-  /** The rule that would have prevented a break. */
+  /** The rule that would have prevented a violation. */
   prevention: string
 }

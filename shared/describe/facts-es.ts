@@ -6,7 +6,7 @@ import * as refusals from './refusals-es.ts'
 
 const to = (customer: string): string => customer.replace(/^el /, 'al ')
 
-/** The general words for facts, in Spanish. */
+/** The generic Spanish text for facts. */
 const spanish: FactCatalogue = {
   lost: {
     loss: 'se perdió por el camino',
@@ -64,5 +64,5 @@ const spanish: FactCatalogue = {
   secondCopy: 'Es una segunda copia.',
 }
 
-/** Facts in Spanish. */
+/** Describes facts in Spanish. */
 export const { factWords, breachSentence, faultTitle } = tellingIn(spanish, inSpanish, refusals)

@@ -11,9 +11,12 @@ import { capital, secondsText } from '../i18n/format.ts'
 import * as refusals from './refusals.ts'
 import type { Refusing } from './refusals.ts'
 
-/** Facts as sentences, for whoever may see the whole cluster: the replay, the cockpit, the command line. */
+/**
+ * Describes facts as sentences, for views that may show the whole cluster: the replay, the instructor view and the
+ * command line.
+ */
 
-/** A body of plain JSON as words: `stamp parcel 1004`. */
+/** Formats a JSON body as its kind followed by field names and values, e.g. `stamp parcel 1004`. */
 export function bodyWords(body: { readonly kind: string }): string {
   const fields = Object.entries(body)
     .filter(([name]) => name !== 'kind')
@@ -42,7 +45,7 @@ const held: { readonly [R in FactOf<'held'>['why']]: string } = {
   overtaken: 'waits to be overtaken',
 }
 
-/** The general words for facts, in English; another language is a catalogue of the same shape. */
+/** The generic English text for facts. Other languages provide a catalogue of the same shape. */
 const english = {
   lost,
   held,
@@ -94,19 +97,19 @@ const english = {
 }
 export type FactCatalogue = Words<typeof english>
 
-/** How facts are told in one language, with the titles and sentences of a registry of faults in the same. */
+/** Formatters for facts in one language. */
 export interface Telling {
-  /** What happened, in one sentence: the mission's own words, or the general ones. */
+  /** Describes a fact with the mission's own text if it has any, otherwise with the generic text. */
   factWords(fact: Fact, scenario: Scenario, breach?: FactOf<'breached'>): string
-  /** The sentence that explains a breach, with the names of the round. */
+  /** Explains a violation, using the values recorded in the fact. */
   breachSentence(fact: Pick<FactOf<'breached'>, 'claim' | 'values'>, scenario: Scenario): string
-  /** The name of a kind of fault, as on the palette. */
+  /** Returns the title of a fault type, as shown in the fault palette. */
   faultTitle(type: string): string
 }
 
 const messageName = (scenario: Scenario, body: { readonly kind: string }): string =>
   (scenario.messages as { readonly [kind: string]: { name: string } | undefined })[body.kind]?.name ?? body.kind
-/** Numbers of the whole cluster, each by its name. */
+/** Formats cluster-wide parameters as a list of labels and values. */
 const chosenWords = (values: FactOf<'chosen'>['values'], { choices }: Scenario): string =>
   Object.entries(values)
     .map(([name, value]) => `${choices?.[name]?.label ?? name} ${value}`)
@@ -114,7 +117,7 @@ const chosenWords = (values: FactOf<'chosen'>['values'], { choices }: Scenario):
 const operationWords = (scenario: Scenario, operation: FactOf<'requested'>['operation']): string =>
   scenario.tellOperation?.(operation as never) ?? bodyWords(operation)
 
-/** Facts in the words of a catalogue, with the faults and the refusals in the same language. */
+/** Creates the formatters for a catalogue. `registry` and `refusing` must be in the same language. */
 export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusing: Refusing): Telling {
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
@@ -123,7 +126,7 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ??
     words.faultBegins(type)
-  /** It was asked before, while the node stood still or was busy, where something else made it come up now. */
+  /** A request with a cause arrived earlier, while the node was paused or busy, and is only being handled now. */
   const requested = ({ node, customer, because, hop, operation }: FactOf<'requested'>, scenario: Scenario): string =>
     because.length > 0
       ? words.takesUp(node, words.customer(customer), operationWords(scenario, operation))

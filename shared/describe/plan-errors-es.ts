@@ -39,7 +39,6 @@ const found: PlanErrorWords['found'] = {
   something: () => 'eso',
 }
 
-/** What is wrong with a plan, in Spanish. */
 const spanish: PlanErrorWords = {
   expected,
   found,
@@ -62,5 +61,5 @@ const spanish: PlanErrorWords = {
   },
 }
 
-/** The same in a sentence. */
+/** Formats a fault plan error in Spanish. */
 export const planErrorWords = (error: PlanError): string => sentenceIn(spanish.errors, error) ?? ''

@@ -3,9 +3,9 @@ import type { Found, PlanError, PlanExpected } from '../chaos/plan-errors.ts'
 import type { FaultRefusal, Sentences } from '../sim/model/refusals.ts'
 import { english as refusals, faultRefusalWords, sentenceIn } from './refusals.ts'
 
-/** What is wrong with a plan, in words. */
+/** Formats the validation errors of fault plans. */
 
-/** The words for errors of plans in one language. A code without its sentence does not compile. */
+/** The text of fault plan errors in one language. A missing error code is a compile error. */
 export interface PlanErrorWords {
   expected: Sentences<PlanExpected>
   found: Sentences<Exclude<Found, { code: 'nothing' }>>
@@ -47,7 +47,7 @@ const found: PlanErrorWords['found'] = {
   something: () => 'that',
 }
 
-/** What a field of a plan must do or be, after `must`. */
+/** Describes the requirement on a field, as a phrase that follows "must". */
 export const expectedWords = (what: PlanExpected): string => sentenceIn(expected, what) ?? ''
 
 const english: PlanErrorWords = {
@@ -71,5 +71,5 @@ const english: PlanErrorWords = {
   },
 }
 
-/** What is wrong with a plan, in a sentence that begins with the path of the field. */
+/** Formats a fault plan error in English. An error about a field begins with the field's path. */
 export const planErrorWords = (error: PlanError): string => sentenceIn(english.errors, error) ?? ''

@@ -5,9 +5,9 @@ import type { PlanCondition, PlanStep } from '../sim/model/plan.ts'
 import type { Json } from '../sim/model/types.ts'
 import { capital, inSeconds } from '../i18n/format.ts'
 
-/** A chaos plan in words, before anybody knows who leads and whom chance takes. */
+/** Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved. */
 
-/** What each word for nodes means, in words. */
+/** The description of each symbolic target. */
 export const targetWords: { readonly [W in TargetWord]: string } = {
   leader: 'the leader',
   others: 'the others',
@@ -29,7 +29,7 @@ export const targetWords: { readonly [W in TargetWord]: string } = {
 const told = (value: Json): Json =>
   Array.isArray(value) ? (value as readonly Json[]).map(told) : isTargetWord(value) ? targetWords[value] : value
 
-/** What a step does, in the sentence of its fault. */
+/** Describes a step, using the sentence that its fault type defines. */
 export function stepSentence(step: PlanStep): string {
   if (step.do === 'halt') return 'All faults end.'
   const fault = Object.hasOwn(registry, step.type) ? registry[step.type] : undefined
@@ -40,7 +40,7 @@ export function stepSentence(step: PlanStep): string {
       )
 }
 
-/** What a step waits for, e.g. `when somebody has led for 10 s`. */
+/** Describes the condition that a step waits for, e.g. `when somebody has led for 10 s`. */
 export function conditionWords(when: PlanCondition): string {
   switch (when.kind) {
     case 'leader':

@@ -1,7 +1,7 @@
 import { refusingIn, sentenceIn } from './refusals.ts'
 import type { RefusalWords } from './refusals.ts'
 
-/** Units that are words. */
+/** Translations of units that are words and not symbols. */
 const units: { readonly [unit: string]: string } = { messages: 'mensajes' }
 
 const expected: RefusalWords['expected'] = {
@@ -15,7 +15,7 @@ const expected: RefusalWords['expected'] = {
     `nombrar algunos${proper ? ', no todos,' : ''} de los nodos ${nodes.join(', ')}, cada uno una vez`,
 }
 
-/** Why something cannot be done, in Spanish. */
+/** The Spanish text for rejected actions and faults. */
 export const spanish: RefusalWords = {
   expected,
   refusals: {

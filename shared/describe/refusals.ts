@@ -4,16 +4,16 @@ import type { ActionRefusal, Expected, FaultRefusal, Refusal, Sentences } from '
 import type { Scenario } from '../sim/model/scenario.ts'
 
 /**
- * Why something cannot be done, in words. Small, since a student's page needs it: what a mission or a fault refuses by
- * itself stands in the mission's and the fault's own words.
+ * Formats the reasons why an action or a fault was rejected. The student page loads this module, so it contains only
+ * the generic messages. Each mission and fault defines the text of its own rejections.
  */
 
-/** The words for refusals in one language. A code without its sentence does not compile. */
+/** The text of rejections in one language. A missing code is a compile error. */
 export interface RefusalWords {
-  /** What a value must do or be. */
+  /** Requirements on a value, as phrases that follow "must". */
   expected: Sentences<Expected>
   refusals: Sentences<ActionRefusal | Exclude<FaultRefusal, { code: 'invalid' }>>
-  /** For a code that this version does not know any more. */
+  /** The fallback for a code that this version does not know. */
   unknown(code: string): string
 }
 
@@ -50,21 +50,27 @@ export const english: RefusalWords = {
   unknown: code => `It cannot be done (${code}).`,
 }
 
-/** The sentence of a catalogue for a value, by its code; null when it has none. */
+/** Formats `value` with the catalogue's entry for its code. Returns null if there is no such entry. */
 export function sentenceIn(catalogue: object, value: { readonly code: string }): string | null {
   if (!Object.hasOwn(catalogue, value.code)) return null
   return (catalogue as { readonly [code: string]: (value: object) => string })[value.code]?.(value) ?? null
 }
 
-/** How refusals are told in one language. What an earlier version kept is a sentence already, and stays as it is. */
+/**
+ * Formatters for rejections in one language. Earlier versions stored rejections as sentences, which are returned
+ * unchanged.
+ */
 export interface Refusing {
-  /** Why a click cannot be done. `mission`: with its own sentences in the same language; null where it has no say. */
+  /**
+   * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
+   * text.
+   */
   refusalWords(refusal: Refusal | Sentence, mission: Pick<Scenario, 'refusals'> | null): string
-  /** Why a fault cannot be started, or something of the world's own. `registry`: the faults in the same language. */
+  /** Formats a rejected fault or a generic action rejection. `registry` must be in the same language. */
   faultRefusalWords(refusal: FaultRefusal | ActionRefusal | Sentence, registry: FaultRegistry): string
 }
 
-/** Refusals in the words of a catalogue. */
+/** Creates the formatters for a catalogue. */
 export function refusingIn(words: RefusalWords): Refusing {
   return {
     refusalWords: (refusal, mission) =>

@@ -2,7 +2,7 @@ import { seeCall } from '../invariants/replication/calls.ts'
 import type { Asked, CallEvent, OpenCalls } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
 
-/** What `fact`, of any kind, tells of a customer's operation; null for no news. */
+/** Returns the start or end of a client operation that `fact` represents, or null. Updates `open`. */
 export function callEventOf(open: OpenCalls, fact: Fact): CallEvent | null {
   switch (fact.kind) {
     case 'asked':
@@ -16,7 +16,7 @@ export function callEventOf(open: OpenCalls, fact: Fact): CallEvent | null {
   }
 }
 
-/** How each operation began, in order. */
+/** Yields the fact that began each client operation, in order. */
 export function* asksIn(facts: Iterable<Fact>): Generator<Asked, void, void> {
   const open: OpenCalls = {}
   for (const fact of facts) {

@@ -1,32 +1,36 @@
+// Writes CSV that a spreadsheet in a given locale opens correctly on a double click. The output follows RFC 4180,
+// except that the separator depends on the locale.
+
 import { onOneLine, partsOf } from './format.ts'
 
-/** Tables as the spreadsheet of a locale opens them by double click: RFC 4180, but for the separator. */
-
-/** `verbatim`: a sign of a program's format, which gets neither an apostrophe nor quotes. Never what somebody typed. */
+/**
+ * A `verbatim` cell is written without escaping or quotes. It is for tokens that an import format requires, never for
+ * user input.
+ */
 export type Cell = string | number | null | { verbatim: string }
 
-/** What stands between cells, and what before decimals. */
+/** The field separator and decimal mark of a locale. */
 export interface Dialect {
   separator: ',' | ';'
   point: '.' | ','
 }
 
-/** Switzerland and Liechtenstein write a point, and part cells by semicolons all the same. */
+/** Switzerland and Liechtenstein use a decimal point but still separate fields with semicolons. */
 const POINT_AND_SEMICOLON: readonly (string | undefined)[] = ['CH', 'LI']
 
 /**
- * Where numbers have a comma, as in Spain but not in Mexico, semicolons part the cells. `locale`: a tag of BCP 47.
- * Throws a `RangeError` for what is none.
+ * Returns the CSV dialect for a BCP 47 language tag. Locales with a decimal comma, such as Spain but not Mexico,
+ * separate fields with semicolons. Throws a `RangeError` if the tag is invalid.
  */
 export function dialectOf(locale: string): Dialect {
   if ((0.5).toLocaleString(locale).includes(',')) return { separator: ';', point: ',' }
   return { separator: POINT_AND_SEMICOLON.includes(new Intl.Locale(locale).region) ? ';' : ',', point: '.' }
 }
 
-/** By this a spreadsheet knows the text for UTF-8. */
+/** Lets spreadsheets recognise the file as UTF-8. */
 const BYTE_ORDER_MARK = '\ufeff'
 
-/** A whole file, in parts. Its lines end with CR and LF. */
+/** Yields a complete CSV file in chunks, with a byte order mark and CRLF line endings. */
 export function* csvParts(rows: Iterable<readonly Cell[]>, dialect: Dialect): Generator<string, void, void> {
   function* lines(): Generator<string, void, void> {
     for (const row of rows) yield rowText(row, dialect)
@@ -35,15 +39,15 @@ export function* csvParts(rows: Iterable<readonly Cell[]>, dialect: Dialect): Ge
   yield* partsOf(lines(), '\r\n')
 }
 
-/** A row without its end. */
+/** Formats a row without a line ending. */
 export const rowText = (cells: readonly Cell[], dialect: Dialect): string =>
   cells.map(cell => cellText(cell, dialect)).join(dialect.separator)
 
 /**
- * A cell on one line. Spreadsheets carry out text that begins with `=`, `+`, `-` or `@`, or some with their wide forms,
- * as far as they see it: such text gets an apostrophe in front, by which they know it for text. So does what follows
- * the other dialect's separator, since the file may be opened there. Quotes stand where a separator, a quote or a blank
- * at an end would be misread.
+ * Formats a cell on one line and prevents formula injection. Spreadsheets evaluate text that begins with `=`, `+`, `-`
+ * or `@`, and some also their full-width forms, so such text is prefixed with an apostrophe. So is such text after the
+ * other dialect's separator, because the file may be opened in another locale. The cell is quoted if it contains either
+ * separator or a quote, or begins or ends with whitespace.
  */
 function cellText(cell: Cell, { separator, point }: Dialect): string {
   if (cell === null) return ''

@@ -6,7 +6,6 @@ import { csvParts, dialectOf } from './csv-dialect.ts'
 import type { Cell, Dialect } from './csv-dialect.ts'
 import type { Format } from './format.ts'
 
-/** A table for spreadsheets, one fact a row. */
 export const csv: Format = {
   title: 'a table for spreadsheets, one fact a row',
   byKey: false,
@@ -16,7 +15,7 @@ export const csv: Format = {
   },
 }
 
-/** The columns and what stands in them. */
+/** The columns in order, each with the function that computes its cell. */
 const columns: { readonly [name: string]: (fact: Fact, scenario: Scenario, dialect: Dialect) => Cell } = {
   fact: ({ n }) => n,
   at_ms: ({ atMs }) => atMs,
@@ -34,7 +33,9 @@ const columns: { readonly [name: string]: (fact: Fact, scenario: Scenario, diale
   because: ({ because }) => because.join(' '),
 }
 
-/** Which sort of it: of message, action, operation, reply, fault or claim. */
+/**
+ * Returns a fact's subtype, such as the kind of message, action, operation, reply or fault, or the violated invariant.
+ */
 function whatOf(fact: Fact): Cell {
   switch (fact.kind) {
     case 'sent':

@@ -1,3 +1,8 @@
+// Writes a round as a Jepsen history, for the Jepsen and Elle formats. Each line is a map, with a consecutive `:index`
+// from 0 and a `:time` in ns, and each process performs one operation at a time. A process cannot be reused after an
+// `:info`, so its client continues with the process number increased by the number of clients, as Jepsen's threads do.
+// Each nemesis operation is logged twice, as its invocation and its completion.
+
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Asked, OpenCalls } from '../invariants/replication/calls.ts'
 import { callEventOf } from './calls.ts'
@@ -6,33 +11,29 @@ import { faultEventOf } from './fault-events.ts'
 import { NS_PER_MS } from './format.ts'
 import type { Round } from './format.ts'
 
-/**
- * A history as Jepsen keeps it: one map a line, `:index` from 0 without gaps, `:time` in ns, processes that do one
- * thing at a time. A process that got `:info` may not be used again, so its customer goes on as another one whose
- * number is greater by the number of clients, as Jepsen's threads do. The nemesis says each thing twice, as it begins
- * and as it is done.
- */
-
-/** An operation as Jepsen writes it: `:f` and `:value`, both EDN. */
+/** The `:f` and `:value` of a Jepsen operation, as EDN text. */
 export interface EdnCall {
   f: string
   value: string
 }
-/** Its end. A failed or unknown one keeps the value of its call, as checkers demand. `more`: further fields. */
+/**
+ * The completion of an operation. `more` holds additional fields. A `fail` or `info` repeats the value of the
+ * invocation, as the checkers require.
+ */
 export type EdnAnswer =
   | { type: 'ok'; value: string; more?: { readonly [name: string]: string } }
   | { type: 'fail' | 'info' }
 
-/** How operations read in a history. */
+/** The mapping from a mission's client operations to Jepsen operations. */
 export interface EdnReading {
-  /** Done by a client of its own before anything else: what the object holds at the start. */
+  /** Operations that establish the initial state. An extra client performs them before all others. */
   setUp: readonly EdnCall[]
-  /** Null when the operation is not to be told. */
+  /** Returns null to omit the operation. */
   call(asked: Asked): EdnCall | null
   answer(asked: Asked, replied: FactOf<'replied'>): EdnAnswer
 }
 
-/** The lines of a round. Operations still open at its end get `:info` then. */
+/** Yields the lines of a round's history. Operations that are still open when the round ends complete with `:info`. */
 export function* ednLines(round: Round, reading: EdnReading): Generator<string, void, void> {
   const customers = round.scenario.workload.customers(round.header.settings.nodes, round.header.settings.level)
   const clients = customers + (reading.setUp.length > 0 ? 1 : 0)
@@ -98,7 +99,10 @@ export function* ednLines(round: Round, reading: EdnReading): Generator<string, 
   }
 }
 
-/** What the nemesis says of a fault: what it was asked for, and whom it touched. */
+/**
+ * Returns the two nemesis entries for the start or end of a fault, or none for other facts. For a start, they hold the
+ * fault's parameters and then the affected nodes and links.
+ */
 function nemesisCalls(fact: Fact): EdnCall[] {
   const event = faultEventOf(fact)
   if (event === null) return []

@@ -1,15 +1,15 @@
+// Writes Extensible Data Notation that Clojure's `clojure.edn/read-string` can read.
+
 import type { Json } from '../sim/model/json.ts'
 import { plainJson } from './format.ts'
 
-/** Extensible Data Notation, as Clojure's `clojure.edn/read-string` reads it. */
-
-/** Names that are plain keywords in every reader. */
+/** Names that every EDN reader accepts as keywords. */
 const KEYWORD = /^[a-z][a-z0-9_-]*$/i
 
-/** `:name`; a name that is no plain keyword becomes a string. */
+/** Formats a name as `:name`, or as a string if it is not a safe keyword. */
 export const keyword = (name: string): string => (KEYWORD.test(name) ? `:${name}` : plainJson(name))
 
-/** A map whose keys are names of ours; what is undefined is left out. Values are EDN already. */
+/** Formats a map with keyword keys, omitting undefined values. The values must already be EDN text. */
 export function ednMap(fields: { readonly [name: string]: string | undefined }): string {
   const pairs = Object.entries(fields).flatMap(([name, value]) =>
     value === undefined ? [] : [`${keyword(name)} ${value}`],
@@ -18,8 +18,8 @@ export function ednMap(fields: { readonly [name: string]: string | undefined }):
 }
 
 /**
- * Any JSON as EDN: null is `nil`, an array is a vector, and the keys of an object stay strings, since they are data. A
- * JSON string is an EDN string as it stands.
+ * Formats JSON as EDN. Null becomes `nil` and arrays become vectors. Object keys remain strings, because they are data.
+ * A JSON string is already a valid EDN string.
  */
 export function edn(value: Json | undefined): string {
   if (value === null || value === undefined) return 'nil'
@@ -31,7 +31,7 @@ export function edn(value: Json | undefined): string {
     .join(', ')}}`
 }
 
-/** An object of a mission as a map: its fields are names of ours, what is in them is data. */
+/** Formats an object whose top-level field names become keywords. Nested values are formatted by `edn`. */
 export function ednFields(fields: object): string {
   return ednMap(Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, edn(value as Json)])))
 }

@@ -9,10 +9,10 @@ import { partsOf } from './format.ts'
 import type { Format, Round } from './format.ts'
 
 /**
- * Each operation on a register as a transaction of its own, `[[:w key value]]` or `[[:r key value]]`, for Elle's
+ * Exports each register operation as its own transaction, such as `[[:w key value]]` or `[[:r key value]]`, for Elle's
  * `rw-register` (Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations", 2020).
- * Elle takes a register to begin with nil, and tells writes apart by their values: where two writes of a key could be
- * taken for each other, the round cannot be told so.
+ * Elle assumes that registers start as nil and identifies writes by their values, so the export fails if two writes to
+ * a key have the same value.
  */
 export const elle: Format = {
   title: "Jepsen's history in EDN, with a transaction for each operation, for Elle's rw-register",
@@ -29,15 +29,13 @@ export const elle: Format = {
   },
 }
 
-/**
- * What a transaction does to its register: what it expects to read (undefined: it reads nothing), and what it writes.
- */
+/** The effect of an operation on its register: whether it reads, and the value that it writes (undefined if none). */
 interface Transaction {
   reads: boolean
   writes: Json | undefined
 }
 
-/** Null for what is neither a read nor a write. */
+/** Returns null if the operation is not a read, a write or a compare-and-set. */
 function transactionOf(f: string, arg: Json): Transaction | null {
   switch (f) {
     case 'read':
@@ -53,7 +51,7 @@ function transactionOf(f: string, arg: Json): Transaction | null {
   }
 }
 
-/** One register without a name has the empty one. */
+/** Formats a key. An unnamed register uses the empty string. */
 const nameOf = (key: string | null): string => edn(key ?? '')
 
 function valueOf(key: string | null, { reads, writes }: Transaction, read: Json): string {
@@ -82,17 +80,17 @@ function readingOf(spec: HistorySpec<Shape>): EdnReading {
         return result === true
           ? { type: 'ok', value: valueOf(key, transaction, startsAsNil(spec, (arg as readonly Json[])[0] as Json)) }
           : { type: result === false ? 'fail' : 'info' }
-      // An answer that could be any says nothing of what was read.
+      // A read with an unspecified result is indeterminate.
       if (transaction.reads && result === undefined) return { type: 'info' }
       return { type: 'ok', value: valueOf(key, transaction, startsAsNil(spec, result ?? null)) }
     },
   }
 }
 
-/** To read what the register began with is to read nil. No write writes that: such rounds are refused. */
+/** Maps the register's initial value to nil. This is unambiguous because rounds that write that value are rejected. */
 const startsAsNil = (spec: HistorySpec<Shape>, value: Json): Json => (sameJson(value, spec.init) ? null : value)
 
-/** Why a round cannot be told in transactions, in a sentence; null when it can. */
+/** Returns the reason why a round cannot be exported for Elle, or null if it can. */
 function wrongFor({ facts }: Round, spec: HistorySpec<Shape>): string | null {
   const written = new Map<string, string>()
   for (const fact of asksIn(facts)) {

@@ -3,49 +3,46 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
-/** A round as it was replayed, to be written in a form that other tools read. */
+/** A replayed round, ready for export. */
 export interface Round {
   header: Header
   scenario: Scenario
   facts: readonly Fact[]
-  /** How far it ran. */
+  /** The simulated time at which the replay ended. */
   endMs: SimMs
-  /** What is wrong with its recording, in words; the facts are those that precede the damage. */
+  /** A description of any corruption in the recording. `facts` then holds only the facts before it. */
   damage: string | null
 }
 
-/** Narrows what is written. `key`: only what is done to this object, told as if there were no other. */
+/** Export options. `key` restricts the export to one object, which is written as if it were the only one. */
 export interface Choice {
   key: string | null
-  /** Of the spreadsheet that opens a table, as a tag of BCP 47; absent: English. */
+  /** The BCP 47 locale of the spreadsheet that will open a CSV file. Defaults to English. */
   locale?: string
 }
 
 /**
- * The text in parts, made as they are asked for, so that a long round never is one string; or why it cannot be written
- * so, in a sentence.
+ * The output as lazily generated chunks, so that a long round is never held as one string, or the reason why the round
+ * cannot be exported in this format.
  */
 type Written = { ok: true; parts: Iterable<string> } | { ok: false; error: string }
 
-/**
- * A form that other tools read: one file, and one line in the registry `formats`. No part holds a control character but
- * the ends of lines.
- */
+/** An export format. Each is registered in `formats`. Its output contains no control characters except line endings. */
 export interface Format {
-  /** What it is, for the help: a few words. */
+  /** A short description for the command-line help. */
   title: string
-  /** Whether a key may be chosen. */
+  /** Whether the format supports `Choice.key`. */
   byKey: boolean
   write(round: Round, choice: Choice): Written
 }
 
-/** Other tools count time in ns. */
+/** External tools expect times in nanoseconds. */
 export const NS_PER_MS = 1_000_000
 
-/** Characters of a part. Small parts are slow to write, large ones are held in memory for nothing. */
+/** The target chunk size, in characters. Smaller chunks are slow to write, and larger ones waste memory. */
 const PART_CHARS = 65_536
 
-/** Lines, each with its end, as parts. */
+/** Terminates each line with `end` and batches the lines into chunks. */
 export function* partsOf(lines: Iterable<string>, end = '\n'): Generator<string, void, void> {
   let part = ''
   for (const line of lines) {
@@ -57,7 +54,7 @@ export function* partsOf(lines: Iterable<string>, end = '\n'): Generator<string,
   if (part !== '') yield part
 }
 
-/** A JSON array of many items, each on a line of its own; a comma after all but the last. */
+/** Yields the items of a JSON array, one per line and separated by commas, followed by the line `close`. */
 export function* arrayLines(items: Iterable<string>, close: string): Generator<string, void, void> {
   let before: string | null = null
   for (const item of items) {
@@ -68,7 +65,10 @@ export function* arrayLines(items: Iterable<string>, close: string): Generator<s
   yield close
 }
 
-/** JSON without the control characters that JSON itself leaves as they are: a terminal obeys some of them. */
+/**
+ * Like `JSON.stringify`, but also escapes DEL, C1 controls and Unicode line separators. Terminals interpret some of
+ * them.
+ */
 export function plainJson(value: unknown): string {
   return JSON.stringify(value).replace(
     /[\u007f-\u009f\u2028\u2029]/g,
@@ -76,7 +76,7 @@ export function plainJson(value: unknown): string {
   )
 }
 
-/** Text on one line, for forms in which a line is an event or a row. */
+/** Replaces control characters and line breaks with spaces, for line-oriented formats. */
 export function onOneLine(text: string): string {
   return text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ')
 }

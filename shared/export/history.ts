@@ -7,9 +7,9 @@ import type { RequestId, Shape } from '../sim/model/types.ts'
 import { callEventOf } from './calls.ts'
 
 /**
- * What the customers of a round did, as operations on the mission's object. Positions are numbers of facts: `call` is
- * when the customer asked, `ret` the answer. An operation that was given up, or is open when the facts end, is `info`;
- * one that was given up before any node took it up is `fail`, and `ret` is when. Linear in the facts.
+ * Builds the history of client operations from a round's facts, in linear time. `call` and `ret` are the fact numbers
+ * of the invocation and the response. An operation that the client abandoned, or that is still open when the facts end,
+ * is `info`. If the client abandoned it before any node began processing it, it is `fail`, and `ret` marks that moment.
  */
 export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<Shape>): History {
   const operations: Operation[] = []

@@ -10,12 +10,12 @@ import { partsOf } from './format.ts'
 import type { Choice, Format, Round } from './format.ts'
 
 /**
- * Jepsen's EDN, with the names and values that Knossos' models know. Operations on one of several objects have the
- * value `[key value]`, as jepsen.independent writes them. Knossos itself knows no keys: for it, one key is chosen.
+ * Exports Jepsen EDN with the names and values that Knossos's models expect. If there are several objects, values are
+ * `[key value]`, as in `jepsen.independent`. Knossos itself does not support keys, so one key must be selected for it.
  *
- * To Knossos a read of nil is one whose answer is not known, so a register that holds null would excuse every stale
- * read of it. Here null is the value `:null`, and registers that begin with it are given it first. A compare-and-set
- * that failed says nothing to Knossos: where an answer of that sort is wrong, only `history/1` shows it.
+ * Knossos treats a nil read as an unknown result, which would hide every stale read of null. Null is therefore exported
+ * as `:null`, and each register's initial value is written first. Knossos also ignores a failed compare-and-set, so one
+ * that failed incorrectly can be detected only in `history/1`.
  */
 export const jepsen: Format = {
   title: "Jepsen's history in EDN, for Knossos",
@@ -44,7 +44,7 @@ export const jepsen: Format = {
 }
 
 /**
- * Of a mission whose customers act on no object that a checker knows: its own operations and replies, with their
+ * The mapping for a mission without a history model. It exports the mission's own operations and replies with their
  * fields.
  */
 const plainReading: EdnReading = {
@@ -57,7 +57,10 @@ const plainReading: EdnReading = {
   },
 }
 
-/** Null when no operation of Jepsen's brings the object to its start. */
+/**
+ * Returns the mapping for a mission with a history model, or null if no Jepsen operations can establish its initial
+ * state.
+ */
 function objectReading(
   spec: HistorySpec<Shape>,
   keys: readonly (string | null)[],
@@ -90,8 +93,8 @@ function objectReading(
 }
 
 /**
- * The names that Jepsen's models and checkers have for what ours do. `answers`: it is called without a value, and its
- * answer is one.
+ * Translates an operation to the name and value that Jepsen's models expect. `answers` is true if it is invoked with
+ * nil and its completion carries the value.
  */
 function namedOf(f: string, arg: Json): { f: string; value: string; answers: boolean } {
   switch (f) {
@@ -113,15 +116,16 @@ function namedOf(f: string, arg: Json): { f: string; value: string; answers: boo
   }
 }
 
-/** What a call does not know yet, or an answer does not say. */
+/** The placeholder for a value that is unknown or absent. */
 const UNKNOWN = 'nil'
 
-/** A value that an object holds. */
+/** Formats a stored value. Null becomes `:null`, because nil means unknown. */
 const dataOf = (value: Json): string => (value === null ? ':null' : edn(value))
 
 /**
- * In Jepsen an operation that is `:ok` has done what it was called for: a compare-and-set that compared in vain has
- * failed, and so has one that found the queue empty. What was done by an answer that could be any, nobody knows.
+ * Returns the completion type of an operation that received a response. In Jepsen, `:ok` means that the operation took
+ * effect, so a compare-and-set that did not match and a dequeue from an empty queue are `fail`. If their result is
+ * unspecified, they are `info`.
  */
 function typeOf(f: string, result: Json | undefined): EdnAnswer['type'] {
   if (f === 'cas') return result === true ? 'ok' : result === false ? 'fail' : 'info'
@@ -129,7 +133,10 @@ function typeOf(f: string, result: Json | undefined): EdnAnswer['type'] {
   return 'ok'
 }
 
-/** Checkers know no other start than the usual one: what else an object holds, it was given first. Values are EDN. */
+/**
+ * Returns the operations that establish the initial state, because Jepsen's checkers assume the model's default. Values
+ * are EDN text. Returns null if there are no such operations for this model.
+ */
 function startOf({ model, init }: HistorySpec<Shape>): { f: string; value: string }[] | null {
   if (model === 'register' || model === 'cas-register') return [{ f: 'write', value: dataOf(init) }]
   if (sameJson(init, models[model]?.usualInit)) return []
@@ -147,14 +154,14 @@ function startOf({ model, init }: HistorySpec<Shape>): { f: string; value: strin
   }
 }
 
-/** The keys of all objects that a customer acted on: null for one that has none. */
+/** Returns the keys of all objects that clients accessed. An unnamed object has the key null. */
 function keysOf({ facts }: Round, spec: HistorySpec<Shape>): (string | null)[] {
   const keys = new Set<string | null>()
   for (const { operation } of asksIn(facts)) keys.add(spec.call(operation).key)
   return [...keys]
 }
 
-/** Keys that a refusal names. */
+/** Maximum number of keys listed in an error message. */
 const KEYS_NAMED_MAX = 20
 
 function keyWords(keys: readonly (string | null)[]): string {

@@ -6,7 +6,7 @@ import { arrayLines, NS_PER_MS, partsOf, plainJson } from './format.ts'
 import type { Format, Round } from './format.ts'
 import { historyOf } from './history.ts'
 
-/** JSON for programs: what customers did, where that is a history of an object, or all facts. */
+/** The value of the `format` member in an export of facts. */
 
 const FACTS_FORMAT = 'netsplit-facts/1'
 
@@ -22,7 +22,7 @@ const sourceOf = ({ header, endMs, damage }: Round): object => ({
   damage,
 })
 
-/** Absent fields say what `history/1` says by them: no key, no argument, any result. */
+/** Formats an operation for `history/1`, in which omitted fields mean no key, no argument and any result. */
 function operationText({ id, client, f, key, arg, status, call, ret, result, atMs }: Operation): string {
   return plainJson({
     id,
@@ -75,14 +75,14 @@ function* factLines(round: Round): Generator<string, void, void> {
   yield '}'
 }
 
-/** One at a time: a long round's texts are never all in memory. */
+/** Formats items lazily, so that a long round's output is never in memory all at once. */
 function* textsOf<T>(items: readonly T[], text: (item: T) => string): Generator<string, void, void> {
   for (const item of items) yield text(item)
 }
 
 /**
- * One JSON object of facts, `netsplit-facts/1`, one fact a line. Its own format, so that a mission with a history can
- * have its facts too.
+ * Exports all facts as one `netsplit-facts/1` JSON object, with one fact per line. It is separate from `json` so that
+ * the facts of a mission with a history model can also be exported.
  */
 export const facts: Format = {
   title: 'every fact, one a line of one JSON object (netsplit-facts/1)',
@@ -90,10 +90,7 @@ export const facts: Format = {
   write: round => ({ ok: true, parts: partsOf(factLines(round)) }),
 }
 
-/**
- * One JSON object: `history/1` where the mission's customers act on an object, or else the facts. Its field `format`
- * says which.
- */
+/** Exports `history/1` if the mission has a history model, and otherwise the facts. The `format` member says which. */
 export const json: Format = {
   title:
     "what the customers did, as `check` reads it (history/1); where a mission's customers act on no object, its facts",

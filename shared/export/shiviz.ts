@@ -5,13 +5,13 @@ import type { Format, Round } from './format.ts'
 import { VectorClocks } from '../analysis/causality/vector-clocks.ts'
 
 /**
- * A log for ShiViz (Beschastnikh and others, "Visualizing distributed system executions", 2020). Its first line is the
- * expression that ShiViz uses anyway when none is given, its second the delimiter of several logs: none. ShiViz takes
- * both from a file that is loaded, and passes over them in a log that is pasted.
+ * Exports a log for ShiViz (Beschastnikh et al., "Visualizing distributed system executions", 2020). The first line is
+ * ShiViz's default parser expression. The second is the delimiter between executions, which is empty. ShiViz reads both
+ * lines from an uploaded file and skips them in a pasted log.
  *
- * Each fact that a node lives through is an event of that node. Customers are no hosts: what they carry from the node
- * that answered to the node asked next is an arrow between these two. Facts of the world, such as a loss or a fault,
- * are no events, and nothing follows from them.
+ * Each fact that belongs to a node is an event on that node. Clients are not ShiViz hosts: a dependency that a client
+ * carries from one node's reply to its next request appears as an arrow between the two nodes. Facts without a node,
+ * such as message losses and faults, are omitted and create no dependencies.
  */
 export const shiviz: Format = {
   title: 'a log with vector clocks, for ShiViz',
@@ -19,7 +19,7 @@ export const shiviz: Format = {
   write: round => ({ ok: true, parts: partsOf(shivizLines(round)) }),
 }
 
-/** The expression by which ShiViz reads a log when it is given none. */
+/** ShiViz's default regular expression for parsing a log. */
 export const SHIVIZ_PARSER = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`
 
 function* shivizLines({ facts, scenario, header }: Round): Generator<string, void, void> {
@@ -28,7 +28,7 @@ function* shivizLines({ facts, scenario, header }: Round): Generator<string, voi
   yield ''
   for (const fact of facts) {
     if (fact.node === null) continue
-    // An event with a brace could be read as a clock.
+    // Replace braces, which ShiViz could mistake for a vector clock.
     const words = onOneLine(factWords(fact, scenario)).replaceAll('{', '(').replaceAll('}', ')')
     const clock = clocks.of(fact.n)
     const known = header.nodes.flatMap((node, seat) => ((clock[seat] ?? 0) === 0 ? [] : [[node, clock[seat]] as const]))

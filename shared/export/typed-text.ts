@@ -1,10 +1,16 @@
-/** Text that somebody typed, kept from a spreadsheet's guesses: the second Jan of a class is `Jan 2`, and no date. */
+// Stops spreadsheets from converting user-entered text. For example, the second student called Jan is named `Jan 2`,
+// which must not become a date.
 
-/** Languages whose months a spreadsheet may know. Months in other scripts are numbers, or nobody's name. */
+/**
+ * Languages whose month names a spreadsheet may recognise. In other scripts, months are numbered or are not used as
+ * personal names.
+ */
 const LOCALES = ['en', 'es', 'de', 'fr', 'it', 'pt', 'nl', 'sv', 'da', 'nb', 'fi', 'pl', 'cs', 'tr']
-/** No month is written with fewer letters. */
+/** The length of the shortest month abbreviation. */
 const MONTH_LETTERS_MIN = 3
-/** What values have besides digits: an exponent, the halves of a day, the T of ISO 8601, a German March. */
+/**
+ * Other words that occur in numbers, dates and times: the exponent, AM and PM, ISO 8601's T, and German "Mrz" (March).
+ */
 const IN_VALUES = ['e', 'a', 'p', 'am', 'pm', 't', 'mrz']
 const TRUTH = /^\s*(true|false|wahr|falsch|verdadero|falso|vrai|faux|vero|verdadeiro|waar|onwaar)\s*$/i
 
@@ -19,8 +25,8 @@ function isMonth(word: string): boolean {
 }
 
 /**
- * A text for a cell, with an apostrophe in front where a spreadsheet would take it for a date, a time, a number or a
- * truth value: `3-4`, `007`, `1e5`, `Julio 2`, `true`. Formulas are the writer's business (`csvParts`).
+ * Prefixes text with an apostrophe if a spreadsheet would parse it as a date, time, number or boolean: `3-4`, `007`,
+ * `1e5`, `Julio 2`, `true`. Formulas are escaped separately by `csvParts`.
  */
 export function typedText(text: string): string {
   const words = text.toLowerCase().match(/\p{L}+/gu) ?? []

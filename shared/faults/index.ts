@@ -21,7 +21,7 @@ import { restart } from './node/restart.ts'
 import { ring } from './network/ring.ts'
 import { slowNode } from './node/slow-node.ts'
 
-/** All faults. The key is the id in recordings and chaos plans; the order is that of the palette. */
+/** All faults, in the order of the fault palette. The key is the fault's type in recordings and fault plans. */
 export const faults = {
   partition,
   'one-way': oneWay,

@@ -4,7 +4,7 @@ import type { FaultId } from './index.ts'
 import { spanish } from './words/es.ts'
 import type { FaultWords } from './words/fault-words.ts'
 
-/** A field with its own label, unit and names of its options; what it takes stays the same. */
+/** Returns the field with its label, unit and option names translated. The accepted values do not change. */
 function fieldIn(field: FaultField, label: string, { options, units }: FaultWords): FaultField {
   switch (field.type) {
     case 'integer':
@@ -17,7 +17,7 @@ function fieldIn(field: FaultField, label: string, { options, units }: FaultWord
   }
 }
 
-/** The same fault, called otherwise. */
+/** Returns the fault with its text translated. */
 function faultIn(fault: Fault, words: FaultWords): Fault {
   const { invalid } = fault
   return {
@@ -39,7 +39,8 @@ function faultIn(fault: Fault, words: FaultWords): Fault {
 }
 
 /**
- * All faults in Spanish, in the order of the palette. What they do, and what a recording holds of them, is the same.
+ * All faults with Spanish text, in the order of the fault palette. Their behaviour and their recorded form do not
+ * change.
  */
 export const inSpanish: FaultRegistry = Object.fromEntries(
   Object.entries(faults).map(([type, fault]) => [type, faultIn(fault, spanish[type as FaultId])]),

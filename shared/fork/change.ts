@@ -9,27 +9,29 @@ import type { Input, RecordedAction } from '../sim/model/inputs.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
-/** A place in the inputs of a recording, from 0. */
+/** A 0-based index into the inputs of a recording. */
 export type InputNo = number
 
-/** One thing that is otherwise in a fork. `input` counts the inputs of the recording. */
+/** One difference between a fork and the original run. */
 export type Change =
-  /** The fault that this input began never was; where it acts already, it ends at the fork. */
+  /** Removes the fault that this input started. If the fault is already active, it ends at the fork time. */
   | { kind: 'drop-fault'; input: InputNo }
   | { kind: 'add-fault'; fault: Extract<Input, { kind: 'fault' }> }
-  /** A student did not do this, and nobody does it instead. */
+  /** Removes a student's action. No bot performs it instead. */
   | { kind: 'withdraw'; input: InputNo }
   | { kind: 'decide'; input: InputNo; action: RecordedAction }
-  /** From the fork on a seat is played by a misconception's rules, or by the good ones (`belief` null). */
+  /**
+   * From the fork time on, a bot plays the seat with a misconception, or with the correct rules if `belief` is null.
+   */
   | { kind: 'play'; seat: number; belief: string | null }
 
-/** What if, from `atMs` on: all that was put in from then on is looked at anew. */
+/** The time of a fork and its changes. All inputs at or after `atMs` are re-evaluated. */
 export interface ForkPlan {
   atMs: SimMs
   changes: readonly Change[]
 }
 
-/** What is wrong with a fork of a recording, in a sentence; null when nothing is. */
+/** Validates a fork of a recording. Returns an error message, or null if it is valid. */
 export function wrongFork(
   scenario: Scenario,
   recording: Recording,

@@ -1,30 +1,29 @@
+// Runs one fork many times with different seeds; each run is a "future". The share of futures that violate an invariant
+// shows how far the history up to the fork had already determined the violation. Students' later decisions are retained
+// as in any fork. Bots with the correct rules decide everything else from the fork time on, because with a different
+// seed every node's history diverges.
+
 import { drawBetween } from '../sim/engine/random.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import type { ForkPlan } from './change.ts'
 import { broughtTo, runFork } from './run.ts'
 import type { Origin } from './run.ts'
 
-/**
- * Many futures of one past: the same fork, each with other luck. A claim's share says how far what had happened by then
- * decided that it would break. Students' later decisions stay as in any fork; good rules play the rest from the fork
- * on, since with other luck nobody's life goes on as it did.
- */
-
-/** The luck of a round's future `n`, from 1. */
+/** Returns the seed of future `n` (1-based) of the round with this seed. */
 export const luckOf = (seed: Seed, n: number): Seed => drawBetween(seed, 'future', n, 0, 0, 0x7fff_ffff)
 
-/** The claims that future `n` of a fork breaks, those that were broken before included. */
+/** Runs future `n` of a fork and returns the violated invariants, including those violated before the fork. */
 export function brokenIn(origin: Origin, plan: ForkPlan, n: number): string[] {
   return runFork({ ...origin, facts: null }, plan, { luck: luckOf(origin.header.seed, n), undigested: true }).broken
 }
 
-/** A fork in readiness: its past is run once, however many of its futures are asked for. */
+/** Simulates the history up to the fork once, and returns a function that runs future `n` from there. */
 export function futuresOf(origin: Origin, plan: ForkPlan): (n: number) => string[] {
   const near = broughtTo(origin, plan.atMs)
   return n => brokenIn(near, plan, n)
 }
 
-/** `of` futures were looked at; how many of them break each claim, and how many break any. */
+/** Counts over `of` futures: how many violated any invariant, and how many violated each one. */
 export interface Shares {
   of: number
   any: number
@@ -33,7 +32,7 @@ export interface Shares {
 
 export const NO_SHARES: Shares = { of: 0, any: 0, claims: {} }
 
-/** One more future, with what it broke of the claims that count. */
+/** Returns the counts with one more future added. `broken` lists the relevant invariants that it violated. */
 export function counted({ of, any, claims }: Shares, broken: readonly string[]): Shares {
   return {
     of: of + 1,
@@ -47,12 +46,12 @@ export function counted({ of, any, claims }: Shares, broken: readonly string[]):
   }
 }
 
-/** From this share on, in percent, nothing that anybody could still do was likely to help. */
+/** The percentage of violating futures at or above which a violation counts as unavoidable. */
 const NO_RETURN_PERCENT = 95
 
 /**
- * The point of no return: the first fork time from which on a claim's share stays at 95% or more; null where it never
- * does. `points`: by time.
+ * Returns the earliest fork time from which the share of violating futures stays at 95% or more, or null if there is
+ * none. `points` must be sorted by time.
  */
 export function pointOfNoReturn(points: readonly { atMs: SimMs; percent: number }[]): SimMs | null {
   const last = points.findLastIndex(({ percent }) => percent < NO_RETURN_PERCENT)

@@ -1,3 +1,9 @@
+// Runs a fork: a run that shares a recording's history up to some time and then continues with changes. The later
+// recorded inputs are submitted again where they still apply. A student's decisions are all retained for as long as the
+// student's node sees the same facts as in the original. Once it diverges, a bot with the correct rules takes over the
+// seat, but the student's later decisions are still applied if their message or request exists and the simulation
+// allows them. The result lists the dropped decisions with the reasons.
+
 import { faults } from '../faults/index.ts'
 import { TEXT_LENGTH_MAX, inputsOf } from '../recording/format.ts'
 import type { Entry, Header, Recording } from '../recording/format.ts'
@@ -17,15 +23,10 @@ import type { Change, ForkPlan, InputNo } from './change.ts'
 import { Watch } from './watch.ts'
 
 /**
- * A fork: the same past, and another future. What was put in after it is put in again, as far as it still has a
- * meaning. A student whose node lives on as it did keeps all decisions. Where it does not, the good rules take over
- * what nobody decided; the student's own later decisions stay where the message or request that they answer is still
- * there and physics does not refuse them. What does not stay is listed, with the reason.
- */
-
-/**
- * What a fork is made from. `facts`: the original history; without it every student's node counts as parted at the
- * fork. `ready`: the world at the very time of forks that are made there by the hundred, which each of them copies.
+ * The original run from which forks are made.
+ *
+ * - `facts`: the original history. If it is null, every student's node counts as diverged at the fork time.
+ * - `ready`: the precomputed world at the fork time, for running many forks from there. Each fork clones it.
  */
 export interface Origin {
   scenario: Scenario
@@ -37,10 +38,10 @@ export interface Origin {
   ready?: World
 }
 
-/** A replayed round, as far as forks need it. Without facts each student's node counts as parted at the fork. */
+/** The parts of a replayed round that a fork needs. If `facts` is null, every student's node counts as diverged. */
 export type PlayedRound = Pick<Replayed, 'recording' | 'checkpoints' | 'endMs'> & { facts: Replayed['facts'] | null }
 
-/** Where a fork of a replayed round at a time goes on from. */
+/** Returns the origin for forks at `atMs`, with the latest checkpoint that precedes them. */
 export function originOf(
   scenario: Scenario,
   { recording, checkpoints, endMs, facts }: PlayedRound,
@@ -54,7 +55,8 @@ export function originOf(
 }
 
 /**
- * `replaced`: others play the seat. `withdrawn`: by the fork itself. `refused`: `why` is what physics had against it.
+ * A student's decision that the fork did not apply. `replaced`: a change gave the seat to a bot. `withdrawn`: a change
+ * removed the decision. `refused`: the simulation rejected it, for the reason in `why`.
  */
 interface Dropped {
   input: InputNo
@@ -62,36 +64,36 @@ interface Dropped {
   why: Refusal | null
 }
 export interface Forked {
-  /** All inputs of the new history, the past included: with the header they are a recording. */
+  /** All inputs of the fork, including the shared history. Together with the header they form a recording. */
   inputs: Input[]
   dropped: Dropped[]
-  /** Seats that the good rules took over, and when. */
+  /** The seats that a correct bot took over from a student, and when. */
   takenOver: { seat: number; atMs: SimMs }[]
-  /** How many decisions of students after the fork stayed. */
+  /** The number of students' decisions after the fork time that were applied. */
   kept: number
-  /** Claims that are broken at its end, by what was before the fork too. */
+  /** The invariants violated by the end of the run, including those violated before the fork time. */
   broken: string[]
 }
 
-/** `luck`: another seed for all that is drawn from the fork on. `undigested`: faster, for many. */
+/** `luck` is a new seed for all random choices after the fork time. `undigested` skips the digest, for speed. */
 export interface ForkOptions {
   sink?: (fact: Fact) => void
   luck?: Seed
   undigested?: true
-  /** Gives a fault other targets, at the moment when it begins. */
+  /** Retargets a fault at the moment when it starts. */
   aim?: (fault: FaultInput) => FaultInput
 }
 export type FaultInput = Extract<Input, { kind: 'fault' }>
 
-/** The recording of a fork: it replays like any other. */
+/** Returns a fork as a recording, which replays like any other. */
 export const recordingOf = ({ header, endMs }: Origin, { inputs }: Forked): Recording => ({
   header,
   entries: [...inputs.map(input => ({ t: 'input' as const, input })), { t: 'watermark', toMs: endMs }],
 })
 
 /**
- * A replayed fork as a file keeps it: it says what it is, and holds the digest to which it replays. `words`: what was
- * changed.
+ * Returns a replayed fork as a recording to save. Its header marks it as a fork, and its last entry is the digest that
+ * a replay must reproduce. `words` describes the changes.
  */
 export function savedFork({ recording, facts, digest, endMs }: Replayed, fromMs: SimMs, words: string): Recording {
   const inputs = recording.entries.filter(entry => entry.t === 'input')
@@ -102,7 +104,7 @@ export function savedFork({ recording, facts, digest, endMs }: Replayed, fromMs:
   }
 }
 
-/** An input to come: of the recording, or of the fork itself. */
+/** A pending input. `no` is its index in the recording, or null if the fork added it. */
 interface Coming {
   input: Input
   no: InputNo | null
@@ -110,13 +112,14 @@ interface Coming {
 }
 
 const isAct = (input: Input): input is Extract<Input, { kind: 'act' }> => input.kind === 'act'
-/** What a decision answers, by identity. */
+/** Returns the ids of the message and the client request that a decision responds to. */
 const answeredBy = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
   [action.letter, action.request].filter(id => id !== undefined)
 
 /**
- * Runs a fork to the end, in slices: each `next()` runs a second of simulated time or so. Facts from the fork on go to
- * the sink. The plan was checked with `wrongFork`; throws `AssertionFailed` where the simulation does.
+ * Runs a fork to its end incrementally: each `next()` advances by at most one simulated second and yields the time.
+ * Facts after the fork go to `options.sink`. The plan must have passed `wrongFork`. Propagates `AssertionFailed` from
+ * the simulation.
  */
 export function* forkSteps(origin: Origin, plan: ForkPlan, options: ForkOptions = {}): Generator<SimMs, Forked, void> {
   const run = new ForkRun(origin, plan, options)
@@ -124,19 +127,19 @@ export function* forkSteps(origin: Origin, plan: ForkPlan, options: ForkOptions 
   return { ...run.forked, broken: brokenIn(run.world) }
 }
 
-/** `forkSteps` in one go. */
+/** Runs `forkSteps` to completion. */
 export function runFork(...given: Parameters<typeof forkSteps>): Forked {
   return runThrough(forkSteps(...given))
 }
 
 const SLICE_MS = 1_000
 
-/** How many inputs a fork at a time has in its past: what is put in at that very time is looked at anew. */
+/** Returns the number of inputs before `atMs`. Inputs at exactly the fork time are not part of the shared history. */
 const pastOf = (inputs: readonly Input[], atMs: SimMs): number => inputs.findLastIndex(input => input.atMs < atMs) + 1
-/** Claims that are broken in a world. */
+/** Returns the ids of the violated invariants. */
 const brokenIn = ({ broken }: World): string[] => Object.keys(broken).filter(claim => (broken[claim]?.length ?? 0) > 0)
 
-/** The cluster at a time, when all before input `until` was put in. */
+/** Resumes from the checkpoint, submits the inputs before index `until`, and advances to `atMs`. */
 function simAt({ scenario, inputs, checkpoint }: Origin, until: InputNo, atMs: SimMs): Simulation {
   const sim = resume({ scenario, faults }, JSON.parse(checkpoint.world) as World)
   for (const input of inputs.slice(checkpoint.inputs, until)) sim.submit(input)
@@ -145,8 +148,8 @@ function simAt({ scenario, inputs, checkpoint }: Origin, until: InputNo, atMs: S
 }
 
 /**
- * The cluster as an input of the recording found it, which comes after the origin: whoever would have put in something
- * else may ask it what is refused.
+ * Returns the simulation just before input `no` was applied, so that the caller can test which alternative actions it
+ * would reject. The input must come after the origin's checkpoint.
  */
 export function foundBy(origin: Origin, no: InputNo): Simulation {
   const input = origin.inputs[no]
@@ -154,14 +157,14 @@ export function foundBy(origin: Origin, no: InputNo): Simulation {
   return simAt(origin, no, input.atMs)
 }
 
-/** The world at a fork's very time: all of its past has happened, and nothing of what is looked at anew. */
+/** Returns the world at the fork time, after the shared history and before any re-evaluated input. */
 function worldAt(origin: Origin, atMs: SimMs): World {
   if (origin.ready === undefined) return simAt(origin, pastOf(origin.inputs, atMs), atMs).world
   assert(origin.ready.nowMs === atMs, 'the fork is made where its world was brought to')
   return cloneJson(origin.ready)
 }
 
-/** The same origin, brought to a fork's very time: for many forks there, none of which needs to run up to it. */
+/** Returns the origin with the world at `atMs` precomputed, so that many forks can start there cheaply. */
 export function broughtTo(origin: Origin, atMs: SimMs): Origin {
   return { ...origin, ready: worldAt(origin, atMs) }
 }
@@ -174,7 +177,8 @@ class ForkRun {
   readonly #coming: Coming[]
   readonly #recorded: readonly Input[]
   /**
-   * By seat: those that are played by somebody else by plan, those taken over, and those that still live as they did.
+   * The seats that a change gave to a bot. `#parted` holds the seats that have diverged, and `#watches` the students'
+   * seats that still match the original.
    */
   readonly #replaced = new Set<number>()
   readonly #parted = new Set<number>()
@@ -212,7 +216,7 @@ class ForkRun {
     return this.#sim.world
   }
 
-  /** Puts in what the fork itself says of its first moment. */
+  /** Submits the inputs for the changes at the fork time, and starts watching the students' seats for divergence. */
   #begin(changes: readonly Change[], atMs: SimMs, facts: readonly Fact[] | null, luck: Seed | undefined): void {
     const { world, ids } = this.#sim
     if (luck !== undefined) this.#put({ kind: 'luck', atMs, seed: luck })
@@ -238,14 +242,14 @@ class ForkRun {
     }
   }
 
-  /** Runs on; false when the end has come. */
+  /** Advances to the next input or slice boundary. Returns false once the run has ended. */
   step(): boolean {
     const { world } = this.#sim
     if (world.ended || (this.#coming.length === 0 && world.nowMs >= this.#endMs)) return false
     const next = this.#coming[0]
     const untilMs = Math.min(next?.input.atMs ?? this.#endMs, world.nowMs - (world.nowMs % SLICE_MS) + SLICE_MS)
     this.#run(untilMs)
-    // What was put in at one time is put in together, in its order.
+    // Inputs with the same time are submitted consecutively, in their original order.
     if (next !== undefined && next.input.atMs <= world.nowMs) {
       this.#coming.shift()
       this.#take(next)
@@ -253,7 +257,7 @@ class ForkRun {
     return true
   }
 
-  /** To a time: while somebody is watched, from event to event. */
+  /** Advances to `untilMs`. While any seat is watched, it checks for divergence after each event. */
   #run(untilMs: SimMs): void {
     const { world } = this.#sim
     while (this.#watches.size > 0 && !world.ended) {
@@ -274,7 +278,7 @@ class ForkRun {
     }
   }
 
-  /** The good rules take a seat over, but for what its student decides later. */
+  /** Gives a seat to a correct bot, which leaves alone the messages and requests that the student handles later. */
   #takeOver(seat: number): void {
     this.#parted.add(seat)
     if (this.#sim.world.nodes[seat]?.playedBy === 'student') this.forked.takenOver.push({ seat, atMs: this.nowMs })
@@ -296,7 +300,7 @@ class ForkRun {
         this.forked.kept++
         return this.#put(input)
       }
-      // Whoever comes back finds another history than theirs.
+      // Ignore seat changes once a bot has taken over: a returning student would find a different history.
       case 'seat':
         return this.#replaced.has(input.seat) || this.#parted.has(input.seat) ? undefined : this.#put(input)
       case 'fault':
@@ -318,7 +322,7 @@ class ForkRun {
   }
 }
 
-/** What is put in from the fork on, in order: what the recording has, changed, and what is new. */
+/** Returns the inputs after the fork in time order: the recorded ones with the changes applied, and the new faults. */
 function comingOf(recorded: readonly Input[], from: InputNo, changes: readonly Change[]): Coming[] {
   const gone = new Set(changes.flatMap(change => (change.kind === 'drop-fault' ? [change.input] : [])))
   const goneIds = new Set(

@@ -1,15 +1,13 @@
+// Retargets recorded faults for a fork that has a different leader. A recording may say "isolate C" because C was the
+// leader. If A leads in the fork, that partition is harmless, so A and C are swapped in the fault's parameters.
+
 import { foremost, watchLeaders } from '../chaos/leaders.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 import type { FaultInput } from './run.ts'
 
-/**
- * The same faults in a history with another leader. A recording says "cut off C", because C led. Where A leads instead,
- * that cut is harmless: so A and C change places in it.
- */
-
-/** By the id of each fault of a round, the node that led or held the lock when it began; none where nobody did. */
+/** Maps each fault's id to the leader or lock holder at the time it started. Omits the fault if there was neither. */
 export function leadersAtFaults(mission: Scenario, facts: readonly Fact[]): ReadonlyMap<string, NodeId> {
   const leaders = watchLeaders(mission)
   const led = new Map<string, NodeId>()
@@ -21,7 +19,7 @@ export function leadersAtFaults(mission: Scenario, facts: readonly Fact[]): Read
   return led
 }
 
-/** A fault in which two nodes have changed places; the same fault where one of the two is missing. */
+/** Returns the fault with two nodes swapped in its parameters, or unchanged if either node is undefined. */
 export function withSwapped(fault: FaultInput, one: NodeId | undefined, other: NodeId | undefined): FaultInput {
   if (one === undefined || other === undefined) return fault
   const swapped = (value: Json): Json => {

@@ -1,4 +1,4 @@
-/** The shape of a catalogue, whatever its language: the same keys, functions with the same arguments, and words. */
+/** The type of a translation of the catalogue `T`: the same keys and function parameters, with any strings. */
 export type Words<T> = T extends string
   ? string
   : T extends (...given: infer A) => infer R

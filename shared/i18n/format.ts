@@ -1,22 +1,20 @@
-/**
- * Lists, times and shares as text, for all pages, the server and the simulation. Each is written here once; where two
- * places write it differently on purpose, the difference has a name.
- */
+// Formatting of lists, times and percentages, shared by the pages, the server and the simulation. Each format is
+// defined once, and intentional variants are named styles.
 
-/** Names as a sentence lists them: `A`, `A and B`, `A, B and C`; or with the word of another language or meaning. */
+/** Joins names as in a sentence: `A`, `A and B`, `A, B and C`. `last` is the conjunction. */
 export const and = (names: readonly string[], last: 'and' | 'or' | 'y' = 'and'): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${last} ${names[names.length - 1]}`
 
-/** A text that begins a sentence. */
+/** Capitalises the first letter. */
 export const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 
-/** A name such as `c2-7`, or a number with its unit, that stays on one line where there is little room. */
+/** Prevents line breaks at spaces and hyphens, e.g. in the name `c2-7` or a number with its unit. */
 export const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0').replaceAll('-', '-\u2060')
 
-/** `1:10`, `01:10`, `01:10.3` and `01:10.345`. */
+/** Formats such as `1:10`, `01:10`, `01:10.3` and `01:10.345`, respectively. */
 export type ClockStyle = 'm:ss' | 'mm:ss' | 'mm:ss.t' | 'mm:ss.ttt'
 
-/** A moment of a round as a clock shows it: never rounded up, so that nothing is told before its time. */
+/** Formats a time within a round. Rounds down, so that a time is never shown before it is reached. */
 export function clockText(ms: number, style: ClockStyle = 'mm:ss.t'): string {
   const wholeMs = Math.max(0, Math.floor(ms))
   const digits = (value: number, width: number): string => String(value).padStart(width, '0')
@@ -25,23 +23,27 @@ export function clockText(ms: number, style: ClockStyle = 'mm:ss.t'): string {
   return `${digits(Math.floor(wholeMs / 60_000), minutes.length)}:${digits(Math.floor(wholeMs / 1_000) % 60, 2)}${fraction}`
 }
 
-/** A length of time as a clock shows it, `1:11`: rounded up, so that a countdown says `0:00` only once it is over. */
+/** Formats a duration as `1:11`. Rounds up, so that a countdown shows `0:00` only when it is over. */
 export const lengthText = (ms: number): string => clockText(Math.ceil(ms / 1_000) * 1_000, 'm:ss')
 
 /**
- * How exactly seconds are told. `short`: with a tenth where there is one, `2.5` and `12`. `tenths`: always with one,
- * `12.0`. `whole`: `12`. `left`: whole and rounded up, for a countdown. `running`: for what is watched as it grows,
- * with a tenth below ten seconds, `9.5` and `12`, and never below none. `hundredths`: as many as there are, `2.55`.
- * `exact`: to the ms, `12.345`.
+ * The precision of a number of seconds.
+ * - `short`: one decimal unless it is zero (`2.5`, `12`).
+ * - `tenths`: always one decimal (`12.0`).
+ * - `whole`: the nearest integer (`12`).
+ * - `left`: rounded up to an integer, for a countdown.
+ * - `running`: one decimal below ten seconds and never negative (`9.5`, `12`), for a value that is counting up.
+ * - `hundredths`: up to two decimals (`2.55`).
+ * - `exact`: up to three decimals (`12.345`).
  */
 export type SecondsStyle = 'short' | 'tenths' | 'whole' | 'left' | 'running' | 'hundredths' | 'exact'
 
-/** Milliseconds as a number of seconds. `point`: what stands before decimals, in Spanish a comma. */
+/** Formats milliseconds as a number of seconds. `point` is the decimal separator, a comma in Spanish. */
 export function inSeconds(ms: number, style: SecondsStyle = 'short', point: '.' | ',' = '.'): string {
   return secondsIn(ms, style).replace('.', point)
 }
 
-/** The same with its unit: `2.5 s`. */
+/** Like `inSeconds`, with the unit: `2.5 s`. */
 export const secondsText = (ms: number, style?: SecondsStyle, point?: '.' | ','): string =>
   `${inSeconds(ms, style, point)} s`
 
@@ -64,12 +66,12 @@ function secondsIn(ms: number, style: SecondsStyle): string {
   }
 }
 
-/** A share of 0 to 1 as a number of hundredths: `95.1`. `down`: what is not all is never told as 100. */
+/** Formats a fraction from 0 to 1 as a percentage without the sign: `95.1`. With `down`, only 1 is shown as 100. */
 export function inPercent(share: number, decimals = 1, round: 'nearest' | 'down' = 'nearest'): string {
   const unit = 10 ** decimals
   return (round === 'down' ? Math.floor(share * 100 * unit) / unit : share * 100).toFixed(decimals)
 }
 
-/** A count on its way to what is needed: `2 of 3`. Beyond that the count alone, since `4 of 3` looks broken. */
+/** Formats progress towards a threshold: `2 of 3`. Above it, returns only the count, since `4 of 3` looks wrong. */
 export const ofNeeded = (count: number, needed: number, of: 'of' | 'de' = 'of'): string =>
   count > needed ? String(count) : `${count} ${of} ${needed}`

@@ -1,4 +1,6 @@
-/** Claims that missions share, made from readers of a mission's facts. A claim is one file and one line here. */
+// Invariants that several missions share. Each is built from extractors that map a mission's facts to generic events
+// (see `common/observed.ts`). To add an invariant, write one file and export it here.
+
 export { appliedEverywhere } from './replication/applied-everywhere.ts'
 export { causalDelivery } from './causality/causal-delivery.ts'
 export { clockCondition } from './causality/clock-condition.ts'

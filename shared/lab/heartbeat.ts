@@ -1,24 +1,25 @@
+// The heartbeat experiment measures how often a timeout-based failure detector suspects a live node, and how quickly it
+// detects a crash. Nodes send heartbeats at a fixed interval. Some heartbeats are delayed at random, which lengthens
+// that gap and shifts all later heartbeats. An observer polls periodically and compares the age of each node's last
+// heartbeat with the timeout. The network has no latency.
+
 import { hashText } from '../sim/engine/hash.ts'
 import { drawHashed } from '../sim/engine/random.ts'
 import type { Seed } from '../sim/model/types.ts'
 
-/**
- * The heartbeat experiment: how often does a failure detector suspect a node that lives, and how soon does it notice
- * one that died? Nodes beat every `interval`; now and then a beat is late by some extra time, which lengthens the gap,
- * and an observer over an instant network asks at every poll how long ago the last beat was. All times in s.
- */
+/** The parameters of the experiment. All times are in seconds. */
 export interface LabSettings {
   intervalS: number
-  /** How often a beat is late, 0 to 1, and by how much, evenly spread. */
+  /** The probability that a heartbeat is late, from 0 to 1. Its extra delay is uniform over `extraS`. */
   slowShare: number
   extraS: readonly [least: number, most: number]
-  /** A node is suspected while its last beat is longer ago than this. */
+  /** A node is suspected while its last heartbeat is older than this. */
   timeoutS: number
   pollS: number
   nodes: number
 }
 
-/** The lesson's own numbers. */
+/** The settings used in the lesson. */
 export const LESSON: LabSettings = {
   intervalS: 0.2,
   slowShare: 0.2,
@@ -28,7 +29,7 @@ export const LESSON: LabSettings = {
   nodes: 3,
 }
 
-/** What may be set, least and most. */
+/** The minimum and maximum of each setting, inclusive. */
 export const LAB_LIMITS = {
   intervalS: [0.01, 10],
   slowShare: [0, 1],
@@ -38,7 +39,7 @@ export const LAB_LIMITS = {
   nodes: [1, 9],
 } as const
 
-/** What is wrong with settings, in a sentence; null when nothing is. */
+/** Returns an error message for the first invalid setting, or null if all are valid. */
 export function wrongLab(settings: LabSettings): string | null {
   for (const name of ['intervalS', 'slowShare', 'timeoutS', 'pollS', 'nodes'] as const) {
     const value = settings[name]
@@ -53,8 +54,8 @@ export function wrongLab(settings: LabSettings): string | null {
 }
 
 /**
- * One point of the charts. `detectionS`: from a crash at any time to the first poll that says so, on average; 0 for one
- * that was suspected already.
+ * The result for one timeout. `suspectedShare` is the false suspicion rate. `detectionS` is the mean time from a crash
+ * to the first poll that suspects the node, counted as 0 if the node was already suspected.
  */
 export interface LabPoint {
   timeoutS: number
@@ -70,7 +71,7 @@ const LATE = hashText('lab late')
 const EXTRA = hashText('lab extra')
 const PHASE = hashText('lab phase')
 
-/** The gaps between one node's beats in a run, one after the other, in whole microseconds. */
+/** Returns a function that yields the successive gaps between a node's heartbeats, in whole microseconds. */
 export function gapsOf(settings: LabSettings, seed: Seed, node: number): () => number {
   const interval = micros(settings.intervalS)
   const least = micros(settings.extraS[0])
@@ -85,14 +86,14 @@ export function gapsOf(settings: LabSettings, seed: Seed, node: number): () => n
   }
 }
 
-/** When a run's first poll falls, in microseconds: at any time within the first poll's interval. */
+/** Returns the time of a run's first poll, in microseconds. It is uniform within one poll interval. */
 const phaseOf = (settings: LabSettings, seed: Seed): number =>
   Math.floor((drawHashed(seed, PHASE, 0, 0) / 4_294_967_296) * micros(settings.pollS))
 
 /**
- * Plays `seeds` runs of so many seconds each, and says for each timeout how it would have done. All timeouts judge the
- * same beats, so the share of polls that suspect never rises with the timeout. One pass, one step a gap and timeout;
- * what a crash costs is averaged exactly over all times at which it could come.
+ * Simulates `seeds` runs of `seconds` each and returns one point per timeout. All timeouts are evaluated on the same
+ * heartbeats, so the false suspicion rate never rises with the timeout. Detection time is averaged exactly over all
+ * possible crash times. Takes O(heartbeats × timeouts).
  */
 export function labCurve(
   settings: LabSettings,
@@ -123,8 +124,8 @@ export function labCurve(
           const timeout = timeouts[one] ?? 0
           const before = pollsTo(at + timeout)
           if (gap > timeout) suspected[one] = (suspected[one] ?? 0) + seen - before
-          // Crashed at age a of the gap, it is noticed at the first poll after the timeout: the integral of what is
-          // left over a.
+          // A crash at offset a into the gap is detected at the first poll after the timeout, with a delay of max(0,
+          // noticed - a). Integrate that delay over the gap.
           const noticed = phase + (before + 1) * poll - at
           const open = Math.min(gap, noticed)
           waits[one] = (waits[one] ?? 0) + (noticed * open - (open * open) / 2) / MICRO
@@ -143,13 +144,14 @@ export function labCurve(
 }
 
 /**
- * The same share by calculus: a node is suspected for what of each gap is beyond the timeout, so in the long run for
- * the mean of that over the mean gap (the renewal-reward theorem). With the lesson's numbers 1/45.
+ * Computes the false suspicion rate analytically. A node is suspected for the part of each gap that exceeds the
+ * timeout, so the long-run rate is the mean excess divided by the mean gap (the renewal-reward theorem). The lesson's
+ * settings give 1/45.
  */
 export function expectedShare({ intervalS, slowShare, extraS: [least, most], timeoutS }: LabSettings): number {
   const beyond = (gapS: number): number => Math.max(0, gapS - timeoutS)
   const rest = timeoutS - intervalS
-  // Of an extra time, evenly spread, the part above what the timeout leaves.
+  // A late heartbeat's mean excess is the mean of max(0, extra - rest), with the extra delay uniformly distributed.
   const from = Math.min(most, Math.max(least, rest))
   const late =
     most === least ? beyond(intervalS + least) : ((most - rest) ** 2 - (from - rest) ** 2) / (2 * (most - least))
@@ -157,13 +159,13 @@ export function expectedShare({ intervalS, slowShare, extraS: [least, most], tim
   return ((1 - slowShare) * beyond(intervalS) + slowShare * Math.max(0, late)) / mean
 }
 
-/** One node in one run: its beats, and from when to when it would be suspected. */
+/** The timeline of one node in one run: its heartbeats and the intervals in which it would be suspected. */
 export interface LabStrip {
   beatsS: number[]
   suspectedS: { fromS: number; toS: number }[]
 }
 
-/** What a strip chart draws: the first so many seconds of a run. */
+/** Returns each node's timeline for the first `seconds` of a run, for the strip chart. */
 export function labStrips(settings: LabSettings, seed: Seed, seconds: number): LabStrip[] {
   return Array.from({ length: settings.nodes }, (_, node) => {
     const next = gapsOf(settings, seed, node)

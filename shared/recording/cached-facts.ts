@@ -1,3 +1,7 @@
+// The facts of a finished round are cached next to its recording. A recording made by another version may not replay to
+// the same facts, so it is displayed from this cache instead. The cache can be discarded, and a simulation is never
+// resumed from it.
+
 import { z } from 'zod'
 import { unpackedAll } from './compact-facts.ts'
 import type { PackedFact } from './compact-facts.ts'
@@ -8,11 +12,6 @@ import type { Replayed } from './replay.ts'
 import { FactsDigest } from '../sim/engine/digest.ts'
 import { FACT_KINDS } from '../sim/model/facts.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-
-/**
- * The facts of a finished round, kept beside its recording: a cache that may be thrown away. A recording that another
- * version made need not replay to the same facts, so it is shown from these; nothing is played on from them.
- */
 
 const causes = z.array(z.int().min(0))
 const fact = z.looseObject({
@@ -25,7 +24,10 @@ const fact = z.looseObject({
 })
 const kinds: ReadonlySet<string> = new Set(FACT_KINDS)
 
-/** Reads kept facts; null when they are not the facts of this header's cluster in words that this version knows. */
+/**
+ * Parses cached facts. Returns null if they are malformed, out of order, of a kind that this version does not know, or
+ * name a node that is not in `header`.
+ */
 export function readFacts(text: string, header: Header): Fact[] | null {
   let value: unknown
   try {
@@ -48,13 +50,14 @@ export function readFacts(text: string, header: Header): Fact[] | null {
       return null
     lastMs = one.atMs
   }
-  // The fields of each kind are those that this program wrote, maybe at another version of itself, which kept whole
-  // disks.
+  // Kind-specific fields are not validated, because this program wrote them. Older versions stored whole disks instead
+  // of changes; unpacking accepts both.
   return unpackedAll(read.data as unknown as PackedFact[])
 }
 
 /**
- * What a replay would show, from kept facts: the digest is reckoned over them and compared, the worlds are not there.
+ * Builds a replay result from cached facts, without running the simulation. The digests are recomputed and compared
+ * with the recording's. The result has no checkpoints, so node state is unavailable.
  */
 export function fromCache(recording: Recording, damage: string | null, facts: readonly Fact[]): Replayed {
   const digests = new Digests(recording.entries)

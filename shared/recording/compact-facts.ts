@@ -4,17 +4,17 @@ import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
 /**
- * Facts as they travel and are kept: of a node's disk only what the write changed. A log that grows would else be told
- * anew with every write, and a long round come to gigabytes. A whole fact is one too.
+ * A fact as it is transmitted and stored: a `stored` fact carries only the change to the node's disk. Otherwise every
+ * write would repeat a growing log, and a long round would take gigabytes. An unpacked fact is also valid.
  */
 export type PackedFact = Fact | (Omit<FactOf<'stored'>, 'disk'> & { change: DiskChange })
 
 /**
- * Packs the facts of one cluster, or unpacks them: all, in their order, from the first on. A packed fact is the same
- * whoever packs it.
+ * Packs or unpacks the facts of one cluster. It is stateful, so it must receive all facts in order, starting with the
+ * first. Packing is deterministic: every instance produces the same output.
  */
 export class FactPacker {
-  /** The disk of each node as its last such fact had it. */
+  /** Each node's disk as of its latest `stored` fact. */
   readonly #disks = new Map<NodeId, Disk>()
 
   pack(fact: Fact): PackedFact {
@@ -26,7 +26,7 @@ export class FactPacker {
     return { ...rest, change: diskChange(before, now) }
   }
 
-  /** What did not change is shared with the facts before. */
+  /** Restores the whole disk. Unchanged parts are shared with earlier facts. */
   unpack(packed: PackedFact): Fact {
     if (packed.kind !== 'stored') return packed
     if ('disk' in packed) {
@@ -40,7 +40,7 @@ export class FactPacker {
   }
 }
 
-/** All facts of a cluster at once, packed or whole. */
+/** Packs all facts of one cluster, which must be complete and in order. */
 export const packedAll = (facts: readonly Fact[]): PackedFact[] => {
   const packer = new FactPacker()
   return facts.map(fact => packer.pack(fact))

@@ -6,28 +6,28 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
 
-/** The true state of every node at a time, by seat. */
+/** The true state of every node at one instant, indexed by seat. */
 export interface StateAt {
-  /** Empty, as `selves`, where only the facts were kept. */
+  /** Empty, like `selves`, if the replay comes from cached facts. */
   badges: readonly Badge[]
-  /** What each node knew then. Belongs to the cursor: read it before the next call. */
+  /** Each node's local state. Valid only until the next call to the cursor. */
   selves: readonly Self[]
-  /** Whether each seat was a student's then, and whether its node was up: a crashed one has no memory to look at. */
+  /** Whether a student played each seat, and whether its node was up. A crashed node has no memory to display. */
   students: readonly boolean[]
   up: readonly boolean[]
 }
 
 /**
- * The state at any time of a replayed round. Going forward runs the simulation on; going back, or far ahead, starts
- * from the nearest checkpoint, so that no step costs more than a thousand facts or so.
+ * Random access to the state of a replayed round. Moving forward continues the simulation. Moving backward or far ahead
+ * restarts from the nearest checkpoint, so a seek costs about a thousand facts at most.
  */
 export interface Cursor {
   at(ms: SimMs): StateAt
 }
 
 /**
- * A cursor of its own over `replayed`. Times beyond its ends are clamped. `told`: whose words badges are in; the
- * mission's own when left out.
+ * Creates an independent cursor over `replayed`. Times outside the round are clamped. `told` supplies localised badges
+ * and defaults to the recording's mission.
  */
 export function cursorOf(replayed: Replayed, told?: Pick<Scenario, 'badge'>): Cursor {
   if (replayed.fromCache) return cacheCursor(replayed)
@@ -56,7 +56,7 @@ export function cursorOf(replayed: Replayed, told?: Pick<Scenario, 'badge'>): Cu
   }
 }
 
-/** Where only facts were kept: who played and who was up follows from them, what nodes knew does not. */
+/** Creates a cursor over cached facts, which show who played each seat and which nodes were up, but not node state. */
 function cacheCursor(replayed: Replayed): Cursor {
   const { nodes, settings } = replayed.recording.header
   const changes = replayed.facts.filter(
@@ -77,7 +77,6 @@ function cacheCursor(replayed: Replayed): Cursor {
   }
 }
 
-/** One glance at each node. */
 function allBadges(scenario: Pick<Scenario, 'badge'>, world: World): Badge[] {
   return world.nodes.map(node => scenario.badge(node.self, node.self))
 }

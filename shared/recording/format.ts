@@ -1,11 +1,14 @@
+// The recording file format. A recording is a header and an ordered list of entries, and is the only source of truth
+// about a round. The file has one JSON line for the header and one for each entry. Every line has its own checksum, so
+// a damaged file can be read up to the first bad line.
+
 import { assert } from '../sim/model/assert.ts'
 import { hexOfText } from '../sim/engine/hash.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Seed, NodeId, Settings, SimMs } from '../sim/model/types.ts'
 
-/** A recording is a header and an ordered list of entries; nothing else is truth about a round. */
 export const RECORDING_FORMAT = 'netsplit-recording/1'
-/** Longest recording text that is read, in characters: a round has well under one million. */
+/** Maximum length of a recording, in characters. A typical round has well under one million. */
 export const RECORDING_CHARS_MAX = 64_000_000
 
 export interface Header {
@@ -16,17 +19,20 @@ export interface Header {
   seed: Seed
   settings: Settings
   nodes: readonly NodeId[]
-  /** Name of the cluster, e.g. `Heron`, and number of the round in its class, from 1. */
+  /** The cluster's name, e.g. `Heron`. `round` numbers the rounds of a class, from 1. */
   cluster: string
   round: number
-  /** It is no round that was played: what would have been, from a time on, and what was changed, in words. */
+  /** Present if this is a fork and not a played round: when it diverges, and a description of the change. */
   whatIf?: { fromMs: SimMs; words: string }
 }
 
-/** Longest text of a field of a recording. */
+/** Maximum length of a text field in a recording. */
 export const TEXT_LENGTH_MAX = 400
 
-/** `to`: time may run to here. `digest`: the running digest right after fact number `fact`. */
+/**
+ * A `watermark` allows simulated time to advance to `toMs`. A `digest` is the running digest just after fact number
+ * `fact`. `closed` is the last entry, with the final fact count and digest.
+ */
 export type Entry =
   | { t: 'input'; input: Input }
   | { t: 'watermark'; toMs: SimMs }
@@ -38,21 +44,21 @@ export interface Recording {
   entries: readonly Entry[]
 }
 
-/** Facts between two digests in a recording. */
+/** Number of facts between two digest entries. */
 export const FACTS_PER_DIGEST = 1_000
 
-/** One line of a recording file: checksum and content, as a JSON array. */
+/** Encodes one line of a recording file as the JSON array `[checksum, content]`. */
 export function encodeLine(content: Header | Entry): string {
   const text = JSON.stringify(content)
   return `["${hexOfText(text)}",${text}]`
 }
 
-/** A recording as text: JSON lines, each with its checksum, so that damage is found where it is. */
+/** Encodes a recording as JSON lines, with a trailing newline. */
 export function encodeRecording(recording: Recording): string {
   return [encodeLine(recording.header), ...recording.entries.map(encodeLine)].join('\n') + '\n'
 }
 
-/** `damage` says what is wrong with the first bad line; the entries before it are whole. */
+/** `damage` describes the first bad line, if there is one. The entries before that line are intact. */
 export type Decoded = { ok: true; recording: Recording; damage: string | null } | { ok: false; error: string }
 
 function decodeLine(line: string): unknown {
@@ -67,15 +73,15 @@ function decodeLine(line: string): unknown {
 }
 
 /**
- * Reads a recording file. What precedes the damage is kept, and the damage is named. `isHeader`, `isEntry` check the
- * shapes.
+ * Parses a recording file up to the first damaged line. Fails only if the header is bad. `isHeader` and `isEntry`
+ * validate a parsed line and return an error message, or null if it is valid.
  */
 export function decodeRecording(
   text: string,
   isHeader: (value: unknown) => string | null,
   isEntry: (value: unknown) => string | null,
 ): Decoded {
-  // Mail and version control on Windows write line ends of their own; a checksum covers what stands before them.
+  // Email and version control on Windows may convert line endings, so checksums do not cover them.
   const lines = text.split(/\r?\n/)
   const head = decodeLine(lines[0] ?? '')
   if (head === undefined)
@@ -101,11 +107,10 @@ export function decodeRecording(
   return { ok: true, recording: { header: head as Header, entries }, damage }
 }
 
-/** Its inputs, in order. */
 export const inputsOf = ({ entries }: Pick<Recording, 'entries'>): Input[] =>
   entries.flatMap(entry => (entry.t === 'input' ? [entry.input] : []))
 
-/** How long its round was meant to last: as its header says, or as far as it was extended. It may have ended sooner. */
+/** Returns the planned length of the round, including extensions. The round may have ended earlier. */
 export const lengthOf = ({ header, entries }: Recording): SimMs =>
   inputsOf({ entries }).reduce(
     (ms, input) => (input.kind === 'extend' ? Math.max(ms, input.toMs) : ms),
@@ -113,8 +118,8 @@ export const lengthOf = ({ header, entries }: Recording): SimMs =>
   )
 
 /**
- * How far a recording runs: to the end of its round, else to its last watermark or input. Watermarks are written ahead
- * of time, so the last one of a round that is over may lie beyond its end.
+ * Returns the time of the `end` input or, if there is none, the latest time in any entry. The `end` input takes
+ * precedence because watermarks are written ahead of time and may lie beyond it.
  */
 export function endOf(recording: Pick<Recording, 'entries'>): SimMs {
   let end = 0

@@ -6,7 +6,7 @@ import { SIM_VERSION } from '../sim/simulation.ts'
 import { RECORDING_FORMAT } from './format.ts'
 import type { Header } from './format.ts'
 
-/** Settings of a round for this mission: clock offsets drawn from the seed within the limit. */
+/** Builds the settings of a round. Clock offsets are drawn from the seed, within the mission's clock error bound. */
 export function settingsFor(
   scenario: Scenario,
   seed: Seed,
@@ -34,7 +34,6 @@ export function settingsFor(
   }
 }
 
-/** The header of a recording of this mission. */
 export function headerOf(scenario: Scenario, seed: Seed, settings: Settings, cluster: string, round: number): Header {
   return {
     format: RECORDING_FORMAT,

@@ -18,27 +18,29 @@ import { headerOf, settingsFor } from './header.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
 import { positionOf } from '../sim/model/shown/position.ts'
 
-/** How bots play a round without a room: for the command line, the contract suite and the bench. */
+/**
+ * Options for a round that only bots play, without a server. Used by the command line, contract tests and benchmarks.
+ */
 export interface RoundPlan {
   seed: Seed
   nodes: number
   /** Simulated length in ms. */
   durationMs: number
-  /** `good`, or the name of a misconception. */
+  /** `good` for the correct rules, or the name of a misconception. */
   rules: string
   /**
-   * `default`: the mission's plan, again and again. `monkey`: hostile, over after three fifths of the round, so that
-   * liveness can be asked for. Or a plan from outside, as `readPlan` gives it.
+   * The fault plan. `default` repeats the mission's own plan. `monkey` injects random faults during the first three
+   * fifths of the round, so that liveness can be checked afterwards. A custom plan comes from `readPlan`.
    */
   chaos: 'none' | 'default' | 'monkey' | ChaosPlan
   level?: Level
-  /** A start position of the mission; its plan is the `default` then. */
+  /** A start position of the mission. Its fault plan then becomes the `default`. */
   position?: string
-  /** Numbers that the cluster chose, where not as usual. */
+  /** Cluster-wide parameters that differ from their defaults. */
   chosen?: Settings['chosen']
 }
 
-/** How the round of a plan begins, for folds that watch it. */
+/** Returns the seed and settings that folds over the round's facts need for their initial state. */
 export const startOf = ({
   seed,
   nodes,
@@ -49,7 +51,10 @@ export const startOf = ({
   settings: { nodes, level, ...(chosen === undefined ? {} : { chosen }) },
 })
 
-/** The plan itself, or where its misconception shows only from a start position and it names none, one from there. */
+/**
+ * Returns `plan` with a start position and that position's node count. The position is the plan's own, or else the one
+ * that its misconception needs in order to show. Returns `plan` unchanged if there is neither.
+ */
 export function whereItShows(scenario: Scenario, plan: RoundPlan): RoundPlan {
   const position = plan.position ?? scenario.misconceptions[plan.rules]?.position
   return position === undefined
@@ -57,7 +62,10 @@ export function whereItShows(scenario: Scenario, plan: RoundPlan): RoundPlan {
     : { ...plan, position, nodes: positionOf(scenario, position)?.nodes ?? plan.nodes }
 }
 
-/** Settings of a round that bots play. A misconception is held by one seat, drawn from the seed, or by all. */
+/**
+ * Returns the settings of a round that only bots play. A misconception applies either to all seats or to one seat drawn
+ * from the seed.
+ */
 export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
   const { seed, nodes, position, chosen } = plan
   const belief = scenario.misconceptions[plan.rules]
@@ -76,7 +84,7 @@ export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
   return { ...settings, ...(position === undefined ? {} : { position }), ...(chosen === undefined ? {} : { chosen }) }
 }
 
-/** The steps that a round's plan stands for. */
+/** Resolves the `chaos` option to the steps of a fault plan. */
 export function stepsOf(
   scenario: Scenario,
   { chaos, seed, nodes, durationMs, position }: RoundPlan,
@@ -86,7 +94,10 @@ export function stepsOf(
   return chaos === 'monkey' ? monkeySteps(scenario, seed, nodes, durationMs) : chaos.steps
 }
 
-/** Plays a whole round. Facts go to `sink` as they happen; the inputs are those that a recording of it holds. */
+/**
+ * Runs a whole round and passes each fact to `sink` as it occurs. The returned inputs are those that a recording of the
+ * round would contain.
+ */
 export function playRound(
   scenario: Scenario,
   plan: RoundPlan,
@@ -120,13 +131,13 @@ export function playRound(
   return { sim, inputs, settings }
 }
 
-/** Plays a round and keeps its recording, with digests. */
+/** Runs a round and returns its recording, including digests. */
 export function recordRound(scenario: Scenario, plan: RoundPlan, sink: (fact: Fact) => void = () => {}): Recording {
   const { inputs, settings } = playRound(scenario, plan, sink)
   return recordInputs(scenario, plan.seed, settings, inputs)
 }
 
-/** The recording of a round with these inputs, which are played for its digests. `cluster`: what it is called. */
+/** Builds a recording from `inputs`, running them to compute the digests. `cluster` is the cluster's name. */
 export function recordInputs(
   scenario: Scenario,
   seed: Seed,
@@ -146,8 +157,8 @@ export function recordInputs(
     seed,
     settings,
   )
-  // The input first: a digest must never stand before an input that its facts depend on, or a file cut off between them
-  // would lie.
+  // Append the input before submitting it. A digest must not precede an input that its facts depend on, or a file
+  // truncated between the two would report a false divergence.
   for (const input of inputs) {
     entries.push({ t: 'input', input })
     sim.submit(input)

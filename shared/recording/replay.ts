@@ -1,3 +1,7 @@
+// Reads recordings and replays them. A replay submits the recorded inputs to a fresh simulation and compares its
+// running digest with the recorded digests to detect divergence. It also saves checkpoints of the world, which
+// `seek.ts` uses for random access.
+
 import { faults } from '../faults/index.ts'
 import { decodeRecording, endOf, RECORDING_CHARS_MAX, lengthOf } from './format.ts'
 import type { Entry, Header, Recording } from './format.ts'
@@ -11,57 +15,59 @@ import { SIM_VERSION, start } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 
-/** Facts that a replay keeps at hand: more than any class makes in an hour. */
+/** Maximum number of facts in a replay. It exceeds what a class produces in an hour. */
 export const REPLAY_FACTS_MAX = 500_000
-/** Facts between two checkpoints of the world: what a jump of the cursor has to run again at most. */
+/** Number of facts between checkpoints, which bounds the work that a seek has to repeat. */
 const FACTS_PER_CHECKPOINT = 1_000
 /**
- * Characters of all checkpoints together: beyond it every second one is let go, and they lie twice as far apart. An
- * hour of a class has half of this; only a file made for it has more.
+ * Maximum total size of the checkpoints, in characters. Above it, every second checkpoint is dropped and the interval
+ * doubles. An hour-long round needs half of this, so only a crafted file exceeds it.
  */
 const CHECKPOINTS_CHARS_MAX = 256_000_000
-/** Simulated ms between two points at which a replay in slices may stop. Ticking changes nothing. */
+/** Simulated ms between the points at which `replaySteps` yields. Slicing does not affect the result. */
 const SLICE_MS = 1_000
 
-/** What came out of running a recording again. */
+/** The result of replaying a recording. */
 export interface Replayed {
   recording: Recording
   facts: readonly Fact[]
   breaches: readonly FactOf<'breached'>[]
-  /** The running digest over all facts, and whether it and all on the way are those of the recording. */
+  /** The digest of all facts. `digestOk` is true if every compared digest matched the recording's. */
   digest: string
   digestOk: boolean
-  /** How many digests of the recording were compared. */
+  /** Number of recorded digests that were compared. */
   digestsCompared: number
   /**
-   * The first fact that no digest vouches for: the two histories part here or in the next thousand. Null when they
-   * agree.
+   * The first fact after the last matching digest, or null if all digests match. The replay diverges at this fact or
+   * within the next thousand.
    */
   divergedAtFact: FactNo | null
-  /** What is wrong with the recording, in words; what precedes it was replayed. */
+  /** A description of the damage to the recording, or null. Everything before the damage was replayed. */
   damage: string | null
   endMs: SimMs
-  /** `other`: recorded by another version of the simulation or of the mission. */
+  /** `other` if a different version of the simulation or the mission made the recording. */
   version: 'same' | 'other'
-  /** The facts were kept with the recording and not played again: what happened is there, what nodes knew is not. */
+  /** True if the facts came from the cache and not from a simulation. Node state is then unavailable. */
   fromCache: boolean
-  /** The round was brought to its end. */
+  /** Whether the recording has a `closed` entry, meaning that the round finished. */
   closed: boolean
-  /** The world at certain times, in order; the first at 0. None from a cache. */
+  /** Snapshots of the world in time order, the first at time 0. Empty if `fromCache` is set. */
   checkpoints: readonly Checkpoint[]
 }
 
-/** `world` as JSON, with all events until `atMs` run and the first `inputs` inputs applied. */
+/** The world as JSON, after all events up to `atMs` and the first `inputs` inputs. */
 export interface Checkpoint {
   atMs: SimMs
   inputs: number
   world: string
 }
 
-/** A recording as read, or one sentence that says why it is none. */
+/** A parsed recording, or a sentence that explains why the text is not one. */
 export type ReadRecording = { ok: true; recording: Recording; damage: string | null } | { ok: false; error: string }
 
-/** Reads the text of a recording. What precedes the first damage is kept, and the damage is named. */
+/**
+ * Parses and validates a recording. If it is damaged, returns the entries before the damage and a description of it.
+ */
 export function readRecording(text: string): ReadRecording {
   if (text.length > RECORDING_CHARS_MAX)
     return {
@@ -80,14 +86,14 @@ export function readRecording(text: string): ReadRecording {
   )
 }
 
-/** The mission of a recording; its header was checked. */
+/** Returns the mission of a validated header. Throws if the mission is unknown. */
 export function missionOf(header: Pick<Header, 'scenario'>): Scenario {
   const scenario = Object.hasOwn(scenarios, header.scenario) ? scenarios[header.scenario] : undefined
   assert(scenario !== undefined, `there is no mission ${header.scenario}`)
   return scenario
 }
 
-/** By which versions of the simulation and of its mission a recording was made, and those of this program. */
+/** The simulation and mission versions of a recording and of this program. */
 export interface Versions {
   recorded: { simulation: number; mission: number }
   here: { simulation: number; mission: number }
@@ -100,21 +106,21 @@ export function versionsOf(header: Pick<Header, 'simVersion' | 'scenario' | 'sce
   }
 }
 
-/** Whether this program plays a recording with the simulation and the mission that made it. */
+/** Returns `same` if this program has the simulation and mission versions that made the recording. */
 export function versionOf(header: Header): Replayed['version'] {
   const { recorded, here } = versionsOf(header)
   return recorded.simulation === here.simulation && recorded.mission === here.mission ? 'same' : 'other'
 }
 
-/** The recording in a text, if it can be played on as it went; null for a damaged one, or one of another version. */
+/** Parses a recording that must replay exactly. Returns null if it is invalid, damaged or from another version. */
 export function playableIn(text: string): Recording | null {
   const read = readRecording(text)
   return read.ok && read.damage === null && versionOf(read.recording.header) === 'same' ? read.recording : null
 }
 
 /**
- * Whether the digests of the recording vouch for every fact, to the last: whichever version made it, this is what
- * happened.
+ * Returns true if matching digests cover every fact. The replay is then exact, regardless of which version made the
+ * recording.
  */
 export function isVouched({
   digestOk,
@@ -140,7 +146,7 @@ export class Digests {
     }
   }
 
-  /** `fact` just happened. */
+  /** Compares the recorded digest for `fact`, if there is one. Call it immediately after each fact. */
   see(fact: FactNo, digestNow: () => string): void {
     const digest = this.expected.get(fact)
     if (digest !== undefined) this.compare(fact, digest === digestNow())
@@ -154,8 +160,8 @@ export class Digests {
 }
 
 /**
- * Runs a recording again, step by step: each `next()` runs at most a second of simulated time, so that a page can stay
- * alive meanwhile. Yields how far it is, 0 to 1; returns the whole.
+ * Replays a recording incrementally, so that a page stays responsive. Each `next()` runs at most one second of
+ * simulated time and yields the progress, from 0 to 1. A failed assertion stops the replay and is reported as `damage`.
  */
 export function* replaySteps(recording: Recording, damage: string | null = null): Generator<number, Replayed, void> {
   const { header, entries } = recording
@@ -170,7 +176,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
       scenario,
       faults,
       sink: fact => {
-        // Looked at here, since all of them may come in one moment.
+        // Checked for each fact and not for each slice, because any number of facts can occur at one instant.
         if (facts.length >= REPLAY_FACTS_MAX) throw new AssertionFailed(`it has more than ${REPLAY_FACTS_MAX} facts`)
         facts.push(fact)
         if (fact.kind === 'breached') breaches.push(fact)
@@ -227,7 +233,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
     }
     yield* runTo(recordedMs)
     sim.runUntil(Math.max(recordedMs, sim.world.nowMs))
-    // A digest proves that the history ran to its fact, even where the input that followed is lost.
+    // A digest proves that the run reached its fact, even if the next input was lost. Continue up to the last digest.
     const lengthMs = lengthOf(recording)
     for (
       let nextMs = sim.nextAtMs();
@@ -260,7 +266,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
   }
 }
 
-/** Runs a recording again and compares every digest. `damage` is what `readRecording` said of it. */
+/** Replays a recording synchronously and compares every digest. `damage` is the value from `readRecording`. */
 export function replay(recording: Recording, damage: string | null = null): Replayed {
   return runThrough(replaySteps(recording, damage))
 }

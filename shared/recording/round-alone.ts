@@ -6,19 +6,19 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { settingsFor } from './header.ts'
 
-/** What is chosen of a round that one student plays against bots. `minutes`: by the wall's clock. */
+/** Options for a solo round, in which one student plays with bots. `minutes` is wall-clock time. */
 export interface AloneChoice {
   level: Level
   nodes: number
   minutes: number
   seed: Seed
-  /** The student's role; where the mission has no such role, the seed deals. */
+  /** The student's role. If the mission has no such role, roles are assigned from the seed. */
   role?: string | undefined
-  /** The start position, which `nodes` must fit; absent: the beginning. */
+  /** The start position, which must allow `nodes` nodes. Defaults to the mission's initial state. */
   position?: string | undefined
 }
 
-/** The settings of that round, with the student at `seat`, and the mission's own plan for it. */
+/** Returns the settings of a solo round with the student at `seat`, and the mission's default fault plan for it. */
 export function roundAlone(
   mission: Scenario,
   { level, nodes, minutes, seed, role, position }: AloneChoice,

@@ -1,4 +1,4 @@
-/** Runs work that comes in steps to its end, in one go. */
+/** Runs a generator to completion and returns its result. */
 export function runThrough<R>(steps: Generator<unknown, R, void>): R {
   for (;;) {
     const step = steps.next()

@@ -12,17 +12,17 @@ import { visibleTo } from '../seat/visibility.ts'
 import type { Seen } from '../seat/visibility.ts'
 import type { SelfSnapshot } from '../seat/messages.ts'
 
-/** A page that is told in simulated time: what follows happens at `ms`. */
+/** A student page that is driven by simulated time. `at` sets the time of the messages that follow. */
 export interface TimedPage extends SeatPage {
   at(ms: SimMs): void
-  /** Another moment: everything anew. */
+  /** Replaces the page's whole state after a seek. */
   anew(moment: Moment): void
 }
 
 /**
- * All that a student's page has to know of a moment. `selfAt`: what the node was when requests came that are still on
- * the screen, whose words depend on it. `clockLeastMs`: what its clock has shown; a page's clock waits where the node's
- * was put back.
+ * Everything that a student page needs to display one instant. `selfAt` maps each request still on screen to the node's
+ * state when it arrived, because the request's text depends on that state. `clockLeastMs` is a lower bound for the
+ * displayed clock, which holds its value after the node's clock jumps back.
  */
 export interface Moment {
   snapshot: SelfSnapshot
@@ -30,29 +30,29 @@ export interface Moment {
   clockLeastMs: ClockMs
 }
 
-/** Something that the student saw, and when it truly was. */
+/** A fact that the student saw, with its true simulated time. */
 interface Past {
   seen: Seen
   atMs: SimMs
 }
 
-/** Told step by step from so long before a jump's end: what was in the air on the screen is in the air. */
+/** A seek replays this much time before its target, so that messages in flight appear on screen. */
 const LEAD_MS = 3_000
-/** A step forward that is longer is a jump. */
+/** A forward move longer than this is treated as a seek. */
 const LEAP_MS = 20_000
-/** Requests that ended and are still on the screen. */
+/** Number of finished requests that remain on screen. */
 const OUTCOMES_SHOWN = 6
 
 /**
- * The screen of a student's seat at any time of a replayed round: tells a page what the room told the student's, step
- * by step and no more, as of each moment. What the student had picked or typed is in no recording. Not for a round of
- * which only the facts were kept.
+ * Reproduces a student's screen at any time of a replayed round, by sending a page exactly the messages that the server
+ * sent to the student. Selections and typed text are not recorded and so do not appear. Does not work for a replay
+ * built from cached facts.
  */
 export class SeatReplay {
   readonly #replayed: Replayed
   readonly #seat: number
   readonly #node: NodeId
-  /** Numbers of the facts that the node lived through. */
+  /** Numbers of this node's facts, in ascending order. */
   readonly #own: readonly number[]
   readonly #runner: Runner
   #view: SeatView | null = null
@@ -69,8 +69,8 @@ export class SeatReplay {
   }
 
   /**
-   * Brings a page to a time; forward from where it is, or told everything anew a little before. Tells who plays the
-   * seats then.
+   * Moves `page` to time `ms`, either forward from its position or from a snapshot taken shortly before `ms`. Returns
+   * whether a student or a bot plays each seat at that time.
    */
   to(ms: SimMs, page: TimedPage): readonly NodeWorld['playedBy'][] {
     const atMs = Math.round(Math.max(0, Math.min(ms, this.#replayed.endMs)))
@@ -89,7 +89,7 @@ export class SeatReplay {
     return world.nodes.map(({ playedBy }) => playedBy)
   }
 
-  /** When the screen of a node that stands still at a time stopped; else the time itself. */
+  /** Returns the start of the pause if the node is paused at `ms`, otherwise `ms`. */
   #stoodSince(ms: SimMs): SimMs {
     for (let at = this.#firstAfter(ms) - 1; at >= 0; at--) {
       const fact = this.#replayed.facts[this.#own[at] as number] as Fact
@@ -106,7 +106,7 @@ export class SeatReplay {
     const seen = past.map(one => one.seen)
     const view = new SeatView({ header, scenario: missionOf(header), sim }, this.#seat, seen)
     page.at(Math.max(0, fromMs))
-    // Who was there all the time has seen more than who comes back is told.
+    // A snapshot has only the latest facts. Substitute all that a continuously connected student would have seen.
     view.tellAll({
       send: (_type, body) =>
         page.anew({ snapshot: { ...(body as SelfSnapshot), seen }, selfAt: this.#selvesOf(past), clockLeastMs }),
@@ -117,8 +117,8 @@ export class SeatReplay {
   }
 
   /**
-   * What the student has seen until a time: all since the node last came up, and what a page is given then. And how far
-   * its clock has been.
+   * Returns the facts that the student's page held at `ms`: those since the node's last restart, and those in the
+   * snapshot sent at that restart. Also returns the highest value that the clock showed before any jump.
    */
   #until(ms: SimMs): { past: Past[]; clockLeastMs: ClockMs } {
     const {
@@ -143,13 +143,13 @@ export class SeatReplay {
       past.push({ seen, atMs: fact.atMs })
       if (seen.kind !== 'restarted') continue
       past.splice(0, past.length - SEEN_KEPT)
-      // The page was told anew then, and put all of it into words by what the node was then.
+      // The restart sent a new snapshot, so the page rendered all these facts with the node's state at that time.
       for (const one of past) one.atMs = fact.atMs
     }
     return { past, clockLeastMs }
   }
 
-  /** What the node was when the requests came that are still on the screen, or open. */
+  /** Returns the node's state at the arrival of each request that is open, or finished and still on screen. */
   #selvesOf(past: readonly Past[]): Map<Seen, Self> {
     const open = new Map<number, Past>()
     const ended: Past[] = []
@@ -167,7 +167,7 @@ export class SeatReplay {
     return selves
   }
 
-  /** When something happened at the node between where the page is and a time, each moment once. */
+  /** Returns the distinct times of this node's facts after the page's position, up to and including `ms`. */
   #stepsUntil(ms: SimMs): SimMs[] {
     const { facts } = this.#replayed
     const times: SimMs[] = []
@@ -179,7 +179,7 @@ export class SeatReplay {
     return times
   }
 
-  /** Place in the node's facts of the first one after a time. */
+  /** Returns the index in `#own` of the first fact after `ms`. */
   #firstAfter(ms: SimMs): number {
     let low = 0
     let high = this.#own.length

@@ -15,9 +15,9 @@ interface Place {
 }
 
 /**
- * The simulation of a replayed round, brought to any time. Going forward runs it on; going back, or past a checkpoint,
- * starts from the nearest one, so that no step costs more than a thousand facts or so. Not for a round of which only
- * the facts were kept.
+ * Moves the simulation of a replayed round to any time. Moving forward continues the simulation. Moving backward or
+ * past a checkpoint restarts from the nearest checkpoint, so a seek costs about a thousand facts at most. Does not work
+ * for a replay built from cached facts.
  */
 export class Runner {
   readonly #replayed: Replayed
@@ -26,14 +26,14 @@ export class Runner {
   #place: Place | null = null
   #told = false
 
-  /** `sink` hears what happens while `through` runs. */
+  /** `sink` receives facts only during `through`. */
   constructor(replayed: Replayed, sink: (fact: Fact) => void = () => undefined) {
     this.#replayed = replayed
     this.#inputs = inputsOf(replayed.recording)
     this.#sink = sink
   }
 
-  /** The simulation at `ms`, clamped to the round. Belongs to the runner: read it before the next call. */
+  /** Seeks to `ms`, clamped to the round. The returned simulation is valid only until the next call. */
   to(ms: SimMs): Simulation {
     const atMs = this.#within(ms)
     const checkpoint = latestAt(this.#replayed.checkpoints, atMs)
@@ -42,7 +42,7 @@ export class Runner {
     return this.#on(this.#place, atMs)
   }
 
-  /** Runs on to `ms` from where it stands, and tells the sink what happens. */
+  /** Advances from the current position to `ms` without skipping, and passes each fact to the sink. */
   through(ms: SimMs): Simulation {
     if (this.#place === null) this.rewind()
     this.#told = true
@@ -53,7 +53,7 @@ export class Runner {
     }
   }
 
-  /** The simulation before anything happened. */
+  /** Resets the simulation to its initial state. */
   rewind(): Simulation {
     this.#place = this.#from(latestAt(this.#replayed.checkpoints, 0))
     return this.#place.sim
@@ -64,7 +64,7 @@ export class Runner {
   }
 
   #from(checkpoint: Checkpoint): Place {
-    // Who only looks wants no digest.
+    // Seeking verifies nothing, so skip computing the digest.
     const parts = {
       scenario: missionOf(this.#replayed.recording.header),
       faults,
@@ -91,7 +91,7 @@ export class Runner {
   }
 }
 
-/** The last checkpoint at or before a time; the first is at 0. */
+/** Returns the last checkpoint at or before `atMs`. There is always one at time 0. */
 function latestAt(checkpoints: readonly Checkpoint[], atMs: SimMs): Checkpoint {
   let low = 0
   let high = checkpoints.length - 1

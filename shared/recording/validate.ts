@@ -1,3 +1,6 @@
+// Validates recordings from untrusted sources, once, when they are read. Unknown fields are rejected: a reader that
+// ignored them would replay a different history from the one that was recorded.
+
 import { z } from 'zod'
 import { faults } from '../faults/index.ts'
 import { expectedBy, plainValues, planParts } from '../chaos/plan-schema.ts'
@@ -12,16 +15,10 @@ import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS } from '../sim/model/types.ts'
 import { betFields } from '../seat/bet-shape.ts'
 
-/**
- * The shapes of a recording from outside, checked once at the edge. Unknown fields are refused: a reader that ignores
- * what it does not know would replay another history than the one that was recorded.
- */
-
-// Our pages may not make code from text (their Content-Security-Policy says so): Zod need not try, and be reported for
-// it.
+// The pages' Content-Security-Policy forbids `eval`. Stop Zod from trying it and causing a violation report.
 z.config({ jitless: true })
 
-/** Messages and requests that a bot may leave to inputs to come. */
+/** Maximum number of messages and requests that a `seat` input can reserve for later inputs, as forks do. */
 const LEAVES_MAX = 20_000
 const atMs = z.int().min(0).max(TIME_MS_MAX)
 const seat = z
@@ -32,7 +29,7 @@ const shortText = z.string().max(TEXT_LENGTH_MAX)
 const seed = z.int().min(0).max(Number.MAX_SAFE_INTEGER)
 const level = z.enum(['L0', 'L1', 'L2', 'L3'])
 const playedBy = z.enum(['student', 'bot'])
-/** Parameters of faults and fields of actions. */
+/** Fault parameters and action fields. */
 const values = plainValues(TEXT_LENGTH_MAX)
 const digest = z.string().regex(/^[0-9a-f]{16}$/)
 
@@ -148,7 +145,7 @@ const entry = z.discriminatedUnion('t', [
   z.strictObject({ t: z.literal('closed'), atMs, facts: z.int().min(0), digest }),
 ])
 
-/** The first thing wrong, with where it is: `input.seat: expected number to be <=8`. */
+/** Formats the first validation issue with its path, e.g. `input.seat: expected number to be <=8`. */
 function firstWrong(error: z.ZodError): string {
   const issue = error.issues[0]
   if (issue === undefined) return 'not of the expected shape'
@@ -162,8 +159,8 @@ function firstWrong(error: z.ZodError): string {
 }
 
 /**
- * What is wrong with a header, in words; null when nothing is. Its mission must be known; its version may be another
- * one.
+ * Returns an error message if `value` is not a valid header, or null. The mission must be known, but the versions may
+ * differ from this program's.
  */
 export function wrongHeader(value: unknown): string | null {
   if (value !== null && typeof value === 'object' && 'format' in value && value.format !== RECORDING_FORMAT) {
@@ -185,13 +182,14 @@ export function wrongHeader(value: unknown): string | null {
 }
 
 /**
- * A check for the entries of one recording, to be asked in their order: shape, seats, known faults, time that never
- * runs backwards, and nothing after the end. It says what is wrong in words; null when nothing is.
+ * Returns a stateful validator that must be called on the entries of one recording in order. It checks the shape, that
+ * seats and faults exist, that time never decreases, and that nothing follows the `closed` entry. The validator returns
+ * an error message, or null for a valid entry.
  */
 export function entryCheck(of: Pick<Header, 'settings' | 'scenario'>): (value: unknown) => string | null {
   const { nodes } = of.settings
   const { misconceptions } = scenarios[of.scenario] ?? { misconceptions: {} }
-  // A click that was on its way to the disk when the round ended stands behind the end, and does nothing.
+  // An action that was being persisted when the round ended follows the `end` input and has no effect.
   let inputMs = 0
   let endMs: number | null = null
   let fact = -1
@@ -217,8 +215,8 @@ export function entryCheck(of: Pick<Header, 'settings' | 'scenario'>): (value: u
       case 'input':
         if (one.input.kind === 'end') endMs ??= one.input.atMs
         return wrongInput(one.input)
-      // A lower one is no damage: watermarks are written ahead, and a step in a pause asks for less than had been
-      // allowed.
+      // A watermark may decrease: watermarks are written ahead of time, and single-stepping while paused writes a lower
+      // one.
       case 'watermark':
         return null
       case 'digest':

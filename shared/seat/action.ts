@@ -9,13 +9,14 @@ import type { Played } from './seat-view.ts'
 
 export type ReadAction = { ok: true; action: RecordedAction } | { ok: false; refusal: ActionRefusal }
 const no = (refusal: ActionRefusal): ReadAction => ({ ok: false, refusal })
-/** As a page sends it: letters and requests by the node's own numbers. */
+/** An action as the browser sends it, with messages and requests identified by the node's local numbers. */
 export type SentAction = { kind: string; [field: string]: Json | undefined }
 
 /**
- * A page's action as it is recorded: letters and requests by their identity, so that it keeps its meaning in a fork.
- * What no node could ever do (an unknown action, a field that is not there) is refused here, and is not recorded. What
- * the machine fills in stays open until the node comes to it.
+ * Validates an action from the browser and converts it for the recording. Local numbers become global ids, so that the
+ * action keeps its meaning in a fork. An action that is malformed, names a message or request that is gone, or targets
+ * a crashed node is refused here and not recorded. Automatically filled fields are omitted, to be computed when the
+ * node processes the action.
  */
 export function actionOf(cluster: Pick<Played, 'scenario' | 'sim'>, seat: number, sent: SentAction): ReadAction {
   const node = cluster.sim.world.nodes[seat]

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { TIME_MS_MAX } from '../sim/model/limits.ts'
 
-/** The fields of a `PlacedBet` from outside: from a page, or in a recording. */
+/** Schemas for the fields of an untrusted `PlacedBet`, from a browser or a recording. */
 export const betFields = {
   bet: z.string().regex(/^[a-z-]{1,24}$/),
   values: z.array(z.int().min(0)).max(3),

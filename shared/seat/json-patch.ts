@@ -3,14 +3,14 @@ import type { Json } from '../sim/model/json.ts'
 
 type Keyed = { readonly [key: string]: Json | undefined }
 const isKeyed = (value: Json | undefined): value is Json & object => typeof value === 'object' && value !== null
-/** A key as a part of a JSON Pointer (RFC 6901). */
+/** Escapes a key for use in a JSON Pointer (RFC 6901). */
 const escaped = (key: string): string =>
   key.includes('~') || key.includes('/') ? key.replaceAll('~', '~0').replaceAll('/', '~1') : key
 
 /**
- * What turns `before` into `after`, both plain JSON, as a JSON Patch (RFC 6902). It shares values with `after`: nobody
- * may change them. What is the very same object in both is not looked into, nor is its path written: a server does this
- * with every step of every node, and most of what a node knows stays as it was.
+ * Returns the JSON Patch (RFC 6902) that turns `before` into `after`, both plain JSON. The patch shares values with
+ * `after`, so they must not be mutated. Subtrees with the same object identity are skipped without building their
+ * paths, because the server diffs every step of every node and most of the state is unchanged.
  */
 export function patchBetween<T extends object>(before: T, after: T): Operation[] {
   const found: Operation[] = []

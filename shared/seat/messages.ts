@@ -7,25 +7,25 @@ export interface SelfSnapshot {
   scenario: string
   level: Level
   self: Self
-  /** The last things that happened at this node, oldest first. */
+  /** The most recent facts at this node, oldest first. */
   seen: Seen[]
   frozen: boolean
   /**
-   * While it is frozen: for how many simulated ms so far, and the student's own clicks that wait. A page that stayed
-   * open knows both by itself.
+   * Present while the node is paused: the simulated time since the pause began, and the student's queued actions. A
+   * page that stayed connected tracks both itself.
    */
   asleep?: { forMs: number; pressed: Shape['action'][] }
   crashed: { backInMs: number | null } | null
 }
 
-/** What a room, a replay or a page of its own tells the page of one student about their node. */
+/** The messages that a student's page receives about its node, from the server, a replay or a local simulation. */
 export interface ToSeat {
-  /** A student: all they may know, at the start of a round and after a gap. */
+  /** Everything that the student may know. Sent at the start of a round and after a gap in the updates. */
   self: SelfSnapshot
-  /** A student, after every step of their node: what changed, and what happened at their node. */
+  /** Sent after every step of the node: a patch of its state, and the facts that it observed. */
   step: { patch: Operation[]; seen: Seen[]; clockMs: number }
-  /** A student: their screen stands still from now on (nothing is said of why), or the node woke up again. */
+  /** The node was paused or has resumed. No reason is given. */
   frozen: { frozen: boolean }
-  /** A student: their node is crashed; `backInMs` counts down in simulated time, null if the end is not fixed. */
+  /** The node has crashed. `backInMs` is the simulated time until it restarts, or null if that is not fixed. */
   crashed: { backInMs: number | null }
 }

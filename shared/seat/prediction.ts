@@ -5,7 +5,7 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Self } from '../sim/model/types.ts'
 
-/** A question for whoever waits for a restart: which value outlives the crash, or which does not. */
+/** A question for a student who waits for a restart: which value survives the crash, or which is lost. */
 export interface Prediction {
   asks: 'kept' | 'gone'
   options: readonly string[]
@@ -15,8 +15,8 @@ export interface Prediction {
 const optionsMax = 3
 
 /**
- * Makes the question of what the node knew before it crashed: one value is kept where the others are not. Null when all
- * its values share one fate, for then there is nothing to foresee.
+ * Builds the question from the node's state panel before the crash, so that exactly one option differs from the others
+ * in durability. Returns null if the values are all on disk or all in memory.
  */
 export function predictionOf(plate: readonly PlateValue[]): Prediction | null {
   const disk = plate.filter(value => value.where === 'disk')
@@ -30,13 +30,13 @@ export function predictionOf(plate: readonly PlateValue[]): Prediction | null {
   return { asks, options, answer: odd.label }
 }
 
-/** What a whole class is asked has lower numbers. From here on each crash of each node has one of its own. */
+/** The first number for crash questions, of which each crash of each node has its own. Class questions are below it. */
 export const CRASH_QUESTIONS_FROM = 1_000
 
 /**
- * What a student foresees while their node is down, as an input of the recording. `told`: the node as their page knew
- * it last, of which it made the question. Null where the node is up, nothing is asked, or there is no such answer. In
- * English, as all that a recording says by itself.
+ * Converts a student's answer to the crash question into a `prediction` input. `told` is the last state that the page
+ * held, from which it built the question. Returns null if the node is up, there is no question, or the option does not
+ * exist. The text is in English, like all text that the program writes into a recording.
  */
 export function foreseen(
   { scenario, sim }: { scenario: Scenario; sim: Simulation },

@@ -15,50 +15,50 @@ import type { Seen } from './visibility.ts'
 import type { ToSeat, SelfSnapshot } from './messages.ts'
 import { localise } from '../sim/node/student-action.ts'
 
-/** What is played: by a room, or by a page on its own. */
+/** A cluster that is being played, on the server or locally in the browser. */
 export interface Played {
   readonly header: { readonly round: number; readonly scenario: string }
   readonly scenario: Scenario
   readonly sim: Simulation
 }
-/** Whoever is told. */
+/** The recipient of a seat's updates. */
 export interface SeatPage {
   send<K extends keyof ToSeat>(type: K, body: ToSeat[K]): void
 }
 
-/** Things that happened at a node which a page is given when it comes back. */
+/** The number of recent facts that a page receives when it reconnects. */
 export const SEEN_KEPT = 60
 
 /**
- * What the student at one seat is sent, and when: only after a step of their own node, so that silence says nothing
- * about the others. Facts pass through `visibleTo`; beside them goes the node's `self`, as a patch.
+ * Decides what is sent to the student at one seat, and when. Updates follow only steps of the student's own node, so
+ * their timing reveals nothing about other nodes. Each has the facts that `visibleTo` passes and a patch of `self`.
  */
 export class SeatView {
   readonly #cluster: Played
   readonly #seat: number
   #seen: Seen[] = []
   #fresh: Seen[] = []
-  /** The node did something that is not told yet. */
+  /** Whether the node has taken a step since the last flush. */
   #stepped = false
-  /** What the page holds; null when it has to be told everything. */
+  /** The state that the page holds, or null if it needs a full snapshot. */
   #told: Self | null = null
   #toldBoots = 0
   #toldFrozen = false
   #toldDown = false
 
-  /** `seen`: what happened at the node before, where the view begins in the middle of a round. */
+  /** `seen` holds the node's earlier facts, for a view that is created in the middle of a round. */
   constructor(cluster: Played, seat: number, seen: readonly Seen[] = []) {
     this.#cluster = cluster
     this.#seat = seat
     this.#seen = seen.slice(-SEEN_KEPT)
   }
 
-  /** The node as the page knows it: of a crashed one, as it was before. Null while no page is there. */
+  /** The state that the page holds, or null if there is no page. After a crash, it is the state from before. */
   get told(): Self | null {
     return this.#told
   }
 
-  /** Whether the node did something that `flush` has not seen yet. */
+  /** Whether the node has taken a step since the last `flush`. */
   get hasNews(): boolean {
     return this.#stepped
   }
@@ -67,7 +67,7 @@ export class SeatView {
     return this.#cluster.sim.world.nodes[this.#seat] as NodeWorld
   }
 
-  /** A fact of the cluster, of whichever node. */
+  /** Accepts any fact of the cluster, and keeps it if this seat may see it. */
   take(fact: Fact): void {
     const node = this.#node
     if (fact.node !== node.self.id) return
@@ -79,7 +79,7 @@ export class SeatView {
     if (this.#seen.length > SEEN_KEPT * 2) this.#seen = this.#seen.slice(-SEEN_KEPT)
   }
 
-  /** Tells the page what its node went through since the last time; nothing when that is nothing. */
+  /** Sends the page what happened at its node since the last flush, if anything. */
   flush(page: SeatPage | null): void {
     if (!this.#stepped) return
     const seen = this.#fresh
@@ -91,7 +91,7 @@ export class SeatView {
     }
     const node = this.#node
     if (!node.up) {
-      // One that came up and went down again in one moment has another time to come back.
+      // A node that restarted and crashed again between two flushes has a new restart time.
       if (!this.#toldDown || node.boots !== this.#toldBoots) page.send('crashed', { backInMs: this.#backInMs() })
       this.#toldDown = true
       this.#toldBoots = node.boots
@@ -99,7 +99,7 @@ export class SeatView {
     }
     if (this.#toldDown || node.boots !== this.#toldBoots) return this.tellAll(page)
     const frozen = node.pausedAtMs !== null
-    // A node that stands still has no news, and its page none either; what it did just before still goes out.
+    // A paused node sends no steps, except for the facts from just before the pause.
     if (!frozen || seen.length > 0) {
       this.#tellStep(page, this.#told, seen)
     }
@@ -108,8 +108,8 @@ export class SeatView {
   }
 
   /**
-   * Time leapt while the world stood still: the page's own clock, or its countdown to the restart, leaps too. A paused
-   * node's clock shows what it showed, and the seconds of its pause leap.
+   * Resynchronises the page after simulated time has skipped ahead: its clock or, for a crashed node, the countdown to
+   * the restart. A paused node's clock keeps its reading, but the duration of its pause is updated.
    */
   leapt(page: SeatPage | null): void {
     const node = this.#node
@@ -125,10 +125,7 @@ export class SeatView {
     this.#told = self
   }
 
-  /**
-   * Tells the page everything that its student may know: at the start of a round, after a gap, after a restart of the
-   * node.
-   */
+  /** Sends a full snapshot. Used at the start of a round, after a gap in the updates, and after the node restarts. */
   tellAll(page: SeatPage): void {
     const snapshot = this.snapshot()
     this.#told = snapshot.self
@@ -140,7 +137,7 @@ export class SeatView {
     page.send('self', snapshot)
   }
 
-  /** The page is gone: the next one is told everything. */
+  /** Marks the page as disconnected, so that the next one needs a full snapshot. */
   forget(): void {
     this.#told = null
   }
@@ -163,9 +160,9 @@ export class SeatView {
   }
 
   /**
-   * A copy for the page. What never changes is shared with the world: who the node is, requests, letters but for
-   * whether they were answered, entries of settled lists. What is as it was in `told` is taken from there, so that what
-   * is new is found at a glance, however long a book is.
+   * Returns a snapshot of `self` for the page. Immutable values are shared with the world: the node's identity,
+   * requests, message bodies and the entries of `settled` lists. Unchanged values are shared with `told`, so that the
+   * diff can skip them by identity, however long a log is.
    */
   #copyOf(self: Self, told: Self | null): Self {
     const letter = (one: Letter, at: number): Letter => {
@@ -182,20 +179,20 @@ export class SeatView {
   }
 
   /**
-   * `self` as the node knows it now. A paused node's clock shows what it showed last; a crashed one has nothing but its
-   * disk. `before`: what the page holds.
+   * Returns a snapshot of `self` as the node knows it now. A paused node's clock keeps its last reading, and a crashed
+   * node has only its disk and fresh memory. `before` is the state that the page holds.
    */
   #selfNow(before: Self | null = null): Self {
     const node = this.#node
     if (node.up && node.pausedAtMs === null) return this.#copyOf(this.#cluster.sim.self(this.#seat), before)
     const self = this.#copyOf(node.self, before)
     if (node.up) return self
-    // What a fresh node would draw is not for a page to know.
+    // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
     const { memory } = this.#cluster.scenario.state(self.id, self.peers, self.clockMs, self.timings, true, LEAST)
     return { ...self, memory: cloneJson(memory) }
   }
 
-  /** Until when the node stays down, if that is fixed: the last end of the faults that keep it there. */
+  /** Returns the time until the last fault that keeps the node down ends, or null if one of them has no fixed end. */
   #backInMs(): number | null {
     const { faults: active, nowMs } = this.#cluster.sim.world
     const { ids } = this.#cluster.sim
@@ -210,7 +207,7 @@ export class SeatView {
   }
 }
 
-/** The student's clicks that wait at a node, by its own numbers. Nothing else that waits there is theirs to know. */
+/** Returns the student's actions in the node's backlog, with local numbers. The rest of the backlog stays hidden. */
 function pressedAt(node: NodeWorld): Shape['action'][] {
   return node.held.flatMap(held => {
     if (held.kind !== 'act') return []
@@ -220,15 +217,14 @@ function pressedAt(node: NodeWorld): Shape['action'][] {
 }
 
 /**
- * What turns `told` into what `copy` gives, which is asked for a copy of `now`. Letters and requests that are gone are
- * taken out first: compared by position, each of those behind them would count as changed. `copy` is told what is left,
- * and may share with it.
+ * Returns a snapshot of `now`, made by `copy`, and the patch that turns `told` into it. Messages and requests that are
+ * gone are removed first, because a diff by index would report all later ones as changed. `copy` receives `told`
+ * without them and may share values with it.
  */
 export function patchOf(told: Self, now: Self, copy: (left: Self) => Self): { patch: Operation[]; self: Self } {
   const removed: Operation[] = []
   const left = <T extends { readonly n: number }>(name: string, before: T[], after: readonly T[]): T[] => {
-    // They come in order and never come back: where the first and the last are in their places, so are all between
-    // them.
+    // Items are appended in order and never return. If the first and the last are in place, so are all in between.
     if (before.length === 0 || (before[0]?.n === after[0]?.n && before.at(-1)?.n === after[before.length - 1]?.n))
       return before
     const there = new Set(after.map(({ n }) => n))

@@ -5,9 +5,9 @@ import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { ClockMs, Letter, NodeId, OpenRequest, Shape } from '../sim/model/types.ts'
 
 /**
- * The knowledge boundary. What a student may know of a fact is decided here and nowhere else: only facts of their own
- * node, on its own clock, with its own numbers; no true time, no travel times, no causes, no identities that count
- * other's attempts.
+ * A fact as one student may see it. This module alone decides what that is: only facts of the student's own node, with
+ * times on that node's clock and its local message and request numbers. True time, latencies, causes and global message
+ * ids are withheld, because they would reveal what happened at other nodes.
  */
 export type Seen = { atMs: ClockMs } & (
   | { kind: 'requested'; request: OpenRequest['n']; operation: Shape['operation'] }
@@ -26,19 +26,16 @@ export type Seen = { atMs: ClockMs } & (
   | { kind: 'resumed'; pausedMs: number; heldCount: number }
 )
 
-/**
- * Who looks: a student at a node with its clock, or somebody who may see everything (instructor, replay after the
- * round).
- */
+/** The reader of a fact: a student, or someone who may see everything (the instructor, or a replay). */
 export type Viewer = { kind: 'student'; node: NodeId; clock: Clock } | { kind: 'all' }
 
-/** What a student's node could know of `fact`, or null when it could know nothing. */
+/** Returns the part of `fact` that the student's node could know, or null if the node knows nothing of it. */
 export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): Seen | null
-/** Everything. */
+/** Returns `fact` unchanged. */
 export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'all' }>): Fact
 export function visibleTo(fact: Fact, viewer: Viewer): Seen | Fact | null {
   if (viewer.kind === 'all') return fact
-  // Facts without a node (losses, faults, breaches) are facts of the world: no node lives through them.
+  // Message losses, faults and violations belong to no node, so no student observes them.
   if (fact.node === null || fact.node !== viewer.node) return null
   const atMs = clockAt(viewer.clock, fact.atMs)
   switch (fact.kind) {
@@ -54,7 +51,7 @@ export function visibleTo(fact: Fact, viewer: Viewer): Seen | Fact | null {
       return { kind: 'refused', atMs, reason: fact.reason }
     case 'stored':
       return { kind: 'stored', atMs }
-    // People agree on these numbers aloud.
+    // Cluster-wide parameters are public: the students agree on them aloud.
     case 'chosen':
       return { kind: 'chosen', atMs, by: fact.by, values: fact.values }
     case 'timer':
@@ -71,8 +68,8 @@ export function visibleTo(fact: Fact, viewer: Viewer): Seen | Fact | null {
       return { kind: 'restarted', atMs }
     case 'resumed':
       return { kind: 'resumed', atMs, pausedMs: fact.pausedMs, heldCount: fact.heldCount }
-    // A paused node does not notice that it is paused; who plays it and at which level is the page's business.
-    // A clock that jumped is seen by reading it, and nothing says that it jumped.
+    // A node cannot observe its own pause or a jump of its clock. Seat and help level changes reach the page
+    // separately.
     case 'paused':
     case 'seat-changed':
     case 'level-changed':

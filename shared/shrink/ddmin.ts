@@ -1,8 +1,8 @@
 /**
- * A smallest list that still passes the test, by delta debugging (Zeller and Hildebrandt, "Simplifying and isolating
- * failure-inducing input", 2002): chunks and their complements are tried, ever finer, until taking away any single item
- * fails. `items` itself is taken to pass. Items keep their order. `test` may refuse for reasons of its own, such as a
- * budget: what passed before is returned.
+ * Returns a 1-minimal sublist that still passes `test`, by delta debugging (Zeller and Hildebrandt, "Simplifying and
+ * isolating failure-inducing input", 2002). It tests ever smaller chunks and their complements, until removing any
+ * single item fails the test. `items` itself is assumed to pass, and the order is preserved. `test` may also return
+ * false for other reasons, such as an exhausted budget; the result is then the last list that passed.
  */
 export function ddmin<T>(items: readonly T[], test: (some: readonly T[]) => boolean): readonly T[] {
   if (items.length === 0 || test([])) return []
@@ -21,7 +21,7 @@ export function ddmin<T>(items: readonly T[], test: (some: readonly T[]) => bool
   return least
 }
 
-/** One round: the first chunk that passes alone, else the first complement of one that does. */
+/** Returns the first chunk that passes alone, or else the first complement of a chunk that passes, or null. */
 function smallerOf<T>(
   items: readonly T[],
   chunks: number,
@@ -32,7 +32,7 @@ function smallerOf<T>(
     const alone = items.slice(edge(chunk), edge(chunk + 1))
     if (test(alone)) return { kept: 'chunk', items: alone }
   }
-  // Of two chunks each is the other's complement.
+  // With two chunks, each is the other's complement and has already been tested.
   for (let chunk = 0; chunks > 2 && chunk < chunks; chunk++) {
     const rest = [...items.slice(0, edge(chunk)), ...items.slice(edge(chunk + 1))]
     if (test(rest)) return { kept: 'rest', items: rest }

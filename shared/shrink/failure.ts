@@ -8,7 +8,7 @@ import type { Input } from '../sim/model/inputs.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import { start } from '../sim/simulation.ts'
 
-/** What a recording says of a round: with its mission, enough to play it again. */
+/** Everything needed to reproduce a run, apart from its mission. */
 export interface Round {
   seed: Seed
   settings: Settings
@@ -16,8 +16,9 @@ export interface Round {
 }
 
 /**
- * What went wrong in a round. `claim`: it broke. `figure`: its objective was missed, while the same round without the
- * misconceptions that its seats hold meets it; what is hard for everybody shows nothing.
+ * The failure to preserve while shrinking. `claim`: an invariant was violated. `figure`: a metric missed its objective,
+ * while the same run without misconceptions meets it. An objective that correct nodes also miss says nothing about a
+ * misconception.
  */
 export interface Failure {
   kind: 'claim' | 'figure'
@@ -25,8 +26,8 @@ export interface Failure {
 }
 
 /**
- * When a failure first showed, how many inputs had been applied by then, and how many facts the round has up to that
- * millisecond.
+ * The time at which a failure first appeared, the number of inputs applied by then, and the number of facts up to and
+ * including that millisecond.
  */
 export interface Shown {
   atMs: SimMs
@@ -35,11 +36,12 @@ export interface Shown {
 }
 
 /**
- * Simulated ms between two points at which a run may stop, and at which figures are looked at. Ticking changes nothing.
+ * The interval at which a run may stop and metrics are sampled, in simulated ms. Advancing in slices does not affect
+ * the facts.
  */
 const SLICE_MS = 1_000
 
-/** Plays a round slice by slice. `look` is asked after each slice and each input; the run stops when it says so. */
+/** Runs a round in slices. Calls `look` after each slice and each input, and stops when it returns true. */
 function play(
   scenario: Scenario,
   { seed, settings, inputs }: Round,
@@ -82,7 +84,7 @@ function claimShown(scenario: Scenario, round: Round, claim: string): Shown | nu
   return shown
 }
 
-/** The values of a figure at the end of every slice of a round, and how many inputs and facts there were. */
+/** Samples a metric at the end of every slice, with the numbers of inputs and facts so far. */
 function valuesOf(
   scenario: Scenario,
   round: Round,
@@ -119,17 +121,18 @@ function figureShown(scenario: Scenario, round: Round, id: string): Shown | null
   return wrong.find(({ atMs }) => met.has(atMs)) ?? null
 }
 
-/** The same round with no misconception in it. */
+/** Returns the round with all misconceptions removed. */
 const believingNothing = (round: Round): Round => ({ ...round, settings: { ...round.settings, beliefs: {} } })
 
 /**
- * Where a failure first shows in a round; null when it does not. Throws `AssertionFailed` where the simulation does.
+ * Runs a round and returns where the failure first appears, or null if it does not. Propagates `AssertionFailed` from
+ * the simulation.
  */
 export function shownIn(scenario: Scenario, round: Round, failure: Failure): Shown | null {
   return failure.kind === 'claim' ? claimShown(scenario, round, failure.id) : figureShown(scenario, round, failure.id)
 }
 
-/** The round, ended right where a failure showed. */
+/** Returns the round truncated at the point where the failure appeared. */
 export function cutAt(round: Round, { atMs, inputs }: Shown, durationMsMin: number): Round {
   return {
     seed: round.seed,

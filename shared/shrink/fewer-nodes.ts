@@ -8,14 +8,14 @@ import { wrongParams } from '../sim/fault-check.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 
-/** The new name of each node that stays. */
+/** The new id of each remaining node. */
 type Renamed = ReadonlyMap<NodeId, NodeId>
 
 /**
- * The round without some of its seats. Those that stay move up and keep clock, player, role and misconception.
- * Parameters of faults lose the nodes that go; a fault that is left without any, or that so small a cluster cannot
- * have, goes too, and so does what was done at a seat that goes or about a message of its node. It need not be a round
- * that the mission allows: check the number of nodes before.
+ * Returns the round without the `dropped` seats. The remaining seats are renumbered and keep their clock offset,
+ * player, role and misconception. Removed nodes are deleted from fault parameters, and a fault that becomes invalid is
+ * removed. So are the inputs of removed seats and the actions that refer to their nodes or messages. The caller must
+ * check that the mission allows the smaller cluster.
  */
 export function withoutSeats(scenario: Scenario, { seed, settings, inputs }: Round, dropped: readonly number[]): Round {
   const ids = nodeIds(settings.nodes)
@@ -78,7 +78,7 @@ function renameParams(type: string, params: Json, renamed: Renamed, ids: readonl
   return wrongParams(fault, changed, ids) === null ? changed : null
 }
 
-/** The identity of a message begins with its sender and its receiver, as in `A>C ask-vote 3 #1`. */
+/** The sender and receiver at the start of a message id, as in `A>C ask-vote 3 #1`. */
 const ENDS = /^(\w)>(\w)(?= )/
 
 function renameAction(scenario: Scenario, action: RecordedAction, renamed: Renamed): RecordedAction | null {

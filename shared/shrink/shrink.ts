@@ -12,7 +12,7 @@ import { DURATION_MS_MIN } from '../sim/model/limits.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import { shorter, simpler, simplicityOf } from './simpler-faults.ts'
 
-/** How large a round is. `ms`: to its end. */
+/** The size of a run. `ms` is the simulated time at which it ends. */
 export interface Size {
   inputs: number
   nodes: number
@@ -22,33 +22,33 @@ export interface Size {
 
 export interface Shrunk {
   round: Round
-  /** Its recording, as text; it was read back and played again, and the failure shows in it. */
+  /** The encoded recording, verified by parsing and replaying it to reproduce the failure. */
   text: string
   before: Size
   after: Size
-  /** Rounds played. */
+  /** The number of simulation runs used. */
   runs: number
-  /** Nothing more can be taken away; false when the budget ran out first. */
+  /** True if no further reduction was found; false if the budget ran out first. */
   smallest: boolean
 }
 
 /**
- * `runsMax`: rounds that may be played; the first look at the round is free. `enough`: asked before each; once it says
- * so, what was reached is the result.
+ * `runsMax` is the budget of simulation runs; the initial run happens even if it exceeds the budget. `enough` is called
+ * before each attempt, and stops the search with the best result so far if it returns true.
  */
 export interface ShrinkOptions {
   runsMax: number
   enough?: () => boolean
 }
 
-/** Rounds that shrinking may play: one of a monkey's, of five minutes, takes 10 to 150. */
+/** The standard budget of simulation runs. Shrinking a five-minute run with random faults takes 10 to 150. */
 export const SHRINK_RUNS_MAX = 1_000
 
 /**
- * Makes a round smaller while the same failure shows: cuts off what follows it, then leaves out inputs (delta
- * debugging), nodes, and time, nodes and chance of what faults are left, until nothing more can go. The result is at
- * most as large as the round in every respect. Null when the failure does not show in the round at all. Throws
- * `AssertionFailed` when the result's recording does not show it.
+ * Minimizes a run while preserving a failure. It truncates the run after the failure, and then repeatedly removes
+ * inputs (by delta debugging) and nodes, and reduces the duration, targets and randomness of the remaining faults,
+ * until nothing changes. The result is no larger than the original in any dimension of `Size`. Returns null if the
+ * original does not show the failure. Throws `AssertionFailed` if the result's recording does not reproduce it.
  */
 export function shrink(scenario: Scenario, round: Round, failure: Failure, options: ShrinkOptions): Shrunk | null {
   const before = sizeOf(recordInputs(scenario, round.seed, round.settings, round.inputs))
@@ -75,7 +75,7 @@ function sizeOf({ header, entries }: ReturnType<typeof recordInputs>): Size {
 }
 
 /**
- * What keeps a recording from showing a failure, when it is read and played again by itself; null when it does show it.
+ * Parses and replays a recording. Returns null if it reproduces the failure, and otherwise the reason why it does not.
  */
 export function wrongWith(scenario: Scenario, text: string, failure: Failure): string | null {
   const read = readRecording(text)
@@ -92,7 +92,7 @@ export function wrongWith(scenario: Scenario, text: string, failure: Failure): s
   return shown ? null : `does not show it`
 }
 
-/** The round as small as it is now, and what was tried. */
+/** The state of the search: the smallest failing run so far, the rejected candidates and the budget used. */
 class Search {
   readonly scenario: Scenario
   readonly #failure: Failure
@@ -116,13 +116,13 @@ class Search {
     return this.#round
   }
 
-  /** Takes the round, cut off after its failure; false when there is none. */
+  /** Starts from `round`, truncated after its failure. Returns false if it does not fail. */
   begin(round: Round): boolean {
     this.#round = this.#played(round)
     return this.#round !== null
   }
 
-  /** Whether this one is smaller and fails all the same; then it is the round from now on. */
+  /** Adopts `candidate` if it is smaller and shows the same failure. Returns whether it was adopted. */
   attempt(candidate: Round): boolean {
     const key = JSON.stringify([candidate.settings, candidate.inputs])
     if (this.#failed.has(key)) return false
@@ -140,7 +140,7 @@ class Search {
     return true
   }
 
-  /** A figure is compared with the same round without misconceptions. */
+  /** The cost of one attempt. A metric needs a second run, without misconceptions, for comparison. */
   get #runsOfOne(): number {
     return this.#failure.kind === 'claim' ? 1 : 2
   }
@@ -148,14 +148,14 @@ class Search {
   #played(candidate: Round): Round | null {
     this.runs += this.#runsOfOne
     const shown = shownIn(this.scenario, candidate, this.#failure)
-    // Without a fault it may take longer to fail: never longer than it took at first, nor with more facts. One more is
-    // the end itself.
+    // With fewer faults the failure may come later. Reject a candidate that takes longer or has more facts than the
+    // original. The `+ 1` is for the fact that ends the run.
     if (shown === null || shown.atMs > this.#most.ms || shown.facts + 1 > this.#most.facts) return null
     return cutAt(candidate, shown, DURATION_MS_MIN)
   }
 }
 
-/** What counts, the first before the second: a round must lose something, or the search might go in circles. */
+/** Returns a run's size as a tuple to compare lexicographically. Each step must reduce it, so the search terminates. */
 function weightOf({ settings, inputs }: Round): number[] {
   const simplicities = inputs.flatMap(input => (input.kind === 'fault' ? [simplicityOf(input)] : []))
   const sum = (of: (one: (typeof simplicities)[number]) => number): number =>
@@ -175,7 +175,7 @@ function isLess(one: readonly number[], other: readonly number[]): boolean {
   return at >= 0 && (one[at] ?? 0) < (other[at] ?? 0)
 }
 
-/** Tries once to leave out each sort of thing. */
+/** Tries each kind of reduction once. Returns false if the budget is exhausted. */
 function pass(search: Search): boolean {
   fewerInputs(search)
   fewerNodes(search)
@@ -191,10 +191,10 @@ function fewerInputs(search: Search): void {
   ddmin(endless(round.inputs), some => search.attempt({ ...round, inputs: [...some, ...ends] }))
 }
 
-/** A cluster of one less may be no smaller a majority, so two at a time are tried as well. */
+/** Removes nodes singly and then in pairs, because removing one node may leave the quorum size unchanged. */
 function fewerNodes(search: Search): void {
   const { scenario } = search
-  // A start position has one size.
+  // A start position has a fixed cluster size.
   if (search.round.settings.position !== undefined) return
   for (const count of [1, 2]) {
     while (search.round.settings.nodes - count >= scenario.nodes.min) {
@@ -208,7 +208,7 @@ function fewerNodes(search: Search): void {
   }
 }
 
-/** Takes from each fault what it can do without, one thing after the other. */
+/** Simplifies each fault, one change at a time, for as long as the failure persists. */
 function simplerFaults(search: Search): void {
   for (let at = 0; at < search.round.inputs.length; at++) {
     for (let again = true; again;) {

@@ -8,8 +8,8 @@ import type { Json, NodeId, SimMs } from '../sim/model/types.ts'
 type FaultInput = Extract<Input, { kind: 'fault' }>
 
 /**
- * How simple a fault is, the less the better: how long it lasts, how many nodes it names, and how many parameters leave
- * something to chance.
+ * Measures of a fault's complexity, where lower is simpler: its duration, the number of nodes that it lists, and the
+ * number of parameters that introduce randomness.
  */
 export interface Simplicity {
   durationMs: number
@@ -17,7 +17,7 @@ export interface Simplicity {
   byChance: number
 }
 
-/** Parameters of a known fault as an object; null for anything else, which is left as it is. */
+/** Returns the parameters of a known fault as an object. Returns null otherwise, and they are then left unchanged. */
 function paramsOf({ type, params }: FaultInput): FaultParams | null {
   return Object.hasOwn(registry, type) && params !== null && typeof params === 'object' && !Array.isArray(params)
     ? (params as FaultParams)
@@ -25,8 +25,8 @@ function paramsOf({ type, params }: FaultInput): FaultParams | null {
 }
 
 /**
- * Parameters at which chance has no say: it strikes all of the messages, each takes as long as the other, a bad spell
- * loses everything and a good one nothing.
+ * Parameter values that remove randomness: every message is affected, latency is constant, and burst loss drops
+ * everything in the bad state and nothing in the good state.
  */
 const SURE: { readonly [name: string]: Json } = {
   share: 100,
@@ -41,14 +41,14 @@ const isByChance = (name: string, value: Json): boolean => Object.hasOwn(SURE, n
 export function simplicityOf(input: FaultInput): Simplicity {
   const values = Object.entries(paramsOf(input) ?? {})
   return {
-    // Finite, so that of two faults without end one that is given an end makes the sum less.
+    // Finite, so that giving one of two endless faults an end reduces the sum.
     durationMs: input.durationMs ?? TIME_MS_MAX,
     named: values.reduce((named, [, value]) => named + (Array.isArray(value) ? value.length : 0), 0),
     byChance: values.filter(([name, value]) => isByChance(name, value)).length,
   }
 }
 
-/** The same fault, shorter: over when the round is, or after half the time; as long as it takes at least 1 ms. */
+/** Returns shorter variants of a fault: ending at `endMs`, and with half the duration. Each lasts at least 1 ms. */
 export function shorter(input: FaultInput, endMs: SimMs): FaultInput[] {
   const { durationMs, atMs } = input
   const most = durationMs ?? registry[input.type]?.durationMsMax ?? 1
@@ -59,8 +59,8 @@ export function shorter(input: FaultInput, endMs: SimMs): FaultInput[] {
 }
 
 /**
- * The same fault with one thing simpler: a node less in a list, or a parameter that leaves nothing to chance. Only what
- * the fault allows.
+ * Returns the valid variants of a fault with one simplification each: one node removed from a list, or one parameter
+ * made deterministic.
  */
 export function simpler(input: FaultInput, ids: readonly NodeId[]): FaultInput[] {
   const fault = registry[input.type]

@@ -1,3 +1,6 @@
+// Starts, toggles and ends faults. After each change, the state of all links and nodes is recomputed from the whole set
+// of active faults, so overlapping faults compose regardless of the order in which they began.
+
 import { assert } from './model/assert.ts'
 import { bendClocks, unbendClocks } from './node/clock-faults.ts'
 import { phaseMsOf, reach, wrongInput } from './fault-check.ts'
@@ -15,29 +18,26 @@ import type { FactNo, Json, NodeId, SimMs } from './model/types.ts'
 import { slowDown } from './node/dispatch.ts'
 import type { ActiveFault } from './model/world.ts'
 
-/** The faults that are active, and what they do to links and nodes. */
-
-/** What an active fault does to a node now; nothing for most. */
+/** Returns the current effect of an active fault on a node, which is empty for most faults. */
 const effectOn = (run: Run, { type, params, phase }: ActiveFault, node: NodeId): NodeEffect =>
   run.faults[type]?.node?.(params, node, { ids: run.ids, phase }) ?? {}
 
-/** A fault that began, turned or ended in this step, and the fact that says so. */
+/** A fault that began, toggled or ended in this step, with the fact that records the change. */
 interface Change {
   fault: ActiveFault
   fact: FactNo
 }
 
-/** Why something happens to a node: the last change of a fault that acts on it; of any, if none does. */
+/**
+ * Returns the fact to blame for a node's change: the last change of a fault that affects it, or else the last of all.
+ */
 function causeFor(run: Run, changes: readonly Change[], node: NodeId): FactNo {
   const found = changes.findLast(({ fault }) => Object.keys(effectOn(run, fault, node)).length > 0) ?? changes.at(-1)
   assert(found !== undefined, 'something changed')
   return found.fact
 }
 
-/**
- * Brings every node into line with the active faults. A crash goes before a pause, the loss of power before a process
- * that dies.
- */
+/** Applies the active faults to every node. A power failure takes precedence over a crash, and a crash over a pause. */
 function settle(run: Run, changes: readonly Change[]): void {
   for (let seat = 0; seat < run.ids.length; seat++) {
     const node = nodeAt(run, seat)
@@ -60,7 +60,7 @@ function settle(run: Run, changes: readonly Change[]): void {
   }
 }
 
-/** After faults began, turned or ended: all that follows, in one step. */
+/** Updates links, nodes and held messages in one step, after faults began, toggled or ended. */
 function rewire(run: Run, changes: readonly Change[]): void {
   run.links = linkTable(run.world, run.faults, run.ids)
   settle(run, changes)
@@ -68,7 +68,7 @@ function rewire(run: Run, changes: readonly Change[]): void {
   releaseParked(run)
 }
 
-/** Why a fault cannot be started now; the fault itself when it can. */
+/** Returns the fault's definition if it can be started now, otherwise the refusal. */
 function startable(run: Run, id: string, type: string, params: Json, durationMs: number | null): Fault | FaultRefusal {
   const fault = Object.hasOwn(run.faults, type) ? run.faults[type] : undefined
   if (fault === undefined) return { code: 'unknown-fault', type: type.slice(0, NAME_LENGTH_MAX) }
@@ -77,7 +77,7 @@ function startable(run: Run, id: string, type: string, params: Json, durationMs:
   return wrongInput(fault, params, durationMs, run.ids, run.scenario) ?? fault
 }
 
-/** Starts a fault, or records why it cannot be. */
+/** Starts a fault, or emits `fault-refused`. */
 export function startFault(run: Run, id: string, type: string, params: Json, durationMs: number | null): void {
   const fault = startable(run, id, type, params, durationMs)
   if ('code' in fault) {
@@ -118,7 +118,7 @@ export function startFault(run: Run, id: string, type: string, params: Json, dur
   rewire(run, [{ fault: active, fact }])
 }
 
-/** When a fault turns next; null for one that does not come and go. */
+/** Returns the time at which a fault next toggles, or null if it is not intermittent. */
 function turnsAtMs(run: Run, { type, params, startedMs, phase }: ActiveFault): SimMs | null {
   const fault = run.faults[type]
   const phaseMs = fault === undefined ? null : phaseMsOf(fault, params)
@@ -130,10 +130,7 @@ function turnLater(run: Run, active: ActiveFault): void {
   if (atMs !== null) schedule(run, atMs, { kind: 'faults' })
 }
 
-/**
- * Undoes a fault: the physics is as if it were over, and a clock that it bent is bent back. Nothing happens when it is
- * not active.
- */
+/** Heals a fault: ends it and reverts any clock shift that it applied. Does nothing if the fault is not active. */
 export function endFault(run: Run, id: string): void {
   change(
     run,
@@ -143,8 +140,7 @@ export function endFault(run: Run, id: string): void {
 }
 
 /**
- * The faults that end in this millisecond and those that turn in it: all in one step, so that it does not matter which
- * began first.
+ * Ends and toggles all faults that are due in this millisecond, in one step so that their start order is irrelevant.
  */
 export function faultsDue(run: Run): void {
   const { nowMs, faults } = run.world
@@ -157,7 +153,7 @@ export function faultsDue(run: Run): void {
   )
 }
 
-/** Ends all faults in one step. Clocks stay bent: setting them right is another decision. */
+/** Ends all faults in one step. Clock shifts remain unless their effect sets `returns`; `setClocks` resets them. */
 export function endAll(run: Run): void {
   change(run, [...run.world.faults], 'halted')
 }
@@ -194,7 +190,7 @@ function noteEnd(run: Run, fault: ActiveFault, how: 'undone' | 'over' | 'halted'
   return { fault, fact }
 }
 
-/** A fault that comes and goes turns. */
+/** Moves an intermittent fault to its next phase. */
 function turn(run: Run, active: ActiveFault): Change {
   const fault = run.faults[active.type]
   assert(fault !== undefined, `a fault that acts is known, unlike ${active.type}`)

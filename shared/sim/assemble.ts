@@ -13,8 +13,8 @@ import { clusterOf } from './create.ts'
 import type { Roles } from './model/types.ts'
 
 /**
- * `undigested`: no digest is kept, which `digest` then refuses to tell: for futures by the hundred, of which nobody
- * keeps a recording.
+ * The dependencies of a simulation. `sink` receives every fact. `undigested` skips the digest, so that `digest()`
+ * throws; it speeds up large batches of forks that are not recorded.
  */
 export interface Parts {
   scenario: Scenario
@@ -23,13 +23,13 @@ export interface Parts {
   undigested?: true
 }
 
-/** The roles that a world's nodes were dealt. Its seed does not tell them: a future has another one. */
+/** Returns the roles stored in the world. They cannot be recomputed from the seed, which a fork may have changed. */
 function castIn({ nodes }: World): { roles?: Roles } {
   const roles = nodes[0]?.self.roles
   return roles === undefined ? {} : { roles }
 }
 
-/** Makes a run of a world: all that is derived from it, and nothing that it would not hold itself. */
+/** Builds a run from a world. Everything that it adds is derived from the world and holds no state of its own. */
 export function assemble(parts: Parts, world: World): Run {
   const ids = world.nodes.map(node => node.self.id)
   const claims = new Map<string, Seated>()
@@ -58,7 +58,7 @@ export function assemble(parts: Parts, world: World): Run {
   for (const [id, claim] of Object.entries(parts.scenario.claims)) {
     const judge = judgeOf(run, id, claim)
     claims.set(id, { id, claim, judge })
-    // The state is one object from here on: folds change it in place, so that cloning the world carries it.
+    // Folds mutate this object in place, so a clone of the world includes the invariant's current state.
     const state = (world.claims[id] ??= claim.init(run.cluster, judge) as never)
     for (const [kind, fold] of Object.entries(claim.folds))
       folds.set(kind, [...(folds.get(kind) ?? []), { fold: fold as Folding['fold'], state, judge }])
@@ -67,7 +67,7 @@ export function assemble(parts: Parts, world: World): Run {
   return run
 }
 
-/** What a claim tells the world by: that it is broken, each breach once, and when it wants to look again. */
+/** Creates the interface through which an invariant reports violations, once per key, and schedules checks. */
 function judgeOf(run: Run, id: string, claim: Claim): Judge {
   const { world } = run
   return {
@@ -95,7 +95,7 @@ function judgeOf(run: Run, id: string, claim: Claim): Judge {
   }
 }
 
-/** Makes all that draws from the world's seed. */
+/** Rebuilds everything that depends on the world's seed: the random number generators and the link table. */
 export function throwDice(run: Run): void {
   const { world, ids } = run
   ids.forEach((id, seat) => {

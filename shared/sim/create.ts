@@ -20,12 +20,11 @@ import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/claim.ts'
 import { positionOf, wrongPosition } from './model/shown/position.ts'
 
-/** Names of the nodes of a cluster. */
 export function nodeIds(nodes: number): NodeId[] {
   return NODE_IDS.slice(0, nodes)
 }
 
-/** The numbers that hold for all nodes of a round from its start. `chosen`: by the cluster, where not as usual. */
+/** Returns the timings at the start of a round, including the cluster-wide parameters. `chosen` overrides defaults. */
 export function timingsOf(
   { timings, choices = {} }: Pick<Scenario, 'timings' | 'choices'>,
   level: Level,
@@ -42,11 +41,13 @@ export function timingsOf(
       }
 }
 
-/** The seat whose turn it is to play the rare role, in a mission that has one. */
+/** Returns the seat that gets the role that only one node has, in a mission with roles. */
 export const turnIn = ({ seed, settings: { nodes, turn } }: RoundStart): number =>
   turn ?? drawBetween(seed, 'turn', 0, 0, 0, nodes - 1)
 
-/** What claims, trials and figures know of their cluster: as it was at the start, whatever is chosen later. */
+/**
+ * Returns what invariants and metrics know about the cluster. It reflects the start of the round, not later changes.
+ */
 export function clusterOf(scenario: Scenario, round: RoundStart): ClusterInfo {
   const { nodes, level, chosen } = round.settings
   const ids = nodeIds(nodes)
@@ -59,11 +60,11 @@ export function clusterOf(scenario: Scenario, round: RoundStart): ClusterInfo {
   }
 }
 
-/** How far a clock may be off at the start, either way, in ms. A mission narrows it by the timing `clockErrorMs`. */
+/** Returns the bound on initial clock offsets, in either direction. The timing `clockErrorMs` can tighten it. */
 export const clockErrorMs = (timings: Timings): number =>
   Math.min(timings['clockErrorMs'] ?? CLOCK_OFFSET_MS_MAX, CLOCK_OFFSET_MS_MAX)
 
-/** What is wrong with numbers that a whole cluster chose, in words; null when nothing is. */
+/** Returns an error message if a cluster-wide parameter is unknown or out of range, otherwise null. */
 export function wrongChoice(scenario: Scenario, nodes: number, chosen: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(chosen)) {
     const choice = Object.hasOwn(scenario.choices ?? {}, name) ? scenario.choices?.[name] : undefined
@@ -75,7 +76,7 @@ export function wrongChoice(scenario: Scenario, nodes: number, chosen: Settings[
   return null
 }
 
-/** What is wrong with a seed or settings for this mission, in words; null when nothing is. */
+/** Returns an error message if the seed or the settings are invalid for this mission, otherwise null. */
 export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings): string | null {
   const whole = (value: number, least: number, most: number): boolean =>
     Number.isInteger(value) && value >= least && value <= most
@@ -107,7 +108,7 @@ export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings
   return null
 }
 
-/** Why this is no misconception of the mission; null when it is one. */
+/** Returns an error message if `belief` is not one of the mission's misconceptions, otherwise null. */
 export const wrongBelief = (
   { id, misconceptions }: Pick<Scenario, 'id' | 'misconceptions'>,
   belief: string,
@@ -117,7 +118,8 @@ export const wrongBelief = (
     : `The misconceptions of ${id} are ${Object.keys(misconceptions).join(', ')}; not ${belief}.`
 
 /**
- * The world at time 0. Throws `AssertionFailed` when the settings are wrong: check with `wrongSettings` at the edge.
+ * Creates the world at time 0. Throws `AssertionFailed` if the settings are invalid, so validate external input with
+ * `wrongSettings` first.
  */
 export function createWorld(scenario: Scenario, seed: Seed, settings: Settings): World {
   const error = wrongSettings(scenario, seed, settings)
@@ -194,7 +196,7 @@ export function createWorld(scenario: Scenario, seed: Seed, settings: Settings):
   const customers = settings.customers ? scenario.workload.customers(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
   for (let customer = 0; customer < customers; customer++) {
-    // They begin evenly spread over the ring, so that together they have soon been everywhere.
+    // Clients start their round-robin evenly spread over the nodes, so that every node soon gets a request.
     const turn = firstSeat + Math.floor((customer * settings.nodes) / customers)
     world.customers.push({ n: 0, lastFact: -1, knows: null, turn, open: null })
     const byMs = scenario.workload.firstByMs?.(customer) ?? scenario.workload.gapMs(settings.level)[1]

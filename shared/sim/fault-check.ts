@@ -1,11 +1,11 @@
+// Checks on a fault before it starts: whether it is valid, and which nodes and links it will affect.
+
 import { isWhole, NAME_LENGTH_MAX } from './model/fields.ts'
 import type { Fault, FaultField, FaultParams } from './model/fault.ts'
 import { PHASE_MS_MIN } from './model/limits.ts'
 import type { Expected, FaultRefusal, Forbidden } from './model/refusals.ts'
 import type { Scenario } from './model/scenario.ts'
 import type { Json, NodeId } from './model/types.ts'
-
-/** What can be said of a fault before it is started: what is wrong with it, and whom it will touch. */
 
 function wrong(field: FaultField, value: Json | undefined, ids: readonly NodeId[]): Expected | null {
   switch (field.type) {
@@ -26,7 +26,7 @@ function wrong(field: FaultField, value: Json | undefined, ids: readonly NodeId[
   }
 }
 
-/** The first thing wrong with the parameters of a fault for a cluster of these nodes; null when nothing is. */
+/** Returns the first error in a fault's parameters for a cluster of these nodes, or null if they are valid. */
 export function wrongParams(fault: Fault, params: Json, ids: readonly NodeId[]): FaultRefusal | null {
   if (params === null || typeof params !== 'object' || Array.isArray(params)) return { code: 'no-parameters' }
   const given = params as { readonly [name: string]: Json | undefined }
@@ -41,10 +41,10 @@ export function wrongParams(fault: Fault, params: Json, ids: readonly NodeId[]):
   return why === null ? null : { code: 'invalid', why }
 }
 
-/** What a mission says of the faults that it allows. */
+/** The fields of a mission that determine which faults it allows. */
 export type Allowing = Pick<Scenario, 'garble' | 'bentClocks' | 'chaosLimits'>
 
-/** What a mission does not allow of a fault; null when nothing is against it. Its parameters were checked. */
+/** Returns why the mission forbids this fault, or null if it is allowed. `params` must already be validated. */
 export function notAllowed(fault: Fault, params: FaultParams, mission: Allowing): Forbidden | null {
   const needs = fault.needs?.(params) ?? null
   switch (needs) {
@@ -52,7 +52,7 @@ export function notAllowed(fault: Fault, params: FaultParams, mission: Allowing)
       return mission.garble === undefined ? { code: needs } : null
     case 'bent-clocks':
       return mission.bentClocks ? null : { code: needs }
-    // Where not even a monkey may cut the power, nobody may.
+    // A mission that excludes power failures from random faults allows none at all.
     case 'lost-writes':
       return Object.hasOwn(mission.chaosLimits, 'power-cut') ? null : { code: needs }
     case null:
@@ -60,7 +60,7 @@ export function notAllowed(fault: Fault, params: FaultParams, mission: Allowing)
   }
 }
 
-/** What is wrong with how long a fault is to last; null when nothing is. */
+/** Returns why the duration is invalid for this fault, or null if it is valid. */
 export function wrongDuration(fault: Fault, durationMs: number | null): FaultRefusal | null {
   if (durationMs === null) return fault.untilHealed ? null : { code: 'endless', mostMs: fault.durationMsMax }
   return Number.isInteger(durationMs) && durationMs >= 1 && durationMs <= fault.durationMsMax
@@ -68,7 +68,7 @@ export function wrongDuration(fault: Fault, durationMs: number | null): FaultRef
     : { code: 'lasts', mostMs: fault.durationMsMax }
 }
 
-/** What keeps a fault from being started in a cluster of these nodes and this mission; null when nothing does. */
+/** Returns why a fault cannot be started in this cluster and mission, or null if it can. */
 export function wrongStart(
   fault: Fault,
   params: Json,
@@ -80,8 +80,8 @@ export function wrongStart(
 }
 
 /**
- * The same for an input that was let in. Writes were once lost in every mission: what was recorded then is played as it
- * was.
+ * Like `wrongStart`, for an input that was already accepted. It always permits lost writes, because older recordings
+ * contain them in any mission and must replay unchanged.
  */
 export function wrongInput(
   fault: Fault,
@@ -98,8 +98,8 @@ export function wrongInput(
 }
 
 /**
- * Whom a fault touches, before it is started: nodes it acts on, clocks included, and directions of links. Of one that
- * comes and goes: in any of these phases, which are all that differ unless others are asked for.
+ * Returns the nodes (including their clocks) and the directed links that a fault affects in any of `phases`. The
+ * default covers both phases of an intermittent fault.
  */
 export function reach(
   fault: Fault,
@@ -107,7 +107,7 @@ export function reach(
   ids: readonly NodeId[],
   phases: readonly number[] = phaseMsOf(fault, params) === null ? [0] : [0, 1],
 ): { nodes: NodeId[]; links: [NodeId, NodeId][] } {
-  // Plain loops: a hundred futures ask for every fault of each.
+  // Plain loops for speed: this runs for every fault in each of a hundred forks.
   const nodes: NodeId[] = []
   const links: [NodeId, NodeId][] = []
   const seen = phases.map(phase => ({ ids, phase }))
@@ -130,7 +130,7 @@ export function reach(
   return { nodes, links }
 }
 
-/** How often a fault turns, in ms; null for one that does not come and go. */
+/** Returns the interval at which a fault toggles, or null if it is not intermittent. */
 export function phaseMsOf(fault: Fault, params: FaultParams): number | null {
   const ms = fault.phaseMs?.(params) ?? null
   return ms === null ? null : Math.max(PHASE_MS_MIN, ms)

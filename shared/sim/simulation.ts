@@ -1,3 +1,7 @@
+// The deterministic discrete-event simulation of one cluster. Time advances to the next queued event or node timer, and
+// inputs are applied at their timestamps. All state is in a plain JSON world and all randomness comes from its seed, so
+// the same seed, settings and inputs always produce the same facts.
+
 import { catchMessage } from './network/caught-messages.ts'
 import { assert, fail, unreachable } from './model/assert.ts'
 import { refusalOf } from './node/student-action.ts'
@@ -25,46 +29,45 @@ import { createWorld } from './create.ts'
 import type { NodeWorld, Scheduled, ScheduledEvent, World } from './model/world.ts'
 import { positionOf } from './model/shown/position.ts'
 
-/** Version of the simulation: a recording made by another one may not replay to the same facts. */
+/** The version of the simulation. A recording from another version may not replay to the same facts. */
 export const SIM_VERSION = 6
 
 /**
- * One cluster, simulated. `submit` and `runUntil` are the only ways to move it, and how often `runUntil` is called
- * changes nothing. Facts go to the sink, in order, as they happen. `world` is plain JSON; `resume` goes on from a clone
- * of it.
+ * One simulated cluster. Only `submit` and `runUntil` advance it, and the result does not depend on how often
+ * `runUntil` is called. Facts go to the sink in order, as they happen. `resume` can continue from a clone of `world`.
  */
 export interface Simulation {
   readonly world: World
   readonly ids: readonly NodeId[]
-  /** Runs all events due at or before `input.atMs`, then applies the input. Throws when it lies in the past. */
+  /** Runs all events due at or before `input.atMs`, then applies the input. Throws if that time is in the past. */
   submit(input: Input): void
   /** Runs all events due at or before `atMs`. */
   runUntil(atMs: SimMs): void
-  /** When the next event is due, in true time; null when nothing is under way. */
+  /** Returns the true time of the next event or timer, or null if there is none or the round has ended. */
   nextAtMs(): SimMs | null
   /**
-   * The node's `self` with its clock read now. Looking changes nothing: the clock is read into a copy, the rest is the
-   * world's own.
+   * Returns a shallow copy of the node's `self` with the current clock reading. The other fields are shared with the
+   * world. Has no side effects.
    */
   self(seat: number): Self
   digest(): string
-  /** Whether the cluster is at this milestone of its start position now. */
+  /** Returns whether the cluster is now at this milestone of its start position. */
   hasReached(milestone: string): boolean
   /**
-   * Why a student's click would not be done now: physics refuses it, or what it answers is gone. Null when it would be,
-   * or when the node stands still and will see.
+   * Returns why a student's action would be refused now. Returns null if it would be performed, or if the node is
+   * paused or slow and will only check it later.
    */
   refusalOf(seat: number, action: RecordedAction): Refusal | null
 }
 
-/** Starts a cluster. The first facts (rules that act at once) come with the first `runUntil`. */
+/** Creates a simulation at time 0. The first facts are emitted by the first `runUntil`. */
 export function start(parts: Parts, seed: Seed, settings: Settings): Simulation {
   const world = createWorld(parts.scenario, seed, settings)
   const sim = resume(parts, world)
   return sim
 }
 
-/** Goes on from a world, which it then owns. Clone it first to keep the original. */
+/** Continues from a world, which it mutates. Pass a clone to preserve the original. */
 export function resume(parts: Parts, world: World): Simulation {
   assert(parts.scenario.id === world.scenario, `this world is of mission ${world.scenario}`)
   const run = assemble(parts, world)
@@ -91,12 +94,12 @@ export function resume(parts: Parts, world: World): Simulation {
   }
 }
 
-/** A second simulation with the same past; what happens to one does not touch the other. */
+/** Returns an independent simulation with the same past. */
 export function fork(parts: Parts, sim: Simulation): Simulation {
   return resume(parts, cloneJson(sim.world))
 }
 
-/** The seat whose alarm is due first, and when; ties go to the lower seat. */
+/** Returns the seat whose timer is due first. Ties go to the lower seat. */
 function earliestAlarm(run: Run): number {
   const at = run.alarmAtMs
   let best = 0
@@ -121,7 +124,7 @@ function runUntil(run: Run, atMs: SimMs): void {
   let rung = 0
   while (!world.ended) {
     const seat = earliestAlarm(run)
-    // One that is overdue, after a pause or a bent clock, goes off now.
+    // A timer that is overdue, after a pause or a clock jump, fires now.
     const alarm = Math.max(run.alarmAtMs[seat] as number, world.nowMs)
     const queued = world.queue[0]?.atMs ?? Infinity
     const at = Math.min(alarm, queued)
@@ -130,7 +133,7 @@ function runUntil(run: Run, atMs: SimMs): void {
       world.nowMs = at
       rung = 0
     }
-    // Events first: what arrives in the very millisecond of an alarm is still in time.
+    // Events precede timers, so a message that arrives in the same millisecond as a timeout is still in time.
     if (queued <= alarm) dispatch(run, (pop(world.queue) as Scheduled).event)
     else {
       if (++rung > ALARMS_PER_MS_MAX * run.ids.length)
@@ -187,7 +190,7 @@ function dispatch(run: Run, event: ScheduledEvent): void {
   }
 }
 
-/** A round that begins in the midst of things: what a node finds on its disk was written before. */
+/** Emits a `stored` fact for the disk contents that a node has in a start position. */
 function tellStart(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   const { id, disk } = node.self

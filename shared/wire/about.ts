@@ -1,21 +1,21 @@
 import type { NodeId } from '../sim/model/types.ts'
 
-/** Who asks about a recording, as the server knows them by the key that they show. */
+/** The requester's role, as determined by the key that they present. */
 export type AboutViewer = 'instructor' | 'student' | 'link with names' | 'anyone'
 
-/** What the server tells of a recording besides its text, as far as the asker may know it. */
+/** Metadata of a recording, limited to what the requester may know. */
 export interface RecordingAbout {
   viewer: AboutViewer
-  /** An instructor: the class that the recording is of. */
+  /** The class that the recording belongs to. For instructors only. */
   classCode?: string
   /**
-   * The recordings of the same round of the same class, this one among them, by cluster. `sameSeed`: whether it played
-   * this one's seed.
+   * The recordings of all clusters in the same round, including this one. `sameSeed` is true if the cluster used this
+   * recording's seed.
    */
   clusters: readonly { id: string; name: string; sameSeed: boolean }[]
   /**
-   * Who played each seat of this recording, by node. `name`: null for a bot, and for whoever the asker may not know.
-   * `own`: it is the asker.
+   * The player of each seat. `name` is null for a bot, or if the requester may not know it. `own` marks the requester's
+   * seat.
    */
   seats: readonly { node: NodeId; name: string | null; own: boolean }[]
 }

@@ -1,12 +1,13 @@
-/** Headers of our own in HTTP. */
+/** Custom HTTP headers. */
 
-/** Names the build of the pages that the server hands out. A page of another build loads itself anew. */
+/** Identifies the build of the pages that the server serves. A page from a different build reloads itself. */
 export const BUILD_HEADER = 'Netsplit-Build'
 
-/** In the refusal of a page of another origin: the `Host` that the server was told. A proxy may have changed it. */
+/** The `Host` that the server received, sent when it rejects a cross-origin request. A proxy may have rewritten it. */
 export const HOST_SEEN_HEADER = 'Netsplit-Host-Seen'
 
 /**
- * Pages show their keys in this one, as programs do in `Authorization`: a school's proxy may need that for its login.
+ * Pages send their keys in this header instead of `Authorization`, which a school's proxy may need for its own login.
+ * Other programs can use `Authorization`.
  */
 export const KEYS_HEADER = 'netsplit-authorization'

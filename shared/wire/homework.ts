@@ -2,9 +2,15 @@ import type { Exercise } from '../classroom/exercises.ts'
 import { occasionOf } from './work.ts'
 import type { Item } from './work.ts'
 
-/** Homework between page and server. It is handed in as pieces of work: one for its round, one for each worksheet. */
+/**
+ * HTTP types and helpers for homework. An exercise is submitted as several pieces of work: one for its round and one
+ * for each worksheet.
+ */
 
-/** The content of this item is a code (`shared/lesson/homework/code`), without worksheets. */
+/**
+ * Returns the item for an exercise's round. Its content is a homework code (`shared/lesson/homework/code`) without
+ * worksheets.
+ */
 export const roundItemOf = ({ id, mission }: Exercise): Item => ({
   kind: 'round',
   name: mission,
@@ -18,33 +24,36 @@ export const sheetItemOf = ({ id }: Exercise, sheet: string): Item => ({
 })
 
 /**
- * A number that the server tells only to one student and to the instructors, for one exercise. In a code it shows from
- * whose seat that comes, which a typed name cannot.
+ * A secret number for one student and one exercise, known only to that student and the instructors. In a homework code
+ * it identifies the author, which a typed name cannot do reliably.
  */
 export type Pass = number
 
-/** For whoever has its address. `title`: of the class. */
+/** An exercise as anyone with its URL sees it. `title` is the title of the class. */
 export interface OpenedExercise {
   title: string
   exercise: Exercise
 }
 
-/** For a student: their name on the list, and their pass. */
+/** A student's name on the roster and their pass. */
 export interface OwnPass {
   name: string
   pass: Pass
 }
 
-/** For an instructor: the pass of each student for one exercise, by their id. */
+/** The passes for one exercise, by student id. For instructors only. */
 export type Passes = { readonly [student: string]: Pass }
 
-/** What may change of an exercise that is set. All else would make it another one, for which no code was made. */
+/**
+ * The fields that may change after an exercise is assigned. Changing any other would invalidate existing homework
+ * codes.
+ */
 export type ExerciseChange = Pick<Exercise, 'dueAtMs'> | Pick<Exercise, 'par'>
 
-/** The address of an exercise, from the top of the site. */
+/** Returns the root-relative URL of an exercise. */
 export const exercisePath = (code: string, { id }: Pick<Exercise, 'id'>): string =>
   `/homework?class=${code}&exercise=${id}`
 
-/** Whether an item is the round of an exercise, or one of its worksheets. */
+/** Returns true if the item is the exercise's round or one of its worksheets. */
 export const isPieceOf = ({ id }: Pick<Exercise, 'id'>, { occasion }: Item): boolean =>
   occasion === occasionOf({ homework: id })

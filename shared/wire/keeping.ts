@@ -1,30 +1,33 @@
-/** What the server says of how long it keeps a class. */
+/** HTTP types for the retention of classes. */
 
-/** `GET /api/privacy`: days after its last use when a class is deleted, and one in which work was handed in. */
+/**
+ * The response to `GET /api/privacy`: the number of days from a class's last use to its deletion. `keepWorkDays`
+ * applies to classes with submitted work.
+ */
 export interface ServerKeeps {
   keepDays: number
   keepWorkDays: number
 }
 
-/** How long a class is to be kept: as long as any other, a year from when it was chosen, or without end. */
+/** Retention options for a class: the server's default, one year from the time of choosing, or indefinitely. */
 export const KEEPS = ['usual', 'year', 'always'] as const
 export type Keep = (typeof KEEPS)[number]
 
 /**
- * `GET /api/classes/CODE/keeping` with the host's key. `PUT` there with `{ keep }` chooses, and `POST
- * /api/classes/CODE/back` brings a class back that was deleted by date; both are answered with the same.
+ * The response to `GET /api/classes/CODE/keeping`, which requires the instructor's key. `PUT` on that path with `{ keep
+ * }` sets the retention, and `POST /api/classes/CODE/back` restores an expired class. Both return this type too.
  */
 export interface ClassKeeping {
-  /** Of the server's two numbers the one that holds for this class. */
+  /** Whichever of the server's two retention periods applies to this class. */
   keepDays: number
   keep: Keep
-  /** When the class is deleted if nobody uses it until then, in ms since 1970; null: never by itself. */
+  /** When the class will be deleted if it stays unused, in Unix ms. Null if it never expires. */
   deletedAtMs: number | null
-  /** It was deleted by then and can be brought back until this moment, in ms since 1970; null: it is not deleted. */
+  /** If the class has expired, the deadline for restoring it, in Unix ms. Otherwise null. */
   backUntilMs: number | null
-  /** The date that the server's clock says and that nobody believes, and when it last ran; null: nothing is doubted. */
+  /** Set if the server distrusts its system clock: the clock's reading, and when the server last ran. */
   doubt: { saysMs: number; ranMs: number } | null
-  /** Whether it has names still. */
+  /** Whether the class record, which holds the names, still exists. */
   named: boolean
   open: boolean
 }

@@ -1,18 +1,20 @@
+// The Colyseus state that is synchronised to everyone in the room. Students receive all of it, so it must never contain
+// anything that a node could not know.
+
 import { schema, t } from '@colyseus/schema'
 import type { SchemaType } from '@colyseus/schema'
 
-/** What everyone in the room may know. Nothing that a node could not know may ever be put here. */
 export const LobbySeat = schema(
   {
     node: t.string(),
-    /** Public id of the student, empty for a bot's seat. */
+    /** The student's public id. Empty for a bot's seat. */
     student: t.string(),
     name: t.string(),
-    /** The student's page is connected. */
+    /** Whether the student's page is connected. */
     here: t.boolean(),
-    /** Who plays it now: `student` or `bot`. */
+    /** The current player: `student` or `bot`. */
     playedBy: t.string(),
-    /** In a briefing: its role in the round to come. Empty at other times, and where all nodes are alike. */
+    /** The seat's role in the next round. Empty outside a briefing, and in missions without roles. */
     role: t.string(),
   },
   'LobbySeat',
@@ -28,40 +30,40 @@ export const Lobby = schema(
     code: t.string(),
     /** A `Phase`. */
     phase: t.string(),
-    /** 0 before the first. */
+    /** The round number. 0 before the first round. */
     round: t.number(),
     scenario: t.string(),
     level: t.string(),
     clusterSize: t.number(),
-    /** Length of the next round in minutes by the wall's clock. */
+    /** Length of the next round, in wall-clock minutes. */
     minutes: t.number(),
-    /** What is chosen for each whole cluster of the next round, as JSON. */
+    /** Cluster-wide parameters for the next round, as JSON. */
     chosen: t.string(),
-    /** The start position of the next round; '' for the mission's beginning. */
+    /** The start position of the next round, or '' for the mission's initial state. */
     position: t.string(),
-    /** Whether all clusters of the next round draw the same. */
+    /** Whether all clusters use the same seed in the next round. */
     sameLuck: t.boolean(),
     paused: t.boolean(),
-    /** Why, in words for people, when nobody paused it; otherwise ''. */
+    /** A message that explains why the server paused the round by itself. Otherwise ''. */
     whyPaused: t.string(),
     /** A `Readback`. */
     readback: t.string(),
     speed: t.number(),
     /**
-     * Round timer in simulated ms: at `elapsedAtMs` of the server's clock it showed `elapsedMs`, and runs at `speed`
-     * unless paused.
+     * The round timer in simulated ms, rounded down to whole seconds. It is updated only occasionally, so pages advance
+     * it locally at `speed` unless paused.
      */
     elapsedMs: t.number(),
     durationMs: t.number(),
-    /** Whether scores are shown while a round is played. */
+    /** Whether scores are shown during a round. */
     scoresLive: t.boolean(),
-    /** After so many seconds of letting things wait a student's node plays by its rules; 0: never. */
+    /** Seconds of inactivity after which a bot stands in for a student. 0 means never. */
     standInAfterS: t.number(),
     /** Whether one browser may take several seats. */
     sharedLaptops: t.boolean(),
-    /** What the class is shown between rounds: a `Shown` as JSON, or '' for nothing. */
+    /** The slide shown between rounds: a `Shown` as JSON, or '' for none. */
     shown: t.string(),
-    /** Students with a page here now. */
+    /** Number of connected students. */
     here: t.number(),
     clusters: t.array(LobbyCluster),
   },

@@ -16,56 +16,54 @@ import type { SessionCommand, SessionTold } from './session/messages.ts'
 import type { Refused } from './refused.ts'
 
 /**
- * What travels between a page and its room. Everybody's lobby is schema state (`wire/lobby.ts`); all else is one of
- * these. Every message that asks for something carries `seq`, counted up by its client from 1 for as long as its token
- * lives; the answer (`ack` or `nack`) names it. Sending one again is harmless.
+ * The messages between a page and its room, and some HTTP responses. The public lobby state is synchronised separately,
+ * as a Colyseus schema (`lobby.ts`). Every request that changes something carries a `seq`, which the sender increments
+ * from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
+ * safe.
  */
 
-/** `joinById(code, JoinOptions)`. A student without a token gets one; a token brings its seat back. */
+/** The options of `joinById(code, options)`. A student without a token is issued one; a token restores its seat. */
 export type JoinOptions =
   /**
-   * `load` names the page as it was loaded. `returns`: it comes back by itself, and takes the seat from no other page
-   * that is there. `beside`: of a newcomer, the token of a seat that the same browser holds already.
+   * `load` identifies this page load. `returns` marks an automatic reconnect, which does not take the seat from another
+   * connected page. A new student sends `beside`, the token of a seat that the same browser already holds.
    */
   | { role: 'student'; name: string; token?: string; load?: string; returns?: true; beside?: string }
   /**
-   * `secret`: the host's, or the co-instructor's. `device` names a page of theirs, several of which may be there at
-   * once; a page without one takes the place of the last such.
+   * `secret` is the instructor's or the co-instructor's key. `device` identifies one of their pages, so that several
+   * can be connected at once. A page without `device` replaces the previous page without one.
    */
   | { role: 'host'; secret: string; device?: string }
 
 export interface ToServer {
-  /** A student's action on their own node, with the node's own numbers for letters and requests. */
+  /** A student's action on their own node. It refers to messages and requests by the node's local numbers. */
   act: { seq: number; action: { kind: string; [field: string]: Json } }
   /**
-   * A student's answer to the question that is open, or to what their own crash asks (`question` null); a later one
-   * replaces it. `confidence` in percent.
+   * A student's answer to the open question or, if `question` is null, their prediction about their own crash. A later
+   * answer replaces an earlier one. `confidence` is in percent.
    */
   answer: { seq: number; question: number | null; option: number; confidence: number }
-  /** A student's answers to the questions before or after the course: an option for each. The first ones count. */
+  /** A student's answers to the pre- or post-course survey, one option each. Only the first submission counts. */
   survey: { seq: number; time: SurveyTime; choices: readonly number[] }
-  /** A student bets. It changes nothing, and is settled after the round. */
+  /** A student's bet. It does not affect the simulation and is settled after the round. */
   bet: { seq: number } & PlacedBet
-  /** The instructor's command. */
   command: { seq: number; command: HostCommand }
-  /** A student plays the own node again, which has played by its rules. An `act` says the same. */
+  /** A student takes their node back from the stand-in bot. An `act` has the same effect. */
   play: { seq: number }
-  /** An instructor: what does this node know now? Answered with `looked`. */
+  /** An instructor requests a node's current view. The reply is `looked`. */
   look: { cluster: number; seat: number }
-  /**
-   * An instructor: whom would `remove` take off with this student, if all who are like them go? Answered with `alike`.
-   */
+  /** An instructor asks how many students `remove` with `alike` would remove. The reply is `alike`. */
   alike: { student: string }
-  /** Measures the real link; answered with `pong`. */
+  /** Measures the latency of the real connection. The reply is `pong`. */
   ping: { n: number }
-  /** Asks for everything again, after a gap. */
+  /** Requests the full state after missed messages. */
   resync: Record<string, never>
 }
 
 export type HostCommand =
   /**
-   * `minutes` by the wall's clock that a round lasts; absent: the usual five. `sameLuck`: all clusters draw the same,
-   * so that they can be compared.
+   * Configures the next round. `minutes` is its wall-clock length and defaults to five. `sameLuck` gives all clusters
+   * the same seed, so that they can be compared.
    */
   | {
       kind: 'set-up'
@@ -74,121 +72,125 @@ export type HostCommand =
       clusterSize: number
       minutes?: number | undefined
       sameLuck?: boolean | undefined
-      /** Numbers that each whole cluster shares, and the price of a wrong answer; those left out are as usual. */
+      /** Cluster-wide parameters, including the penalty for a wrong answer. Omitted ones have their defaults. */
       chosen?: { readonly [name: string]: number } | undefined
-      /** A start position of the mission, which `clusterSize` must fit; absent: the beginning. */
+      /** A start position, which must allow `clusterSize` nodes. Defaults to the mission's initial state. */
       position?: string | undefined
     }
-  /** lobby or debrief -> briefing. Seats are kept. */
+  /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
   | { kind: 'brief' }
-  /** Between rounds: the next rounds run this plan instead of the mission's own; null: the mission's own again. */
+  /** Sets the fault plan for the following rounds, between rounds. Null restores the mission's default plan. */
   | { kind: 'plan'; plan: ChaosPlan | null }
-  /** briefing -> round. `chaos`: whether the plan runs by itself. */
+  /** Moves from the briefing to the round. `chaos` says whether the fault plan runs automatically. */
   | { kind: 'start'; chaos: boolean }
   | { kind: 'pause' }
   | { kind: 'resume' }
   | { kind: 'speed'; speed: number }
-  /** While paused: runs all clusters to the next event of this one; null: to the next event of any. */
+  /** While paused, advances all clusters to the next event of `cluster`, or of any cluster if it is null. */
   | { kind: 'step'; cluster: number | null }
-  /** In a round: it lasts one minute longer, by the wall's clock at the speed that it has now. */
+  /** Extends the running round by one wall-clock minute at the current speed. */
   | { kind: 'extend' }
   | { kind: 'end' }
-  /** `cluster` null: all clusters. */
+  /** Injects a fault. A null `cluster` means all clusters. */
   | { kind: 'fault'; cluster: number | null; type: string; params: Json; durationMs: number | null }
   | { kind: 'heal'; cluster: number; id: string }
-  /** One message that is on its way there. */
+  /** Intercepts one message in flight. */
   | { kind: 'catch'; cluster: number; message: MessageId; copy: number; how: CaughtHow }
-  /** Ends all faults, and calls off every plan. */
+  /** Ends all faults and cancels all fault plans. */
   | { kind: 'halt'; cluster: number | null }
-  /** In a round: this plan begins now, beside any other that runs. */
-  /** `instead`: in place of all that is planned there, which is how a plan under way is changed. */
+  /**
+   * Starts a fault plan in the current round, in addition to any that are running. With `instead`, it replaces them,
+   * which is how a running plan is edited.
+   */
   | { kind: 'run-plan'; cluster: number | null; plan: ChaosPlan; instead?: true }
-  /** Sets every clock right: what faults did to it is taken back, but for those that still act. */
+  /** Resets all clocks, undoing the effects of clock faults that are no longer active. */
   | { kind: 'set-clocks'; cluster: number | null }
-  /** In a round: marks this moment in the recordings of all clusters. */
+  /** Bookmarks the current instant in the recordings of all clusters. */
   | { kind: 'bookmark' }
   | { kind: 'rename'; student: string; name: string }
-  /** `alike`: with all who came later from the same network and have not played. */
+  /** With `alike`, also removes all students who joined later from the same network and have not played. */
   | { kind: 'remove'; student: string; alike?: true }
-  /** To another seat; whoever sits there takes theirs. */
+  /** Moves a student to another seat, swapping with its occupant. */
   | { kind: 'move'; student: string; cluster: number; seat: number }
-  /** In a round: a bot plays for a student who is here (`on`), or no more. */
+  /** During a round, hands a connected student's node to a bot (`on`) or back to the student. */
   | { kind: 'bot'; student: string; on: boolean }
-  /**
-   * After so many seconds of letting things wait a student's node plays by its rules, until they touch a key; 0: never.
-   */
+  /** Sets the seconds of inactivity after which a bot stands in until the student acts again. 0 means never. */
   | { kind: 'stand-in'; afterS: number }
-  /** Whether a browser that has a seat may take another: for students who share a laptop. */
+  /** Sets whether one browser may take several seats, for students who share a laptop. */
   | { kind: 'shared-laptops'; allowed: boolean }
-  /** One line on a student's screen; `student` null: on all of them. */
+  /** Shows one line of text on a student's screen, or on all screens if `student` is null. */
   | { kind: 'message'; student: string | null; text: string }
-  /** Asks everybody, in any phase; a round is frozen until `resume`. `right` is told to instructors alone. */
+  /** Asks the class a question, in any phase. A round pauses until `resume`. Only instructors receive `right`. */
   | { kind: 'ask'; text: string; options: readonly string[]; right?: RightAnswer }
-  /** Ends the vote, or shows more of one that has ended, until `dismiss`. `shows` absent: the votes. */
+  /**
+   * Closes the vote, or discloses more about a closed one. It stays visible until `dismiss`. `shows` defaults to the
+   * votes.
+   */
   | { kind: 'close-question'; shows?: Disclosure }
-  /** Calls a second vote on the same question. The class sees the first one only beside it. */
+  /** Opens a second vote on the same question. The first vote's results are then shown only with the second's. */
   | { kind: 'vote-again' }
-  /** Marks the right answer of the question that is asked; null: none is right. */
+  /** Sets the correct answer of the current question. Null means that there is none. */
   | { kind: 'mark-answer'; right: RightAnswer | null }
-  /** Takes the question off all screens. */
+  /** Removes the question from all screens. */
   | { kind: 'dismiss' }
-  /** Opens or closes the questions before or after the course. */
+  /** Opens or closes the pre- or post-course survey. */
   | { kind: 'survey'; time: SurveyTime; open: boolean }
-  /** Whether students and the wall see safety and p99 while they play, or only after the round. */
+  /** Sets whether students and the projector view see safety and p99 during the round or only after it. */
   | { kind: 'scores'; live: boolean }
-  /** Ends the class for good. */
+  /** Ends the class permanently. */
   | { kind: 'close' }
   | SessionCommand
 
-/** Moments that instructors may mark in a round. */
+/** Maximum number of bookmarks in a round. */
 export const MARKS_MAX = 100
 
-/** How fast the world may run. The fastest is for rounds at L3 alone, in which nobody has to keep up. */
+/** Allowed simulation speeds. The fastest is available only at L3, where no student has to keep up. */
 export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 10]
 export const speedsAt = (level: Level): readonly number[] => (level === 'L3' ? SPEEDS : SPEEDS.slice(0, -1))
 
 export interface ToClient extends ToSeat {
   ack: { seq: number }
-  /** Nothing was changed. `reason`: a sentence of the server's, or what the world has against it. */
+  /** The request was rejected and changed nothing. `reason` is a sentence from the server or a structured rejection. */
   nack: { seq: number; reason: string | Refused }
   pong: { n: number }
-  /** A student: the token to keep, and the next unused sequence number. */
+  /** To a student: the token to store, and the next unused sequence number. */
   welcome: { token: string; student: string; nextSeq: number }
   /**
-   * `links`: the keys of the co-instructor's link and of the wall's; null for the co-instructor, who hands none out.
+   * To an instructor. `links` holds the keys for the co-instructor and projector links. It is null for a co-instructor,
+   * who may not share them.
    */
   hostWelcome: { nextSeq: number; title: string; links: { co: string; wall: string } | null }
-  /** An instructor, who asked: what a student at that node is told of it. */
+  /** The reply to `look`: the snapshot that a student at that node would receive. */
   looked: { cluster: number; seat: number; snapshot: SelfSnapshot }
-  /**
-   * An instructor, who asked: so many names, the student's own among them, and behind so many of them somebody is here.
-   */
+  /** The reply to `alike`: the number of matching students, including `student`, and how many of them are connected. */
   alike: { student: string; names: number; here: number }
-  /** Instructor: how many pages of instructors are connected. */
+  /** To instructors: the number of connected instructor pages. */
   hosts: { pages: number }
-  /** Instructor, on joining and when it changes: the plan that the next rounds run; null: the mission's own. */
+  /**
+   * To instructors, on joining and on change: the fault plan for the next rounds, or null for the mission's default.
+   */
   plan: { plan: ChaosPlan | null }
-  /** Instructor, on joining and when it changes: the session plan that the class follows. */
+  /** To instructors, on joining and on change: the session plan that the class follows. */
   session: SessionTold
-  /** Instructor: everything about every cluster of the round so far. */
+  /** To instructors: the full state and history of every cluster in the round. */
   cockpit: { round: number; scenario: string; level: Level; clusters: CockpitCluster[] }
   /**
-   * Instructor: new facts of one cluster. `nowMs` is its simulated time; badges are those of the nodes that did
-   * something, by node and not by seat: a key that is a number has MessagePack's code compiled anew thirty times a
-   * second.
+   * To instructors: the new facts of one cluster, its simulated time, and the badges of the nodes that were active.
+   * Badges are keyed by node id and not by seat, because numeric keys cause MessagePack's code to be recompiled thirty
+   * times a second.
    */
   facts: { cluster: number; nowMs: SimMs; facts: PackedFact[]; badges: { [node: NodeId]: Badge } }
-  /** Instructor: which plans run in a cluster, whenever one began or they were called off. */
+  /** To instructors: the fault plans running in a cluster. Sent when a plan starts or the plans are cancelled. */
   plans: { cluster: number; plans: readonly PlanBegun[] }
-  /** Instructor: the students who let things wait, whenever that changes. */
+  /** To instructors, on change: the idle students. */
   idle: { seats: readonly IdleSeat[] }
-  /** Instructor: the moments that were marked in a cluster, whenever there is one more. */
+  /** To instructors: all bookmarks of a cluster. Sent when one is added. */
   marks: { cluster: number; marks: readonly SimMs[] }
-  /** Instructor, twice a second while the world runs. */
+  /** To instructors, twice a second while the round runs: the simulated time of each cluster. */
   times: { nowMs: SimMs[] }
   /**
-   * Everybody, after a round: its mission's id, its start position if it had one, and where to watch it. A student gets
-   * their own cluster only.
+   * To everyone, after a round: the mission's id, the start position if any, and the recording ids. A student receives
+   * only their own cluster's.
    */
   recordings: {
     round: number
@@ -196,32 +198,29 @@ export interface ToClient extends ToSeat {
     position?: string
     recordings: { cluster: number; name: string; id: string }[]
   }
-  /** Everybody, on joining and when it changes: what is asked; null: nothing. */
+  /** To everyone, on joining and on change: the current question, or null. */
   question: { question: AskedQuestion | null }
-  /** A student, once the questions before and after were begun: on joining, and when it changes. */
+  /** To a student, on joining and on change, once a survey has been opened. */
   survey: { survey: SurveyTold | null }
-  /** An instructor, likewise. */
+  /** To instructors, at the same times as `survey`. */
   sittings: SittingsTold
-  /** A student, while scores are live and after a round: the own cluster's figures. */
+  /** To a student, while scores are live and after a round: their cluster's score. */
   score: Score
   /**
-   * A student whose whole cluster plays at L3, about twice a wall second while the round runs: the mission's figures of
-   * the own cluster. They hold what no node can know, which at that level is the point: nobody plays by hand, all set
-   * numbers and watch what comes of them. At every other level it is sent once, when the round is over.
+   * To a student: the mission's metrics for their cluster. If the whole cluster plays at L3, it is sent about twice a
+   * wall-clock second during the round. Metrics reveal what no node could know, which is intended at L3, where students
+   * only tune parameters and watch the effect. At other levels it is sent once, after the round.
    */
   figures: FiguresTold
-  /** A student, after a round: how their decisions were. */
+  /** To a student, after a round: their decision quality. */
   quality: QualityTold
-  /**
-   * One line for the page, e.g. that somebody took the seat over in another tab. `from` the instructor: in their own
-   * words.
-   */
+  /** A one-line notice, e.g. that another tab has taken over the seat. `from` is set if an instructor wrote it. */
   notice: { text: string; kind: 'info' | 'warning'; from?: 'instructor' }
 }
 
 /**
- * A student who is here, has something to decide and does nothing, for so long by the wall's clock. `letters`,
- * `requests`: messages and customers that wait; `rule`: what a node that plays by its rules would do first.
+ * A connected student who has had a pending decision for `forMs` of wall-clock time without acting. `letters` and
+ * `requests` count the waiting messages and client requests. `rule` is the first rule that a bot would apply.
  */
 export interface IdleSeat {
   cluster: number
@@ -230,7 +229,7 @@ export interface IdleSeat {
   letters: number
   requests: number
   rule: string | null
-  /** Whether the node plays by its rules by now: then its student holds nobody up. */
+  /** Whether a bot is already standing in, so that the student no longer blocks the cluster. */
   isStoodIn: boolean
 }
 
@@ -238,34 +237,34 @@ export interface CockpitCluster {
   cluster: number
   name: string
   nodes: NodeId[]
-  /** Roles are dealt from it. No student is told it before the round is over. */
+  /** Roles are derived from the seed, so students do not receive it until the round is over. */
   seed: number
   clockOffsetsMs: number[]
-  /** What was chosen for the whole cluster before the round. */
+  /** Cluster-wide parameters that were set before the round. */
   chosen: { readonly [name: string]: number }
   nowMs: SimMs
   facts: PackedFact[]
   badges: Badge[]
   plans: readonly PlanBegun[]
-  /** The moments that instructors marked, in order. */
+  /** Times of the instructors' bookmarks, in order. */
   marks: readonly SimMs[]
 }
 
 export const NOTICE_LENGTH_MAX = 160
 
-/** Values of a mission's figures, by their ids; null while there is nothing to say. */
+/** The values of a mission's metrics, by id. A value is null while there is no data for it. */
 export interface FiguresTold {
-  /** Of the whole round so far. */
+  /** Values over the whole round so far. */
   values: { readonly [figure: string]: number | null }
-  /** Of its last `RECENT_MS`. */
+  /** Values over the last `RECENT_MS`. */
   recent: FiguresTold['values']
-  /** What the mission's chart is drawn from; absent where it has none. */
+  /** Data for the mission's chart, if it has one. */
   chart?: Json
 }
 
 /**
- * A plan that runs in a cluster: the times of its steps count from `fromMs`, and `name`, if there is one, stands with a
- * dot before the names of its faults.
+ * A fault plan that is running in a cluster. Its step times are relative to `fromMs`. If `name` is not empty, its
+ * faults are named `NAME.FAULT`.
  */
 export interface PlanBegun {
   name: string
@@ -274,12 +273,12 @@ export interface PlanBegun {
   seed: Seed | null
 }
 
-/** HTTP. `POST /api/classes` with `{ title }` opens a class. */
+/** The response to `POST /api/classes` with `{ title }`, which creates a class. */
 export interface OpenedClass {
   code: string
   secret: string
 }
-/** `GET /api/classes/CODE` for the join page. 404 with `{ error }` for a code without a class. */
+/** The response to `GET /api/classes/CODE`, for the join page. An unknown code gives 404 with `{ error }`. */
 export interface ClassGlance {
   code: string
   title: string
@@ -287,14 +286,17 @@ export interface ClassGlance {
   seats: number
   phase: Phase
 }
-/** `GET /api/wall/CODE` with `Authorization: Bearer KEY`: all that the wall shows. No names of students are in it. */
+/**
+ * The response to `GET /api/wall/CODE` with `Authorization: Bearer KEY`: everything that the projector view shows. It
+ * contains no student names.
+ */
 export interface WallView {
   code: string
   title: string
   phase: Phase
   round: number
   scenario: string
-  /** Absent: the mission's beginning. */
+  /** The start position. Absent for the mission's initial state. */
   position?: string
   level: Level
   paused: boolean
@@ -303,72 +305,78 @@ export interface WallView {
   elapsedMs: SimMs
   durationMs: SimMs
   here: number
-  /** Whether scores are live; after a round they are there in any case. */
+  /** Whether scores are shown during the round. They are always shown after it. */
   live: boolean
   clusters: readonly WallCluster[]
   question: AskedQuestion | null
-  /** With the time for which it has been shown, in ms, and how many have handed in where it is a sheet. */
+  /** The current slide, how long it has been shown and, for a worksheet, the number of submissions. */
   shown: (Shown & { forMs: number; handedIn: number | null }) | null
 }
 export interface WallCluster {
   name: string
   seats: readonly { node: NodeId; here: boolean; bot: boolean }[]
-  /** Of a round, else null: answers in time in percent, and the last ten customers, oldest first. */
+  /**
+   * The percentage of requests served in time, and the outcomes of the last ten, oldest first. Null if there is no
+   * round.
+   */
   play: { inTime: number | null; last: readonly ('answered' | 'ran-out' | 'wrong')[] } | null
-  /** The id of its recording once the round is over, of which the wall reckons par. The wall's key opens no names. */
+  /**
+   * The recording's id, once the round is over. The projector view computes the bots' reference score from it. The
+   * projector key gives no access to names.
+   */
   recording: string | null
-  /** While scores are live, and after the round. */
+  /** Present while scores are live, and after the round. */
   score: Score | null
-  /** The mission's figures by their ids, where scores may be shown; null elsewhere, and where nobody played. */
+  /** The mission's metrics, by id. Null if scores are hidden or nobody played. */
   figures: FiguresTold['values'] | null
   /**
-   * Claims that broke, the worst first, with what their sentences are made of, which names nodes and no students; while
-   * scores are not live, none before the round is over.
+   * Violated invariants, most severe first, with the values for their descriptions. The values name nodes and never
+   * students. Empty until the round is over, unless scores are live.
    */
   broken: readonly { claim: string; atMs: SimMs; values: { readonly [name: string]: Json } }[]
 }
-/** `GET /api/recordings/ID`: the recording as text. */
+/** `GET /api/recordings/ID` returns the recording as text. */
 
-/** A message of a page is at most this long, in bytes; a longer one closes the line with 1009. */
+/** Maximum size of a message from a page, in bytes. A larger one closes the connection with code 1009. */
 export const MESSAGE_BYTES_MAX = 8_192
 
 /**
- * Why the server closed a page's line for good, in the close code. Every other code means: come back with the token.
- * The close reason is a sentence for the page.
+ * WebSocket close codes after which a page must not reconnect. After any other code, it reconnects with its token. The
+ * close reason is a sentence for the page to display.
  */
 export const CLOSED = {
-  /** The same seat, or the same instructor, was opened in another tab: that one has it now. */
+  /** Another tab has taken over the same seat or instructor connection. */
   replaced: 4100,
   removed: 4101,
-  /** The class was full of names, and this one made room for another. */
+  /** The roster was full, and this student was removed to make room for another. */
   gaveWay: 4104,
-  /** Too many messages, or bytes that are no message. */
+  /** Too many messages, or malformed data. */
   flood: 4102,
   /** The class has ended. */
   ended: 4103,
 } as const
 
 /**
- * Why a join was refused: `code` of the error that `joinById` rejects with, which is an HTTP status too; its message is
- * a sentence for the page.
+ * Error codes with which `joinById` rejects. They are also HTTP status codes. The error's message is a sentence for the
+ * page to display.
  */
 export const REFUSED = {
-  /** The options are not `JoinOptions`, or the name cannot be used. */
+  /** The options are not valid `JoinOptions`, or the name is unusable. */
   malformed: 400,
-  /** This token is not, or no longer, known here: join anew, with a name. */
+  /** The token is unknown or no longer valid. The student must join again with a name. */
   badToken: 401,
   badSecret: 403,
   /** No class has this code. */
   noClass: 404,
-  /** The seat is played on another page, and this one only came back by itself. */
+  /** An automatic reconnect found another page connected to the seat. */
   replaced: 423,
-  /** Every seat is taken, or an instructor opens too many pages. */
+  /** All seats are taken, or an instructor has too many pages open. */
   full: 409,
   ended: 410,
-  /** This browser has a seat already, and the instructor allows no second one. */
+  /** This browser already has a seat, and the instructor does not allow a second one. */
   seated: 412,
-  /** Too many wrong codes from this network: wait. */
+  /** Too many wrong codes from this network. Retry later. */
   tooMany: 429,
-  /** The server cannot store anything at the moment: try again. */
+  /** The server's storage is unavailable. Retry. */
   unavailable: 503,
 } as const

@@ -21,14 +21,17 @@ import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
 import { betFields } from '../seat/bet-shape.ts'
 
-/** What comes from outside is parsed here, once; behind it the types are trusted. Nothing unknown is let through. */
+/**
+ * Validates WebSocket messages, join options and HTTP bodies from browsers. They are parsed once, here, and later code
+ * trusts the types. Unknown fields are rejected.
+ */
 
 export type Parsed<T> = { ok: true; value: T } | { ok: false; reason: string }
 
-/** Values nested deeper, or strings longer, are no message of ours. */
+/** Limits on the nesting depth and string length of JSON values in a message. */
 const JSON_DEPTH_MAX = 6
 const TEXT_LENGTH_MAX = 200
-/** Longest piece of a sentence that says what cannot be read: a plan's names the field and all that it may be. */
+/** Maximum length of a validation error's detail. Fault plan errors are long, because they list all allowed values. */
 const WORDS_LENGTH_MAX = 480
 const seq = z.int().min(1).max(1_000_000_000)
 const cluster = z.int().min(0).max(99)
@@ -172,7 +175,7 @@ const messages = {
   resync: z.strictObject({}),
 }
 
-/** A message of a page, by its type. */
+/** A message from a page, discriminated by `type`. */
 export type FromPage = { [K in keyof ToServer]: { type: K; body: ToServer[K] } }[keyof ToServer]
 
 function sentenceOf(error: z.ZodError): string {
@@ -189,7 +192,7 @@ function check<T>(schema: z.ZodType<T>, value: unknown): Parsed<T> {
   return result.success ? { ok: true, value: result.data } : { ok: false, reason: sentenceOf(result.error) }
 }
 
-/** A message by its type and body, both as they came. Never throws. */
+/** Validates the untrusted type and body of a message. Never throws. */
 export function parseMessage(type: unknown, body: unknown): Parsed<FromPage> {
   switch (type) {
     case 'act':
@@ -226,7 +229,7 @@ function tagged<K extends keyof ToServer>(
 
 const numbered = z.object({ seq })
 
-/** The number that an answer to a message would name, if one can be read in it; 0 if not. */
+/** Returns the `seq` of a possibly invalid message, for use in the reply. Returns 0 if it has no valid one. */
 export function seqOf(body: unknown): number {
   const found = numbered.safeParse(body)
   return found.success ? found.data.seq : 0
@@ -250,7 +253,7 @@ const joining = z.discriminatedUnion('role', [
   }),
 ])
 
-/** What a page says when it joins. */
+/** Validates the options that a page sends when it joins. */
 export function parseJoin(options: unknown): Parsed<JoinOptions> {
   const parsed = check(joining, options)
   if (!parsed.ok) return parsed
@@ -272,12 +275,12 @@ export function parseJoin(options: unknown): Parsed<JoinOptions> {
   }
 }
 
-/** The body of `POST /api/classes`. */
+/** Validates the body of `POST /api/classes`. */
 export function parseOpening(body: unknown): Parsed<{ title: string }> {
   return check(z.strictObject({ title: z.string().max(TITLE_LENGTH_MAX * 4) }), body)
 }
 
-/** The body of `PUT /api/classes/CODE/keeping`. */
+/** Validates the body of `PUT /api/classes/CODE/keeping`. */
 export function parseKeep(body: unknown): Parsed<{ keep: Keep }> {
   const found = z.strictObject({ keep: z.enum(KEEPS) }).safeParse(body)
   return found.success
@@ -285,7 +288,7 @@ export function parseKeep(body: unknown): Parsed<{ keep: Keep }> {
     : { ok: false, reason: `How long a class is kept needs "keep", one of ${KEEPS.join(', ')}.` }
 }
 
-/** The body of `POST /api/recordings/ID/shares`. */
+/** Validates the body of `POST /api/recordings/ID/shares`. */
 export function parseShare(body: unknown): Parsed<WantedShare> {
   const found = z.strictObject({ names: z.boolean(), days: z.int().min(1).max(SHARE_DAYS_MAX) }).safeParse(body)
   return found.success

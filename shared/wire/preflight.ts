@@ -1,31 +1,31 @@
 /**
- * The line of `/preflight`, which tries a laptop's network out without a class: the page sends a number, the server
- * sends it back. Answers are longer than one packet, as those of the game often are: some networks let small ones
- * through and lose the rest.
+ * The WebSocket protocol of `/preflight`, which tests a laptop's network without a class. The page sends a number and
+ * the server echoes it. Replies are larger than one packet, as game messages often are, because some networks deliver
+ * small packets and drop large ones.
  */
 
 export const PREFLIGHT_PATH = '/preflight/line'
-/** Such a line is ended after so long, in ms: a test takes a minute at most. */
+/** The server closes a preflight connection after this time. A test takes at most a minute. */
 export const PREFLIGHT_MS_MAX = 70_000
 export const QUESTION_BYTES = 4
 export const ANSWER_BYTES = 2_000
-/** What a line is closed with when too many are open. */
+/** WebSocket close code for too many open preflight connections. */
 export const CLOSED_BUSY = 4_013
 
-/** A question with its number. */
+/** Encodes a request with number `n`. */
 export function questionOf(n: number): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(QUESTION_BYTES)
   new DataView(bytes.buffer).setUint32(0, n)
   return bytes
 }
 
-/** The number that an answer gives back. */
+/** Returns the request number that a reply echoes. */
 export function numberOf(answer: ArrayBuffer): number {
   return new DataView(answer).getUint32(0)
 }
 
 /**
- * The place that `/preflight` is given when it joins as a student does, in the shape that the SDK reads. No class has
- * this code: codes have neither I nor L.
+ * The seat reservation that `/preflight` receives when it joins like a student, in the format of the Colyseus SDK. The
+ * room id cannot collide with a class code, because codes contain neither I nor L.
  */
 export const TRIAL_PLACE = { name: 'trial', processId: 'preflight', roomId: 'TRIAL2', sessionId: 'preflight' } as const

@@ -1,27 +1,27 @@
 import type { Answer, Disclosure, RightAnswer } from '../classroom/asking/question.ts'
 
-/** For each option: how many chose it, and their mean confidence in percent. */
+/** For each option, the number of votes and their mean confidence in percent. */
 export type Votes = readonly { count: number; confidence: number | null }[]
 
-/** A question to the class, as one page may see it. It may be answered while it is open. */
+/** A question to the class, limited to what the receiving page may see. It can be answered while it is open. */
 export interface AskedQuestion {
-  /** Counts up in a class, with every vote. */
+  /** The vote's number, which increases with each vote in the class. */
   n: number
   text: string
   options: readonly string[]
   open: boolean
-  /** What the class is shown by now. Instructors are told everything at any time. */
+  /** How much has been disclosed to the class. Instructors always receive everything. */
   shows: Disclosure
-  /** The latest vote; null until the votes are shown. */
+  /** The results of the latest vote. Null until the votes are disclosed. */
   tally: Votes | null
-  /** How many were asked, and how many have answered. */
+  /** The number of students who were asked, and the number who have answered. */
   asked: number
   answered: number
-  /** A student: their own answer, if there is one. */
+  /** The receiving student's own answer, if any. */
   own: Answer | null
-  /** The same of the first vote; null unless a second one was called. */
+  /** The results and own answer of the first vote. Null unless there is a second vote. */
   first: Pick<AskedQuestion, 'tally' | 'own'> | null
-  /** Null where there is none, and until the answer is shown. */
+  /** The correct answer. Null if there is none or it has not been disclosed. */
   right: RightAnswer | null
 }
 export const QUESTION_LENGTH_MAX = 160

@@ -1,5 +1,5 @@
 import type { PlanError } from '../chaos/plan-errors.ts'
 import type { ActionRefusal, FaultRefusal } from '../sim/model/refusals.ts'
 
-/** What a node, a fault or a plan has against what a page asked for. The page says it in its own language. */
+/** The reason why an action, a fault or a fault plan was rejected. The page translates it into the user's language. */
 export type Refused = ActionRefusal | FaultRefusal | { code: 'unfit-plan'; error: PlanError }

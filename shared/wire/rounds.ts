@@ -1,6 +1,6 @@
 /**
- * One round that a class has played, with the recordings that whoever asked may watch, by cluster. `scenario`: the
- * mission's id.
+ * A finished round, with the recordings that the requester may watch, one for each cluster. `scenario` is the mission's
+ * id.
  */
 export interface PlayedRound {
   round: number
@@ -9,14 +9,17 @@ export interface PlayedRound {
 }
 
 /**
- * `GET /api/classes/CODE/recordings`, with a key of the class: its rounds, the latest first; none that is still being
- * played.
+ * The response to `GET /api/classes/CODE/recordings`, which requires an instructor's key or a student's token: the
+ * finished rounds, latest first.
  */
 export interface PlayedRounds {
   rounds: readonly PlayedRound[]
 }
 
-/** A round with who sat where. `seats`: students' ids by seat, null for nobody's; empty where that is not known. */
+/**
+ * A round with its seating. `seats` has a student id for each seat, or null for an unassigned seat. It is empty if the
+ * seating is unknown.
+ */
 export interface SeatedRound {
   round: number
   scenario: string
@@ -24,8 +27,8 @@ export interface SeatedRound {
 }
 
 /**
- * `GET /api/classes/CODE/seatings`, with an instructor's key: all rounds that are over, the first first. That a student
- * had a seat does not say that they were there: the recording says that.
+ * The response to `GET /api/classes/CODE/seatings`, which requires an instructor's key: all finished rounds, oldest
+ * first. Having a seat does not imply that a student was present; only the recording shows that.
  */
 export interface SeatedRounds {
   rounds: readonly SeatedRound[]

@@ -1,25 +1,26 @@
 /**
- * A link to one recording that an instructor hands out: its id stands in place of the recording's until `untilMs`, in
- * ms since 1970.
+ * A link to one recording that an instructor shares. Its id can be used in place of the recording's id until `untilMs`
+ * (Unix ms).
  */
 export interface RecordingShare {
   id: string
-  /** Whether whoever opens it is told the students' names. */
+  /** Whether the link reveals the students' names. */
   names: boolean
   untilMs: number
 }
 
-/** What `POST /api/recordings/ID/shares` asks for. `days`: whole days from now on, 1 to `SHARE_DAYS_MAX`. */
+/** The body of `POST /api/recordings/ID/shares`. `days` is the link's lifetime in whole days, 1 to `SHARE_DAYS_MAX`. */
 export interface WantedShare {
   names: boolean
   days: number
 }
 
 export const SHARE_DAYS_MAX = 90
-/** Links that may lead to one recording at a time. */
+/** Maximum number of simultaneous links to one recording. */
 export const SHARES_MAX = 20
 /**
- * Keys that one request may show, as `Authorization: Bearer KEY,KEY`. A recording does not say its class, so a page
- * shows what it holds: `CODE.KEY`, which counts as a guess only when the recording is of that class.
+ * Maximum number of keys in one request, sent as `Authorization: Bearer KEY,KEY`. A recording does not identify its
+ * class, so a page sends the keys that it holds, each as `CODE.KEY`. A wrong key counts as a failed attempt only if the
+ * recording belongs to that class.
  */
 export const KEYS_SHOWN_MAX = 32

@@ -2,17 +2,17 @@ import type { Exercise } from '../classroom/exercises.ts'
 import type { Json } from '../sim/model/types.ts'
 
 /**
- * What students hand in, and what their instructors say of it. A piece of work is one student's, for one item of one
- * class. What its content says is known to `shared/lesson` alone: here it is bounded JSON.
+ * HTTP types for submitted work and its grades. A piece of work belongs to one student and one item of a class. Only
+ * `shared/lesson` interprets its content; here it is JSON of bounded size.
  */
 
-/** A worksheet, or a round that was played as homework. */
+/** A worksheet, or a round played as homework. */
 const ITEM_KINDS = ['sheet', 'round'] as const
 export type ItemKind = (typeof ITEM_KINDS)[number]
 
 /**
- * Something that a class was set. `name`: the id of the sheet, or of the round's mission. `occasion`: what tells one
- * time that it was set from another, see `occasionOf`. Both match `ITEM_WORD`.
+ * Something assigned to a class. `name` is the id of the worksheet or of the round's mission. `occasion` distinguishes
+ * repeated assignments of it (see `occasionOf`). Both match `ITEM_WORD`.
  */
 export interface Item {
   kind: ItemKind
@@ -22,10 +22,10 @@ export interface Item {
 
 export const ITEM_WORD = /^[\w-]{1,48}$/
 
-/** An item as one word: a key of maps, and a step of a path. */
+/** Encodes an item as one string, for use as a map key or a URL path segment. */
 export const itemKey = ({ kind, name, occasion }: Item): string => `${kind}.${name}.${occasion}`
 
-/** The item of a key; null for what is none. */
+/** Parses the result of `itemKey`. Returns null if the key is invalid. */
 export function readItemKey(key: string): Item | null {
   const [first, name = '', occasion = '', ...rest] = key.split('.')
   const kind = ITEM_KINDS.find(one => one === first)
@@ -34,32 +34,35 @@ export function readItemKey(key: string): Item | null {
     : null
 }
 
-/** In class, after so many rounds (0: before the first); or as a part of the homework with this id. */
+/** When an item was assigned: in class after `round` rounds (0 before the first), or as part of the given homework. */
 export type Occasion = { round: number } | { homework: string }
 
 export const occasionOf = (when: Occasion): string => ('round' in when ? `r${when.round}` : `h${when.homework}`)
 
-/** What `occasionOf` made a word of; null for any other word. */
+/** Parses the result of `occasionOf`. Returns null for any other string. */
 export function readOccasion(occasion: string): Occasion | null {
   if (/^r(0|[1-9]\d{0,5})$/.test(occasion)) return { round: Number(occasion.slice(1)) }
   return /^h./.test(occasion) ? { homework: occasion.slice(1) } : null
 }
 
-/** Bytes of a content as JSON in UTF-8. */
+/** Maximum size of a piece's content, in bytes of UTF-8 JSON. */
 export const CONTENT_BYTES_MAX = { sheet: 48_000, round: 256_000 } as const satisfies Record<ItemKind, number>
-/** Lists and objects of a content lie no deeper in each other. */
+/** Maximum nesting depth of arrays and objects in a piece's content. */
 export const CONTENT_DEPTH_MAX = 16
-/** Of one student in one class: pieces, and the bytes of all their drafts and of all that they handed in. */
+/** Limits for one student in one class: the number of pieces, and the total bytes of drafts and submissions. */
 export const PIECES_MAX = 100
 export const STUDENT_BYTES_MAX = 1_000_000
-/** Characters of the line that an instructor writes back. */
+/** Maximum length of an instructor's feedback, in characters. */
 export const LINE_LENGTH_MAX = 300
 
-/** The levels of a rubric, the lowest first. `not-yet` is a mark too: the piece was read, and misses the minimum. */
+/** Rubric levels, lowest first. `not-yet` is a grade too: the piece was read and does not reach the minimum. */
 export const MARK_LEVELS = ['not-yet', 'minimum', 'target', 'excellent'] as const
 export type MarkLevel = (typeof MARK_LEVELS)[number]
 
-/** `of`: the `n` of the hand-in that was read. `line`: '' for none. `atMs`: in ms since 1970, as all times here. */
+/**
+ * A grade. `of` is the `n` of the graded submission. `line` is the feedback, or '' for none. All times in this file are
+ * Unix ms.
+ */
 export interface Mark {
   level: MarkLevel
   line: string
@@ -67,20 +70,20 @@ export interface Mark {
   atMs: number
 }
 
-/** What is known of the latest hand-in of a piece, but for its content. */
+/** Metadata of the latest submission of a piece. */
 export interface Handed {
-  /** 1, 2, ...: it counts up when another content is handed in. */
+  /** The submission number, from 1. It increases whenever different content is submitted. */
   n: number
   atMs: number
-  /** When the first one came. */
+  /** The time of the first submission. */
   firstAtMs: number
-  /** `instructor`: it came as a file or a code. */
+  /** `instructor` if an instructor imported it from a file or a code. */
   by: 'student' | 'instructor'
-  /** What the server's check of this kind of item found (`server/work/checks.ts`): not the student's word. */
+  /** The result of the server's own check of the content (`server/work/checks.ts`). The student does not supply it. */
   found: Json
 }
 
-/** A piece that was handed in, as it stands in lists. `student`: their id in the class. */
+/** A submitted piece without its content, for lists. `student` is the student's id in the class. */
 export interface HandedPiece {
   student: string
   item: Item
@@ -88,91 +91,97 @@ export interface HandedPiece {
   mark: Mark | null
 }
 
-/** `changed`: it has a mark, and another content was handed in since. */
+/** `changed` means that different content was submitted after the piece was graded. */
 export type Standing = 'unmarked' | 'marked' | 'changed'
 
 export const standingOf = ({ handed, mark }: Pick<HandedPiece, 'handed' | 'mark'>): Standing =>
   mark === null ? 'unmarked' : mark.of === handed.n ? 'marked' : 'changed'
 
-/** For an instructor: all who are on the list, and all that they handed in. Drafts are their writers' alone. */
+/** The instructor's view of a class's work: the roster and all submissions. Drafts are private to their authors. */
 export interface ClassWork {
   title: string
-  /** False once the class has ended. Work is taken and marked all the same. */
+  /** False once the class has ended. Work can still be submitted and graded. */
   open: boolean
   students: readonly { id: string; name: string }[]
   pieces: readonly HandedPiece[]
-  /** The homework that was set, the oldest first. */
+  /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
 }
 
-/** For an instructor: one piece with what was handed in. */
+/** The instructor's view of one piece, with the submitted content. */
 export interface ReadPiece extends HandedPiece {
   content: Json
 }
 
-/** A student's own piece, as it stands in lists. */
+/** A student's own piece without its content, for lists. */
 export interface OwnHead {
   item: Item
-  /** Counts the student's writes; 0: there was none. */
+  /** The number of the student's writes so far. */
   revision: number
-  /** Whether something was written since the latest hand-in, or without one. */
+  /** Whether there are changes that have not been submitted. */
   hasDraft: boolean
   handed: Handed | null
   mark: Mark | null
 }
 
-/** `content`: the draft, or without one what was handed in; null when there is neither. */
+/** `content` is the draft if there is one, otherwise the submission, otherwise null. */
 export interface OwnPiece extends OwnHead {
   content: Json
 }
 
-/** For a student: who they are in the class, and their pieces. */
+/** A student's view of their identity in the class and of their own pieces. */
 export interface OwnWork {
   title: string
   open: boolean
   student: { id: string; name: string }
-  /** Rounds that the class has begun. */
+  /** Number of rounds that the class has started. */
   round: number
   exercises: readonly Exercise[]
   pieces: readonly OwnHead[]
 }
 
 /**
- * A student's write. `base`: the revision that the page has seen last. `writer` names the page, and `count` numbers its
- * writes: so one that is sent again is applied once, and a page that missed an answer is not taken for another one.
+ * A student's write, with optimistic concurrency control. `base` is the latest revision that the page has seen.
+ * `writer` identifies the page and `count` numbers its writes, so that a retry is applied only once and a page that
+ * missed a response does not conflict with itself.
  */
 export interface Write {
   base: number
   writer: string
   count: number
   content: Json
-  /** False: it is a draft. */
+  /** True for a submission, false for a draft. */
   handIn: boolean
 }
 
-/** `kept`: it is on disk. `newer`: another page has written since `base`; nothing was changed, and this is there. */
+/**
+ * `kept`: the write was persisted. `newer`: another page has written since `base`, so the write was rejected and
+ * `piece` is the current version.
+ */
 export type Written = { outcome: 'kept'; piece: OwnHead } | { outcome: 'newer'; piece: OwnPiece }
 
-/** An instructor's mark for hand-in number `of`; `level` null takes the mark back. */
+/** A request to grade submission number `of`. A null `level` removes the grade. */
 export interface WantedMark {
   of: number
   level: MarkLevel | null
   line: string
 }
 
-/** `changed`: another content was handed in meanwhile, and nothing was marked. */
+/** The result of grading. `changed` means that a newer submission exists, so no grade was recorded. */
 export interface Marked {
   outcome: 'kept' | 'changed'
   piece: HandedPiece
 }
 
-/** What an instructor puts in: for a student's id, or for a name, which is put on the list if it is not there. */
+/**
+ * Work that an instructor imports for a student, identified by id or by name. An unknown name is added to the roster.
+ */
 export interface PutIn {
   who: { student: string } | { name: string }
   content: Json
 }
 
-/** A place on the list of a class, and the token that opens it. */
+/** A roster entry and the token that authenticates its student. */
 export interface GivenSeat {
   student: { id: string; name: string }
   token: string

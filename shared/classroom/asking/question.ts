@@ -1,8 +1,8 @@
-/** A question to the class, as the class's record holds it. */
+/** A question to the class, as stored in the class record. */
 
 /**
- * `n` counts the votes of the class: a second vote has a number of its own. `open`: it may be answered. In a round
- * answers are inputs of the recordings. Outside of one there is none that could take them: they stand here.
+ * `n` numbers the votes of the class, so a second vote on a question has its own number. `open` means that answers are
+ * accepted. During a round, answers are recorded as inputs. At other times they are stored in `answers`.
  */
 export interface Question {
   n: number
@@ -10,34 +10,34 @@ export interface Question {
   options: readonly string[]
   open: boolean
   answers?: Answers
-  /** Absent: it has no right answer, or none was marked yet. */
+  /** The correct answer. Absent if there is none or it has not been set yet. */
   right?: RightAnswer
-  /** What the class is shown once it is closed; absent: the votes. */
+  /** What the class sees once the question is closed. Defaults to the votes. */
   shows?: Disclosure
-  /** The first vote, from the moment at which a second one is called. */
+  /** The answers of the first vote. Set when a second vote opens. */
   first?: Answers
 }
 
-/** `option`: its place among the options. `confidence`: in percent. */
+/** `option` is an index into the options. `confidence` is in percent. */
 export interface Answer {
   option: number
   confidence: number
 }
 
-/** By student; in a round by `CLUSTER.SEAT`. */
+/** Answers keyed by student id or, during a round, by `CLUSTER.SEAT`. */
 export interface Answers {
   readonly [who: string]: Answer
 }
 
-/** `option`: its place among the options. `why`: in the instructor's words; may be empty. */
+/** `option` is an index into the options. `why` is the instructor's explanation and may be empty. */
 export interface RightAnswer {
   option: number
   why: string
 }
 
-/** How much a class is shown of a closed question. Each includes those before it. */
+/** How much of a closed question the class sees. Each level includes the previous ones. */
 export const DISCLOSURES = ['nothing', 'votes', 'answer'] as const
 export type Disclosure = (typeof DISCLOSURES)[number]
 
-/** What students and the wall may see of a question now. */
+/** Returns what students and the projector view may currently see of a question. */
 export const disclosureOf = ({ open, shows = 'votes' }: Question): Disclosure => (open ? 'nothing' : shows)

@@ -4,11 +4,11 @@ import { disclosureOf, DISCLOSURES } from './question.ts'
 import type { Answer, Answers, Disclosure, Question, RightAnswer } from './question.ts'
 
 /**
- * What the instructor asks the class, and what all may see of its score: changes of the class's record. The order of
- * vote, talk, second vote and answer is that of peer instruction (Crouch and Mazur 2001).
+ * Updates to the class record for questions to the class and for the visibility of scores. The sequence of vote,
+ * discussion, second vote and answer follows peer instruction (Crouch and Mazur 2001).
  */
 
-/** Opens a question, in any phase of a class that has not ended. `n` counts the votes of the class. */
+/** Opens a question, in any phase until the class ends. `n` is the number of the new vote. */
 export function ask(record: ClassRecord, question: Pick<Question, 'n' | 'text' | 'options' | 'right'>): Change {
   if (record.phase === 'closed') return no('This class has ended.')
   if (record.question?.open === true) return no('A question is open already. Close it first.')
@@ -27,7 +27,7 @@ const opened = (record: ClassRecord, question: Omit<Question, 'open'>): ClassRec
   question: { ...question, open: true, ...(record.phase === 'round' ? {} : { answers: {} }) },
 })
 
-/** A student's answer outside of a round, which replaces the one before. */
+/** Records a student's answer outside a round, replacing any earlier one. */
 export function answerAfter(record: ClassRecord, student: string, n: number, answer: Answer): Change {
   const { question } = record
   if (question?.answers === undefined || question.n !== n || !question.open) return no('This question is closed.')
@@ -35,7 +35,7 @@ export function answerAfter(record: ClassRecord, student: string, n: number, ans
   return yes({ ...record, question: { ...question, answers: { ...question.answers, [student]: answer } } })
 }
 
-/** No more answers, and the class is shown so much. What it was shown already is not taken back. */
+/** Closes the vote and discloses results up to `shows`. Never hides what has already been disclosed. */
 export function closeQuestion(record: ClassRecord, shows: Disclosure = 'votes'): Change {
   const { question } = record
   if (question === undefined) return no('No question is open.')
@@ -44,7 +44,10 @@ export function closeQuestion(record: ClassRecord, shows: Disclosure = 'votes'):
   return yes({ ...record, question: { ...question, open: false, shows } })
 }
 
-/** Opens the same question for a second vote. `inRound`: the first vote, where the recordings have it. */
+/**
+ * Reopens the question for a second vote. `inRound` supplies the first vote's answers if they were recorded as inputs
+ * of a round.
+ */
 export function voteAgain(record: ClassRecord, inRound: Answers): Change {
   if (record.question === undefined) return no('No question is open.')
   if (record.question.first !== undefined) return no('The class has voted twice. Ask a new question.')
@@ -54,8 +57,8 @@ export function voteAgain(record: ClassRecord, inRound: Answers): Change {
 }
 
 /**
- * Marks the right answer, before the vote or after it; null: none is right. Only a class that is shown the answer
- * already sees the change.
+ * Sets the correct answer, before or after the vote. Null means that there is none. The class sees the change only if
+ * the answer has already been disclosed.
  */
 export function markAnswer(record: ClassRecord, right: RightAnswer | null): Change {
   if (record.question === undefined) return no('No question is open.')
@@ -66,7 +69,7 @@ export function markAnswer(record: ClassRecord, right: RightAnswer | null): Chan
   return yes({ ...record, question: { ...question, right } })
 }
 
-/** Takes the question off all screens; nothing changes where there is none. */
+/** Removes the current question, if any, from all screens. */
 export function dismissQuestion(record: ClassRecord): Change {
   if (record.question === undefined) return yes(record)
   const { question: _gone, ...rest } = record
@@ -74,8 +77,8 @@ export function dismissQuestion(record: ClassRecord): Change {
 }
 
 /**
- * Whether students and the wall see safety and p99 while they play. A live score tells a node what it cannot know, so
- * it is the instructor's choice.
+ * Sets whether students and the projector view see safety and p99 during a round. This is the instructor's choice
+ * because a live score reveals what a node could not know.
  */
 export function showScores(record: ClassRecord, live: boolean): Change {
   return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, scoresLive: live })

@@ -1,20 +1,21 @@
-/** The questions before and after a course, as the class's record holds them: sums, and no answer of anybody. */
+/**
+ * The pre- and post-course surveys, as stored in the class record. Only totals are stored, never individual answers.
+ */
 
-/** The two times at which a class is asked. */
 export const SURVEY_TIMES = ['before', 'after'] as const
 export type SurveyTime = (typeof SURVEY_TIMES)[number]
 
-/** One of the two times. */
+/** The state of one of the two surveys. */
 export interface Sitting {
   open: boolean
   /**
-   * One for each student who has answered, sorted. A receipt is made of the student's token, which no database has: the
-   * record does not tell whose it is.
+   * One receipt for each student who has answered, sorted. A receipt is derived from the student's token, which the
+   * database does not store, so the record does not reveal who answered.
    */
   receipts: readonly string[]
-  /** How many chose what: by question, then by option. */
+  /** Answer counts, indexed by question and then by option. */
   sums: readonly (readonly number[])[]
 }
 
-/** Absent: not begun. */
+/** A survey is absent until it is first opened. */
 export type Sittings = { readonly [Time in SurveyTime]?: Sitting }

@@ -1,23 +1,27 @@
+// A session plan is the schedule of one lesson: a list of timed steps, each with cues that the instructor advances
+// through. The built-in plans are in `shared/lesson/sessions`.
+
 import type { Level } from '../../sim/model/types.ts'
 import type { Slide } from './shown.ts'
 
-/** A session plan: what an instructor does when in one class. `shared/lesson/sessions` has the ready ones. */
 export const SESSION_FORMAT = 'netsplit-session/1'
 
 export interface SessionPlan {
   format: typeof SESSION_FORMAT
-  /** The id of the ready plan that it is, or was made from. It gives the title where there is none. */
+  /** The id of the built-in plan that this one is or derives from. It supplies the default title. */
   ready: string
   title?: string
   mission: SessionMission
   steps: readonly SessionStep[]
 }
 
-/** Who breaks things in the rounds of a session: the mission's own plan, one fault after a minute, or nobody. */
+/**
+ * The faults in a session's rounds: the mission's default plan, a partition or a leader pause after a minute, or none.
+ */
 export const SESSION_FAULTS = ['mission', 'cut', 'leader-paused', 'none'] as const
 export type SessionFaults = (typeof SESSION_FAULTS)[number]
 
-/** What the rounds of a session play. */
+/** The mission settings for all rounds of a session. */
 export interface SessionMission {
   scenario: string
   level: Level
@@ -41,8 +45,8 @@ export const STEP_KINDS = [
 export type StepKind = (typeof STEP_KINDS)[number]
 
 /**
- * `kind` names the step. `script` is the id of ready words for what students do and what to say; `students` and `say`
- * are an instructor's own, and stand in their place.
+ * One step of a session. `script` is the id of built-in text that says what students do and what the instructor says.
+ * `students` and `say` override it with the instructor's own text.
  */
 export interface SessionStep {
   kind: StepKind
@@ -53,21 +57,21 @@ export interface SessionStep {
   say?: string
 }
 
-/** What becomes of a cue when its step is shortened. */
+/** What happens to a cue when its step is shortened. */
 export const WHEN_LATE = ['skip', 'short'] as const
 export type WhenLate = (typeof WHEN_LATE)[number]
 
-/** One press of the space bar. What is no slide leaves the wall to the phase of the class. */
+/** One press of the space bar. For a cue that is not a slide, the projector view shows the class's phase. */
 export type Cue = { late?: WhenLate } & (
   | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' }>
-  /** `isVoted`: the next press asks the card's question on all screens. */
+  /** With `isVoted`, the next press asks the card's question on all screens. */
   | { kind: 'card'; card: string; isVoted?: boolean }
   | { kind: 'demo' | 'sentences' }
-  /** The mission is set up and briefed. */
+  /** Sets up the mission and starts its briefing. */
   | { kind: 'rules' }
-  /** The same, and the next press starts the round. `position`: the id of a start position of the plan's mission. */
+  /** Like `rules`, and the next press starts the round. `position` is the id of a start position of the mission. */
   | { kind: 'round'; minutes: number; position?: string }
-  /** The instructor opens another page: the replay of a cluster, or the lab. */
+  /** The instructor opens another page: a cluster's replay or the lab. */
   | { kind: 'replay' | 'lab' }
 )
 
@@ -87,31 +91,31 @@ export const CUE_KINDS = [
   'home',
 ] as const satisfies readonly Cue['kind'][]
 
-/** A cue of a plan, both counted from 0. */
+/** The position of a cue in a plan. Both indices start at 0. */
 export interface CueAt {
   step: number
   cue: number
 }
 
-/** A plan that a class follows. Times are of the server's clock, in ms since 1970. */
+/** A session in progress. Times are Unix ms on the server's clock. */
 export interface RunningSession {
   plan: SessionPlan
   at: CueAt
   beganMs: number
-  /** When the step began. */
+  /** When the current step began. */
   sinceMs: number
-  /** The steps that were shortened. */
+  /** Indices of the shortened steps. */
   shortened: readonly number[]
-  /** The cues whose round was begun: coming back to one of them does not brief the class again. */
+  /** Cues whose round has started. Returning to one of them does not start another briefing. */
   played: readonly CueAt[]
-  /** What the class did when the session last followed it. */
+  /** The state of the class when the session was last synchronised with it. */
   seen: { round: number; isPlaying: boolean }
 }
 
 export const STEPS_MAX = 16
 export const CUES_MAX = 12
 export const STEP_MINUTES_MAX = 120
-/** Characters of what an instructor writes for a step. */
+/** Maximum length of an instructor's text for a step, in characters. */
 export const STEP_WORDS_LENGTH_MAX = 200
-/** Bytes of a plan as JSON in UTF-8: it travels in one message. */
+/** Maximum size of a plan in bytes of UTF-8 JSON. A plan must fit in one message. */
 export const SESSION_BYTES_MAX = 7_000

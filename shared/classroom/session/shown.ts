@@ -1,29 +1,31 @@
-/** What a class is shown between rounds, on the wall and on students' pages. Cards and sheets go by their ids. */
+/**
+ * The slides that the projector view and student pages show between rounds. Concept cards and worksheets are referenced
+ * by id.
+ */
 
-/** The parts of the wall after a round: the worst moment with its question, the answer, and all clusters by name. */
+/** The result slides after a round: the worst moment with a question about it, the answer, and all clusters by name. */
 export const RESULT_PARTS = ['moment', 'answer', 'clusters'] as const
 export type ResultPart = (typeof RESULT_PARTS)[number]
 
-/** What an instructor can ask to be shown. */
 export type Slide =
-  /** The code of the class, as large as it goes. */
+  /** The class code, as large as possible. */
   | { kind: 'code' }
   | { kind: 'blank' }
   | { kind: 'card'; card: string }
-  /** `question`: which one the class is to answer, from 1, where the sheet offers several. */
+  /** A worksheet. If it offers several questions, `question` selects one, counting from 1. */
   | { kind: 'sheet'; sheet: string; minutes: number; question?: number }
-  /** The first `count` of the sentences that sum up the lesson. */
+  /** The first `count` sentences of the lesson's summary. */
   | { kind: 'sentences'; count: number }
   | { kind: 'terms' }
-  /** The sheets that are for home. */
+  /** The worksheets assigned as homework. */
   | { kind: 'home'; sheets: readonly string[] }
-  /** A cluster of bots that plays this mission. */
+  /** A demonstration of the mission by a cluster of bots. */
   | { kind: 'demo'; scenario: string }
   | { kind: 'result'; part: ResultPart }
 
 /**
- * What is shown, since when by the server's clock, in ms since 1970. `isBlanked`: the wall is dark for now; the slide
- * stays on students' pages, and its time runs on.
+ * The current slide, shown since `sinceMs` (Unix ms on the server's clock). `isBlanked` blanks only the projector view:
+ * the slide stays on student pages and its timer keeps running.
  */
 export interface Shown {
   slide: Slide

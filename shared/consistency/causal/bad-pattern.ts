@@ -1,9 +1,9 @@
 import type { Order } from './graph.ts'
 
 /**
- * What follows from a read, `reader`. `overwritten`: it knew of `from`, and read another write of the object, `to`, so
- * `from` comes before `to`. `missed`: `to` comes after the write that `from`, the reader itself, read; so it comes
- * after the reader too.
+ * An ordering edge inferred from the read `reader`. `overwritten`: the write `from` precedes the reader, which returned
+ * another write `to` of the same object, so `from` precedes `to`. `missed`: `from` is the reader itself, and the write
+ * `to` follows the version that it read, so the reader precedes `to`.
  */
 export interface Inferred {
   from: number
@@ -13,21 +13,21 @@ export interface Inferred {
 }
 
 /**
- * The bad pattern found, as accesses. `order` and `inferred` are what to look for the way in: what was inferred rests
- * on nothing that was inferred later.
+ * A bad pattern (Bouajjani et al., POPL 2017) and the accesses involved. Its path consists of edges from `order` and
+ * `inferred`. Each inferred edge depends only on edges inferred before it.
  */
 export type BadPattern =
-  /** Some accesses come before themselves. */
+  /** The causal order has a cycle. */
   | { kind: 'cyclic-co'; order: Order; stuck: readonly number[] }
-  /** A read of the initial value, although `newer` comes causally before it. */
+  /** A read returned the initial value, although the write `newer` causally precedes it. */
   | { kind: 'write-co-init-read'; order: Order; newer: number; read: number }
-  /** A read of a write, although `newer` comes causally between the two. */
+  /** A read returned a write, although the write `newer` lies causally between the two. */
   | { kind: 'write-co-read'; order: Order; newer: number; read: number }
-  /** Causality and the order in which overlapping writes must settle make a circle. */
+  /** The union of the causal order and the conflict order of concurrent writes has a cycle. */
   | { kind: 'cyclic-cf'; order: Order; inferred: readonly Inferred[] }
-  /** A read of the initial value, although its client must have seen `newer` before. */
+  /** A read returned the initial value, although `newer` precedes it in its client's view. */
   | { kind: 'write-hb-init-read'; order: Order; inferred: readonly Inferred[]; newer: number; read: number }
-  /** A client must have seen each of two writes before the other; what was inferred last closes the circle. */
+  /** A client must have seen each of two writes before the other. The last inferred edge closes the cycle. */
   | { kind: 'cyclic-hb'; order: Order; inferred: readonly Inferred[] }
-  /** In any one order for all clients some access comes before itself; what was inferred last closes the circle. */
+  /** The constraints on a single total order for all clients have a cycle. The last inferred edge closes it. */
   | { kind: 'cyclic-view'; order: Order; inferred: readonly Inferred[] }

@@ -11,20 +11,23 @@ import type { BadPattern } from './bad-pattern.ts'
 import { accessesOf, wayOf } from './way.ts'
 import type { Step } from './way.ts'
 
-/** What is wrong: a read of what nobody wrote, a bad pattern, or that each way to tell equal values apart has one. */
+/**
+ * A violation: a read of a value that was never written, a bad pattern, or `no-assignment` if values repeat and every
+ * possible reads-from relation has a bad pattern.
+ */
 export type CausalBreak = { kind: 'thin-air-read'; read: number } | BadPattern | { kind: 'no-assignment' }
 export type CausalVerdict =
   | { verdict: 'fine' }
   | { verdict: 'unknown'; why: string }
   | { verdict: 'violated'; registers: Registers; found: CausalBreak }
 
-/** Words of memory for the clocks of one order: 256 MB. Beyond it the verdict is unknown. */
+/** Memory limit for the vector clocks of one order, in 32-bit words (256 MB). Above it the verdict is `unknown`. */
 const WORDS_MAX = 1 << 26
 const BUDGET_WHY = 'The budget ended before the search did.'
 
 /**
- * Decides a level. Where all written values differ the patterns decide; else a search over what each read may have
- * read, until the meter is spent.
+ * Checks a register history against a consistency level. If all written values are distinct, the bad patterns decide.
+ * Otherwise it searches the possible reads-from relations, and returns `unknown` if the budget runs out.
  */
 export function decideCausal(operations: readonly Operation[], init: Json, level: Level, meter: Meter): CausalVerdict {
   const registers = registersOf({ operations, model: { type: 'register', init } })
@@ -41,7 +44,7 @@ export function decideCausal(operations: readonly Operation[], init: Json, level
   const broken = badPattern(layout, certain, level, meter)
   if (broken !== null) return { verdict: 'violated', registers, found: broken }
   if (!meter.step()) return { verdict: 'unknown', why: BUDGET_WHY }
-  // The likeliest guess is mostly right.
+  // Try the most likely reads-from relation first, which usually makes the search unnecessary.
   if (open.length === 0 || (badPattern(layout, likelyReads(registers), level, meter) === null && meter.step()))
     return { verdict: 'fine' }
   const verdict = assignReads(
@@ -61,7 +64,7 @@ export function decideCausal(operations: readonly Operation[], init: Json, level
   }
 }
 
-/** What a break rests on. Only one that needed no guess is small; of others all accesses. */
+/** Returns the operations that a violation depends on. For `no-assignment`, that is all of them. */
 export function suspectsOf({ operations }: Registers, found: CausalBreak): readonly Operation[] {
   if (found.kind === 'no-assignment') return operations
   if (found.kind === 'thin-air-read') return [operations[found.read]!]
@@ -69,7 +72,7 @@ export function suspectsOf({ operations }: Registers, found: CausalBreak): reado
   return operations.filter((_, at) => on.has(at))
 }
 
-/** Why one comes before another, as a label for an arrow. */
+/** The arrow label for each kind of edge. */
 const REASONS: { readonly [why in Step['why']]: string } = {
   session: 'the same client, in order',
   'reads-from': 'its value was read there',
@@ -78,7 +81,8 @@ const REASONS: { readonly [why in Step['why']]: string } = {
 }
 
 /**
- * The way of the pattern as a circle of reasons: a read that is too old comes before the newer write, which it missed.
+ * Converts the pattern's path into the cycle of edges that a witness shows. For a stale read, the cycle is closed by an
+ * edge from the read to the newer write that it missed.
  */
 export function reasonsOf({ operations }: Registers, found: CausalBreak): Edge[] {
   if (found.kind === 'no-assignment' || found.kind === 'thin-air-read') return []
@@ -90,7 +94,8 @@ export function reasonsOf({ operations }: Registers, found: CausalBreak): Edge[]
   const last = edges.at(-1)
   const first = edges[0]
   if (last === undefined || first === undefined || last.to === first.from) return edges
-  // From the write that was read through the newer one to the read: only the newer one is on the circle.
+  // A `write-co-read` path runs from the write that was read, through the newer write, to the read. The cycle starts at
+  // the newer write.
   const from = found.kind === 'write-co-read' ? edges.findIndex(edge => edge.from === operations[found.newer]!.id) : 0
   return [...edges.slice(from), { from: last.to, to: edges[from]!.from, why: REASONS.missed }]
 }

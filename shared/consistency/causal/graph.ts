@@ -1,19 +1,20 @@
+// The causal order of a register history, represented by vector clocks (Mattern, 1989; Fidge, 1988). An access is a
+// read or a write, identified by its index in `Registers.operations`. The clocks have one component per lane. A lane is
+// either the completed accesses of one client in program order, or a single indeterminate (`info`) write.
+
 import { INITIAL, OPEN, isRead } from '../registers.ts'
 import type { Registers } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
 
-/**
- * What does not depend on who read from whom: each access's place in its lane, and the writes to each object in each
- * lane.
- */
+/** Indexes of a history that do not depend on the reads-from relation. */
 export interface Layout {
   registers: Registers
   laneOf: Int32Array
-  /** Place in its lane, from 0. */
+  /** The position of each access in its lane, from 0. */
   placeOf: Int32Array
-  /** For each object, the lanes in which it is written, with the places of these writes in rising order. */
+  /** For each object, the lanes that write it, with the positions of those writes in ascending order. */
   writesTo: readonly (readonly { lane: number; places: readonly number[] }[])[]
-  /** The lanes of unanswered writes that begin after an access. */
+  /** For an access, the lanes of the indeterminate writes that directly follow it in program order. */
   branches: ReadonlyMap<number, readonly number[]>
   reads: readonly number[]
 }
@@ -48,10 +49,10 @@ export function layoutOf(registers: Registers): Layout {
   }
 }
 
-/** Steps of a budget for one look at one row of clocks. */
+/** Returns the budget cost, in steps, of processing one vector clock. */
 export const stepsFor = ({ registers: { lanes } }: Layout): number => 1 + (lanes.length >> 2)
 
-/** Of rising places the last one before `end`, or -1. */
+/** Returns the last of the ascending `places` that is less than `end`, or -1. */
 function lastBefore(places: readonly number[], end: number): number {
   let low = 0
   let high = places.length
@@ -64,22 +65,21 @@ function lastBefore(places: readonly number[], end: number): number {
 }
 
 /**
- * An order among accesses: the order of each client, from each write to who read it, and reasons that are added. Kept
- * as vector clocks over the lanes (Mattern, 1989; Fidge, 1988): `past` of an access says how many accesses of each lane
- * come before it, so "comes before" is one comparison.
+ * A partial order of accesses: program order, reads-from edges and any inferred edges. The vector clock of an access
+ * counts its predecessors in each lane, so an ordering query is a single comparison.
  */
 export interface Order {
   layout: Layout
   readsFrom: ReadsFrom
-  /** One row of clock for each access. */
+  /** The vector clocks, as a flat matrix with one row per access and one column per lane. */
   past: Int32Array
-  /** Those that read from each write. */
+  /** The reads of each write. */
   readers: ReadonlyMap<number, readonly number[]>
 }
 
 /**
- * Calls `visit` with each access that comes right after `at`: next in its lane, unanswered ones that branch off, and
- * readers of a write.
+ * Calls `visit` with each direct successor of `at`: the next access in its lane, the indeterminate writes that branch
+ * off after it, and its readers. `reads` is true for a reads-from edge.
  */
 export function forEachNext(
   { layout, readers }: Pick<Order, 'layout' | 'readers'>,
@@ -93,7 +93,7 @@ export function forEachNext(
   for (const reader of readers.get(at) ?? []) visit(reader, true)
 }
 
-/** Takes the past of `from`, and `from` itself, into the row of `to`; true if that was news. */
+/** Merges `from` and its vector clock into the clock of `to`. Returns true if that clock changed. */
 export function join({ layout, past }: Pick<Order, 'layout' | 'past'>, from: number, to: number): boolean {
   const width = layout.registers.lanes.length
   let news = false
@@ -111,13 +111,12 @@ export function join({ layout, past }: Pick<Order, 'layout' | 'past'>, from: num
   return news
 }
 
-/** Whether `a` comes before `b`. */
 export const comesBefore = ({ layout, past }: Pick<Order, 'layout' | 'past'>, a: number, b: number): boolean =>
   past[b * layout.registers.lanes.length + layout.laneOf[a]!]! > layout.placeOf[a]!
 
 /**
- * For each lane in which the object of `read` is written, the last write there that comes before it. Those earlier in a
- * lane come before that one anyway.
+ * Returns, for each lane, the last write to the object of `read` that precedes `read`. Earlier writes in the lane
+ * precede that one by transitivity. `read` may be any access.
  */
 export function writesKnown({ layout, past }: Pick<Order, 'layout' | 'past'>, read: number): number[] {
   const { lanes, keys } = layout.registers
@@ -128,8 +127,8 @@ export function writesKnown({ layout, past }: Pick<Order, 'layout' | 'past'>, re
 }
 
 /**
- * The causal order: of each client, and from each write to its readers. `stuck`: the accesses that are on a circle or
- * after one, if there is one; the clocks are then of no use. Time: accesses times lanes.
+ * Computes the causal order, the transitive closure of program order and reads-from, by a topological sort. `stuck`
+ * lists the accesses on or after a cycle; if there are any, the clocks are invalid. O(accesses × lanes).
  */
 export function causalOrder(layout: Layout, readsFrom: ReadsFrom): { order: Order; stuck: number[] } {
   const { operations, lanes } = layout.registers

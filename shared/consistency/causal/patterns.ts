@@ -7,8 +7,8 @@ import type { Layout, Order } from './graph.ts'
 import { clientViews, oneView } from './views.ts'
 
 /**
- * `weak`: weak causal consistency (CC), `memory`: causal memory (CM), `convergence`: causal convergence (CCv). `one`:
- * what follows for one order of all accesses, which is necessary for sequential consistency, and implies the others.
+ * The consistency level to check. `weak`: weak causal consistency (CC). `memory`: causal memory (CM). `convergence`:
+ * causal convergence (CCv). `one`: a necessary condition for sequential consistency, which implies the other three.
  */
 export type Level = 'weak' | 'memory' | 'convergence' | 'one'
 
@@ -25,8 +25,9 @@ function stale(order: Order): BadPattern | null {
 }
 
 /**
- * Writes known to who read another write of the object come before it, in the order on which all copies settle;
- * together with causality that must be no circle.
+ * Checks causal convergence. A write that causally precedes a read of another write to the same object must precede
+ * that write in the order on which all replicas converge. These conflict edges and the causal order must not form a
+ * cycle.
  */
 function unsettled(order: Order): BadPattern | null {
   const { layout, readsFrom } = order
@@ -64,10 +65,13 @@ function unsettled(order: Order): BadPattern | null {
 }
 
 /**
- * The first bad pattern of a level, or null if the history keeps it, given who read from whom; open reads say nothing.
- * Exact, by Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal consistency" (POPL 2017), whose initial writes
- * are `INITIAL` here. When the meter is spent it may answer null too soon. Time: accesses times lanes for `weak` and
- * `convergence`; for `memory` that for each client, and for it and `one` more where much follows from each other.
+ * Returns the first bad pattern for `level` under the given reads-from relation, or null. `OPEN` reads are ignored. The
+ * patterns characterise the causal levels exactly (Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal
+ * consistency", POPL 2017); `INITIAL` represents the paper's initial writes. Also returns null if the budget runs out,
+ * so the caller must check the meter.
+ *
+ * Takes O(accesses × lanes) for `weak` and `convergence`, and that much per client for `memory`. Long chains of
+ * inferences make `memory` and `one` slower.
  */
 export function badPattern(layout: Layout, readsFrom: ReadsFrom, level: Level, meter: Meter): BadPattern | null {
   if (!meter.take(layout.laneOf.length * stepsFor(layout))) return null

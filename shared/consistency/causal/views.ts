@@ -5,11 +5,12 @@ import type { Order } from './graph.ts'
 import type { BadPattern, Inferred } from './bad-pattern.ts'
 
 /**
- * Whether each client can have seen all writes that it knew of in some order that explains all its reads (causal
- * memory). A client that read w, and saw another write of the object before that, saw it before w; from which more may
- * follow. The least such order of each client must have no circle, and no write before a read of the initial value:
- * patterns CyclicHB and WriteHBInitRead. As what follows from a client's reads only grows, its last access is enough.
- * Precondition: causality has no circle. Null too soon when the meter is spent.
+ * Checks causal memory: each client must be able to order the writes in its causal past so that all its reads are
+ * explained. If a client reads write w after seeing another write to the same object, that write precedes w in its
+ * view, which may imply further edges. The fixed point must have no cycle (CyclicHB) and no write before a read of the
+ * initial value (WriteHBInitRead). A view only grows, so it is enough to check it at the client's last access.
+ *
+ * The causal order must be acyclic. Returns null if there is no bad pattern or the budget runs out.
  */
 export function clientViews(order: Order, meter: Meter): BadPattern | null {
   const { operations, lanes } = order.layout.registers
@@ -25,10 +26,11 @@ export function clientViews(order: Order, meter: Meter): BadPattern | null {
 }
 
 /**
- * Whether one order of all accesses, in which every client's reads fit, is ruled out by what follows from who read from
- * whom: then writes seen before a read are before the write that it read, and those after that write are after the
- * read. A circle in this is a break of sequential consistency; none proves nothing, for the problem is NP-complete, but
- * is what almost all broken histories have. Precondition and meter as above.
+ * Tests a necessary condition for sequential consistency, using one view for all clients. Writes that precede a read
+ * must precede the write that it returned, and writes that follow that write must follow the read. A cycle proves a
+ * violation. Its absence proves nothing, since the problem is NP-complete, but almost all violating histories have one.
+ *
+ * The causal order must be acyclic. Returns null if there is no bad pattern or the budget runs out.
  */
 export function oneView(order: Order, meter: Meter): BadPattern | null {
   const {
@@ -53,19 +55,19 @@ export function oneView(order: Order, meter: Meter): BadPattern | null {
   )
 }
 
-/** An order that grows by what follows from it. */
+/** The causal order extended with inferred edges, which a worklist computes up to a fixed point. */
 class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
   readonly layout: Order['layout']
-  /** That of causality, until something follows that it does not say: mostly nothing does. */
+  /** The vector clocks. Shared with the causal order until the first new edge is inferred, which is rare. */
   past: Int32Array
   readonly readers: Order['readers']
   private readonly order: Order
   private readonly meter: Meter
-  /** Whether an access counts at all. */
+  /** Whether an access belongs to this view. */
   private readonly knows: (at: number) => boolean
   private readonly inferred: Inferred[] = []
   private readonly later = new Map<number, number[]>()
-  /** Accesses to look at again, since more is known to come before them. */
+  /** The worklist. An access is queued again whenever it gains a predecessor. */
   private due: number[] = []
   private readonly waits = new Set<number>()
   private looksAt: ReadonlySet<number> = new Set()
@@ -80,8 +82,8 @@ class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
   }
 
   /**
-   * Looks at each access, and again whenever more comes before it, until nothing follows any more. `look` says what
-   * follows at an access.
+   * Calls `look` to infer edges at each access, and again whenever the access gains a predecessor. Stops at a fixed
+   * point, at the first bad pattern, or when the budget runs out.
    */
   grow(accesses: readonly number[], look: (at: number) => BadPattern | null): BadPattern | null {
     this.looksAt = new Set(accesses)
@@ -97,7 +99,7 @@ class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
     return null
   }
 
-  /** Writes known to who read another write of the object come before that one. */
+  /** Infers that the writes to the same object that precede `reader` also precede the write that it returned. */
   seenBefore(reader: number): BadPattern | null {
     const { order } = this
     const to = order.readsFrom[reader]!
@@ -110,7 +112,7 @@ class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
     return null
   }
 
-  /** Who read an earlier write of the object did so before this one. */
+  /** Infers that the readers of earlier writes to the same object precede `write`. */
   missedBy(write: number): BadPattern | null {
     for (const earlier of writesKnown(this, write)) {
       for (const reader of this.readers.get(earlier) ?? []) {
@@ -121,7 +123,10 @@ class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
     return null
   }
 
-  /** Adds what follows, if it is news, and whatever comes by it before others. */
+  /**
+   * Adds an edge, unless it is already implied, and propagates the clocks. Returns a bad pattern of `kind` if the edge
+   * closes a cycle.
+   */
   infer(news: Inferred, kind: 'cyclic-hb' | 'cyclic-view'): BadPattern | null {
     const { from, to } = news
     if (comesBefore(this, from, to)) return null

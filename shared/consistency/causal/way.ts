@@ -1,10 +1,13 @@
+// Reconstructs the path of ordering edges that demonstrates a bad pattern. The checks only compute vector clocks, so
+// the path is recovered afterwards by breadth-first search over program order, reads-from edges and inferred edges.
+
 import { grouped } from '../grouped.ts'
 import { forEachNext } from './graph.ts'
 import type { Order } from './graph.ts'
 import { INITIAL } from '../registers.ts'
 import type { BadPattern, Inferred } from './bad-pattern.ts'
 
-/** One step of a way: within a session, from a write to who read it, or inferred. */
+/** One edge of a path: program order within a session, reads-from, or inferred. */
 export interface Step {
   from: number
   to: number
@@ -13,12 +16,12 @@ export interface Step {
 }
 
 /**
- * The shortest way between two accesses, or null; from an access to itself it is a circle. `most`: of so many steps at
- * most.
+ * Returns the shortest path of at most `most` edges between two accesses, or null. If `from` equals `to`, the path is a
+ * cycle.
  */
 type FindWay = (from: number, to: number, most?: number) => Step[] | null
 
-/** Ways by causality and by the first `count` of what was inferred. */
+/** Returns a path finder over the causal edges and the first `count` inferred edges. */
 function waysBy(order: Order, inferred: readonly Inferred[], count: number): FindWay {
   const later = grouped(inferred.slice(0, count), one => one.from)
   return (from, to, most = Infinity) => {
@@ -47,7 +50,7 @@ function waysBy(order: Order, inferred: readonly Inferred[], count: number): Fin
   }
 }
 
-/** Steps within a session in a row are one step. */
+/** Merges consecutive program-order edges into one. */
 function shortened(way: readonly Step[]): Step[] {
   const steps: Step[] = []
   for (const step of way) {
@@ -59,8 +62,8 @@ function shortened(way: readonly Step[]): Step[] {
 }
 
 /**
- * The way that a bad pattern is: round in a circle, or for a read that is too old from what it read, or should have
- * read, to the read.
+ * Returns the path that demonstrates a bad pattern. For cyclic patterns it is the cycle. For a stale read it ends at
+ * the read, and starts at the write that was read or, if the initial value was read, at the write that was missed.
  */
 export function wayOf(bad: BadPattern): Step[] {
   const { order } = bad
@@ -91,11 +94,12 @@ export function wayOf(bad: BadPattern): Step[] {
   }
 }
 
-/** One of `starts` is on a circle. */
+/**
+ * Returns the shortest cycle through any of `starts`. At least one of them must be on a cycle, or this never returns.
+ */
 function shortestCircle(find: FindWay, starts: readonly number[]): Step[] {
   const each = new Set(starts)
-  // Short ones first: from a start that is on no circle a search without a bound would go through all that comes after
-  // it.
+  // Iterative deepening: from a start that is on no cycle, an unbounded search would visit all its successors.
   for (let most = 4; ; most *= 2) {
     let best: Step[] | null = null
     for (const start of each) {
@@ -107,8 +111,8 @@ function shortestCircle(find: FindWay, starts: readonly number[]): Step[] {
 }
 
 /**
- * On what an inference rests: how its reader knew of the earlier write, or how the later write came after the one that
- * was read; nothing after the initial value.
+ * Returns the path that justifies an inferred edge. For `overwritten` it leads from the earlier write to the reader.
+ * For `missed` it leads from the write that was read to the later write, and is empty if the initial value was read.
  */
 export function groundsOf(bad: BadPattern, one: Inferred): Step[] {
   const { from, to, reader, why } = one
@@ -123,13 +127,15 @@ export function groundsOf(bad: BadPattern, one: Inferred): Step[] {
   )
 }
 
-/** How much was inferred before this. What convergence infers rests on causality alone. */
+/**
+ * Returns how many inferred edges `one` may depend on. Conflict edges (`cyclic-cf`) depend only on the causal order.
+ */
 const inferredBefore = (bad: BadPattern, one: Inferred): number =>
   bad.kind === 'cyclic-cf' || !('inferred' in bad) ? 0 : bad.inferred.indexOf(one)
 
 /**
- * All accesses that a pattern rests on: those of its way, and for each that was inferred its reader and its grounds.
- * They break alone.
+ * Returns all accesses that a pattern depends on: those on its path and, recursively for each inferred edge, the
+ * reader, the write that it read and the justifying path. These accesses alone form a violating history.
  */
 export function accessesOf(bad: BadPattern): Set<number> {
   const all = new Set<number>()

@@ -6,7 +6,7 @@ import type { BadPattern } from './bad-pattern.ts'
 import { groundsOf, wayOf } from './way.ts'
 import type { Step } from './way.ts'
 
-/** A way in words: rows of what each knew of the one before, and why one write was seen before another. */
+/** Describes a path in prose. Consecutive causal steps form one clause; each inferred step cites the read behind it. */
 function tellWay(registers: Registers, way: readonly Step[]): string {
   const { operations } = registers
   const parts: string[] = []
@@ -34,7 +34,7 @@ function tellWay(registers: Registers, way: readonly Step[]): string {
   return parts.join('; ')
 }
 
-/** A way, and on what each inferred step of it rests. */
+/** Describes the pattern's path, followed by the path that justifies each inferred step. */
 function tellWithGrounds(registers: Registers, found: BadPattern): string {
   const way = wayOf(found)
   const grounds = way.flatMap(({ inferred }) =>
@@ -43,7 +43,10 @@ function tellWithGrounds(registers: Registers, found: BadPattern): string {
   return [...new Set([tellWay(registers, way), ...grounds])].filter(part => part !== '').join('; ')
 }
 
-/** A sentence that is true of these accesses alone. `promised`: what does not hold. */
+/**
+ * Describes a violation in a sentence that depends only on the accesses in `registers`. `promised` is the name of the
+ * violated consistency model, as it appears in the sentence.
+ */
 export function tellCausal(registers: Registers, found: CausalBreak, promised: string): string {
   const { operations } = registers
   const read = (at: number): string => capital(tell(operations[at]!))

@@ -4,17 +4,14 @@ import { COLOURS as colour } from './paper.ts'
 import { Router } from './routes.ts'
 import type { Point } from './routes.ts'
 
-/** Letters name the reasons, so that their sentences need no room between the bars. */
+/** Arrows are labelled with letters, so that their explanations can go below the diagram. */
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz'
-/**
- * Between the middles of two letters, between a letter and a bar, and between a letter and the arrow of another, so
- * that all can be read.
- */
+/** The minimum distance from the centre of a label to another label, to a bar and to another arrow. */
 const LETTER_ROOM = 21
 const BAR_ROOM = 10
 const LINE_ROOM = 13
 
-/** `lines` go under the bars and `letters` above them. */
+/** SVG markup and explanations of the arrows. `lines` are painted behind the bars, and `letters` in front of them. */
 export interface Arrows {
   lines: string[]
   letters: string[]
@@ -22,8 +19,8 @@ export interface Arrows {
 }
 
 /**
- * The reasons of a cycle as arrows from bar to bar, each with a letter, and their sentences for below. `middles` and
- * `halfBar`: the heights of the bars; `leftX`, `rightX`: where arrows may pass.
+ * Draws the edges of a witness's cycle as lettered arrows between bars, and returns their explanations. Only the first
+ * 26 edges are drawn. See `Router` for the geometry parameters.
  */
 export function arrows(
   { edges }: Witness,
@@ -65,7 +62,7 @@ export function arrows(
       )
     const isAlone = (spot: Point): boolean =>
       all.every(({ route }) => route.points === points || !route.points.some(one => near(one, spot, LINE_ROOM)))
-    // The ends belong to the bars and to the head of the arrow.
+    // Prefer the middle of the arrow. Skip its ends, where a label would cover a bar or the arrowhead.
     const middle = (points.length - 1) / 2
     const places = points
       .map((point, n) => ({ point, far: Math.abs(n - middle) }))
@@ -89,7 +86,7 @@ export function arrows(
   }
 }
 
-/** A letter in a ring. */
+/** Draws a circled letter. */
 export function letterMark(letter: string, x: number, y: number): string {
   const at = (value: number): string => String(Math.round(value * 10) / 10)
   return (

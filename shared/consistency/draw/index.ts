@@ -11,11 +11,11 @@ import type { Bar, Layout } from './layout.ts'
 import { COLOURS as colour, FONT, MONO } from './paper.ts'
 import { cut, escaped, widthOf, wrapped } from './text.ts'
 
-/** What a drawing says around the operations. */
+/** The captions of a diagram. */
 export interface DrawingWords {
-  /** Above the sentence, e.g. `Linearizability: violated`. */
+  /** The heading, e.g. `Linearizability: violated`. */
   title: string
-  /** Where the history is from. */
+  /** The origin of the history. */
   source: string
   client?(client: number): string
 }
@@ -26,23 +26,23 @@ const PLOT_FROM = 150
 const PLOT_TO = 1096
 const SENTENCE_SIZE = 20
 const SENTENCE_LINES_MAX = 6
-/** A bar of one line, or of two where keys are said. */
+/** The height of a bar with one line of text, and with a second line for the key. */
 const BAR_HEIGHT = 32
 const BAR_HEIGHT_KEYED = 46
-/** Between two bars one below the other; wider where arrows pass. And how much more between those of two clients. */
+/** The vertical gap between bars, without and with arrows, and the additional gap between clients. */
 const LANE_GAP = 10
 const LANE_GAP_ARROWS = 36
 const ROW_GAP = 10
 const STATES_MAX = 6
 const TEETH = 6
-/** More reasons than these take two columns, if they are short. */
+/** A longer list of edge explanations is set in two columns, provided that they are short enough. */
 const REASONS_IN_ONE_COLUMN = 3
 
 /**
- * The failing part of a history as SVG, 1200 units wide: clients as rows, operations as bars from call to answer, those
- * of the witness with a thick edge and their numbers, others around them in grey, and the reasons of a cycle as arrows.
- * Light paper, nothing from outside, and every text escaped. At most 30 operations of the witness and 12 others are
- * drawn, these on at most 9 rows; how many are left out is said.
+ * Draws a witness as a self-contained SVG, 1200 units wide, with a light background and all text escaped. Each client
+ * is a row, and each operation a bar from invocation to response. Witness operations are numbered and outlined,
+ * concurrent operations are grey, and the edges of a cycle are arrows. At most 30 witness operations and 12 others are
+ * drawn, and the others add rows only up to a total of 9. The legend says how many were omitted.
  */
 export function drawWitness(witness: Witness, history: History, words: DrawingWords): string {
   const model = models[history.model.type]?.make(history.model.init)
@@ -124,10 +124,10 @@ export function drawWitness(witness: Witness, history: History, words: DrawingWo
   ].join('\n')
 }
 
-/** A coordinate with one decimal at most. */
+/** Formats a coordinate with at most one decimal. */
 const num = (value: number): string => String(Math.round(value * 10) / 10)
 
-/** Which object it is, and what it held before: at the start of the history, or just before the witness. */
+/** Returns the caption that names the object and its possible states before the witness. */
 function aboutLine({ partition, from }: Witness, { model }: History): string {
   const which = partition === null || partition === '' ? '' : `Only ${JSON.stringify(partition)} matters here. `
   if (from.length === 0) return which
@@ -138,7 +138,7 @@ function aboutLine({ partition, from }: Witness, { model }: History): string {
   return `${which}State ${isStart(from, model.init) ? 'at the start' : 'just before'}: ${states}${from.length > STATES_MAX ? ` or one of ${from.length - STATES_MAX} more` : ''}.`
 }
 
-/** Whether a witness begins where its history does. */
+/** Returns whether the model's initial state is the witness's only starting state. */
 export const isStart = (from: readonly Json[], init: Json): boolean =>
   from.length === 1 && sameJson(from[0] as Json, init)
 
@@ -153,7 +153,7 @@ function barMarkup(bar: Bar, middle: number, height: number, client: string, spa
     : `stroke="${colour.line}" stroke-width="1.5"`
   const fill = own ? (open ? 'url(#netsplit-open)' : colour.wash) : open ? 'url(#netsplit-open-quiet)' : colour.raised
   const shape = open
-    ? // A torn end: nobody knows when it stopped, or whether.
+    ? // A jagged end shows that the operation has no response.
       `<path d="M${num(toX)} ${num(y)}H${num(fromX)}V${num(y + height)}H${num(toX)}${torn(height)}z" fill="${fill}" ${edge} stroke-linejoin="round"/>`
     : `<rect x="${num(fromX)}" y="${num(y)}" width="${num(width)}" height="${height}" rx="3" fill="${fill}" ${edge}/>`
   const size = own ? spacing.label : spacing.neighbour
@@ -185,11 +185,11 @@ function barMarkup(bar: Bar, middle: number, height: number, client: string, spa
   ].join('')
 }
 
-/** The way back up along an edge as high as a bar, in teeth. */
+/** Returns the path segments of a bar's jagged right edge, from bottom to top. */
 const torn = (height: number): string =>
   Array.from({ length: TEETH }, (_, n) => `l${n % 2 === 0 ? -7 : 7} ${num(-height / TEETH)}`).join('')
 
-/** An operation in words, for who points at it or cannot see it. */
+/** Describes an operation for tooltips and screen readers. */
 function barWords({ number, key, label, ret, relaxed, operation }: Bar, client: string): string {
   const end = ret === null ? 'never answered' : `to ${ret}${relaxed ? ', and may as well happen later' : ''}`
   return `${number === null ? '' : `${number}: `}${client}, ${key === null ? '' : `${key}: `}${label}, from ${operation.call} ${end}`
@@ -201,9 +201,7 @@ const inWords = ({ bars }: Layout, client: (n: number) => string): string =>
     .map(bar => `${barWords(bar, client(bar.operation.client))}.`)
     .join(' ')
 
-/**
- * Where the operations of the witness begin and end, all the way down: who overlaps whom is the point of the picture.
- */
+/** Draws vertical guides at the start and end of each witness operation, to show which operations overlap. */
 function guides({ bars }: Layout, top: number, bottom: number): string[] {
   const xs = new Set(
     bars
@@ -216,7 +214,10 @@ function guides({ bars }: Layout, top: number, bottom: number): string[] {
   )
 }
 
-/** The moments of the witness under the bars: times where all are known and differ, else positions. */
+/**
+ * Labels the witness's events below the bars, with times if all are known and otherwise with positions. Skips labels
+ * that would overlap.
+ */
 function axis({ bars, rows }: Layout, y: number): string[] {
   const own = bars.filter(({ number }) => number !== null)
   const moments = own
@@ -243,7 +244,7 @@ function axis({ bars, rows }: Layout, y: number): string[] {
   ]
 }
 
-/** What the marks mean, as far as they occur, and how much was left out. */
+/** Returns the legend: the styles that occur in the diagram, and the number of omitted operations. */
 function legend({ bars, witnessMore, neighboursMore }: Layout): string[] {
   const more = (many: number, what: string): string =>
     `And ${many} more ${many === 1 ? 'operation' : 'operations'} ${what}.`

@@ -5,18 +5,19 @@ import { foremost } from '../verdict.ts'
 import type { Witness } from '../verdict.ts'
 import { widthOf } from './text.ts'
 
-/** Operations that are drawn at most: a picture with more explains nothing. */
+/** Maximum number of witness operations drawn. A diagram with more is unreadable. */
 const WITNESS_BARS_MAX = 30
 const NEIGHBOURS_MAX = 12
-/** Rows up to which others than the clients of the witness get one: so many fit a wall without scrolling. */
+/** Clients outside the witness get rows only up to this total, which fits the projector view without scrolling. */
 const ROWS_MAX = 9
-/** Room for an operation's number before its label, and at both ends of a label. */
+/** Width reserved for an operation's number before its label, in px. */
 export const NUMBER_ROOM = 26
+/** Total horizontal padding around a label, in px. */
 export const LABEL_ROOM = 14
 
 /**
- * Sizes of letters, px between two events that follow each other, and px for a label of an operation that is no part of
- * the witness.
+ * Sizes in px. `label` and `neighbour` are the font sizes for witness operations and for the others, `gap` is the
+ * minimum distance between events, and `neighbourMax` caps the width reserved for a non-witness label.
  */
 interface Spacing {
   label: number
@@ -24,28 +25,32 @@ interface Spacing {
   gap: number
   neighbourMax: number
 }
-/** The first with which all fits is taken, or the last: the others may be cut short, so that the witness is not. */
+/**
+ * The first spacing that fits is used, or else the last. Non-witness labels are truncated to make room for the witness.
+ */
 const SPACINGS: readonly Spacing[] = [
   { label: 14, neighbour: 12, gap: 14, neighbourMax: 240 },
   { label: 14, neighbour: 12, gap: 12, neighbourMax: 80 },
   { label: 12, neighbour: 11, gap: 6, neighbourMax: 46 },
 ]
 
-/** One operation as it is drawn. */
+/** One operation in the diagram. */
 export interface Bar {
   operation: Operation
-  /** From 1, in the order of calls; null: it is no part of the witness. */
+  /** The 1-based number in invocation order, or null if the operation is not in the witness. */
   number: number | null
-  /** On a line above the label, where several keys matter. */
+  /** The key to show above the label, if the witness spans several keys. */
   key: string | null
   label: string
-  /** When it was answered, whatever the witness needs of it; null for never. */
+  /** The position of the response in the original history, even if the witness relaxed it. Null if there was none. */
   ret: number | null
-  /** It was answered, but the break holds as well if it happened later, or never. */
+  /** True if the operation completed, but the violation remains even if it took effect later or never. */
   relaxed: boolean
   fromX: number
   toX: number
-  /** Lines of one client, from 0: more than one where it went on after an operation without answer. */
+  /**
+   * The lane within the client's row, from 0. A client needs several if it continued after an indeterminate operation.
+   */
   lane: number
 }
 
@@ -63,8 +68,8 @@ export interface Layout {
 }
 
 /**
- * What is drawn and where: the witness, the operations around it in time, clients as rows in order. Events have the
- * places of their order, as far apart as the labels need: true distances would hide most of them. O(n log n).
+ * Lays out the witness and the operations concurrent with it between `fromX` and `toX`, with one row per client. Events
+ * keep their order but are spaced to fit the labels, because a true time scale would hide most of them. O(n log n).
  */
 export function layoutOf(witness: Witness, history: History, model: Model, fromX: number, toX: number): Layout {
   const originals = new Map(history.operations.map(operation => [operation.id, operation]))
@@ -106,7 +111,7 @@ export function layoutOf(witness: Witness, history: History, model: Model, fromX
   }
 }
 
-/** The key of an operation where several matter and the model's words do not name it; null otherwise. */
+/** Returns the key to show above a label, or null if the witness has only one key or the label already names it. */
 function keyToSay(operation: Operation, { partition }: Pick<Witness, 'partition'>, model: Model): string | null {
   return partition !== null || model.describe(operation) !== model.describe({ ...operation, key: null })
     ? null
@@ -114,8 +119,8 @@ function keyToSay(operation: Operation, { partition }: Pick<Witness, 'partition'
 }
 
 /**
- * Operations on the same object meanwhile, those nearest to the witness first. What certainly had no effect explains
- * nothing.
+ * Selects other operations on the same object during the witness's time span, nearest first. Failed operations had no
+ * effect and are omitted. `more` counts the candidates that did not fit.
  */
 function neighboursOf(
   witness: Witness,
@@ -155,7 +160,10 @@ function neighboursOf(
 const textWidth = ({ key, label }: Bar, size: number): number =>
   Math.max(widthOf(label, size, true), key === null ? 0 : widthOf(key, size, true))
 
-/** Gives every bar its ends, in the order of the events, so that labels fit where the picture is wide enough. */
+/**
+ * Sets each bar's `fromX` and `toX`, preserving event order and fitting the labels if the width allows. Returns the
+ * spacing used.
+ */
 function placeEvents(bars: readonly Bar[], fromX: number, toX: number): Spacing {
   const events = [
     ...new Set(bars.flatMap(({ operation, ret }) => (ret === null ? [operation.call] : [operation.call, ret]))),
@@ -165,7 +173,7 @@ function placeEvents(bars: readonly Bar[], fromX: number, toX: number): Spacing 
     .map(bar => ({
       bar,
       start: order.get(bar.operation.call) ?? 0,
-      // One that was never answered goes on to the end.
+      // An operation without a response extends to the right edge.
       end: bar.ret === null ? events.length : (order.get(bar.ret) ?? events.length),
     }))
     .sort((a, b) => a.end - b.end)
@@ -195,7 +203,7 @@ function placeEvents(bars: readonly Bar[], fromX: number, toX: number): Spacing 
   return spacing
 }
 
-/** Clients in order; where one has two bars at the same time, they get lanes of their own. */
+/** Groups the bars into rows sorted by client, and assigns overlapping bars of one client to separate lanes. */
 function rowsOf(bars: readonly Bar[]): Row[] {
   const rows = new Map<number, Row>()
   for (const bar of bars) {

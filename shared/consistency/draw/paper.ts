@@ -1,4 +1,4 @@
-/** The light theme of the pages (`client/style`): a drawing goes on a wall, into slides and onto paper. */
+/** The colours of the light theme in `client/style`, because diagrams are projected, pasted into slides and printed. */
 export const COLOURS = {
   paper: '#fdfefe',
   raised: '#eef4f6',

@@ -4,37 +4,35 @@ export interface Point {
   x: number
   y: number
 }
-/** A line from one bar to another: as a path of SVG, and points along it. */
+/** The route of an arrow between two bars: its SVG path and sample points along it. */
 export interface Route {
   path: string
   points: readonly Point[]
 }
 
-/** How far a line keeps from bars that it passes, and from the corners of those that it joins. */
+/** An arrow's clearance from the bars that it passes, and its inset from the corners of the bars that it connects. */
 const CLEAR = 11
 const INSET = 8
-/** Room for what is said behind a bar that has no end. */
+/** Width reserved for the "no answer" label after an open-ended bar. */
 const OPEN_ROOM = 84
-/** Between two lines on one side of a bar, and between two that pass bars at the same place. */
+/** The distance between arrows attached to the same side of a bar, and between arrows passing through the same gap. */
 const APART = 16
 const SLOTS_APART = 9
-/** Between two lines that join the same bars: the flatter they are, the further apart. */
+/** The range of distances between arrows that connect the same two bars. Flatter arrows are further apart. */
 const SIDE_LEAST = 24
 const SIDE_MOST = 80
-/**
- * How deep a line between two bars at the same height hangs, how much deeper each further one, and how deep at most.
- */
+/** How far an arrow between bars at the same height dips: the base depth, the increment per arrow, and the maximum. */
 const DIP = 26
 const DIP_MORE = 8
 const DIP_MOST = 42
-/** A line goes a long way round rather than where another passes. */
+/** The cost penalty for passing where another arrow does, high enough to prefer a long detour. */
 const DETOUR = 300
 const STEPS = 24
 
 /**
- * Leads lines from bar to bar so that they cross no other: within the gaps between rows, and past rows where these have
- * a gap, or left of all bars. `middles`: the height of each bar's middle; `halfBar`: half of its height; from `leftX`
- * to `rightX` lines may pass. O(bars) for a line, after the others.
+ * Routes arrows between bars, one at a time, so that they cross no other bar. An arrow runs in the space between rows,
+ * and crosses a row through a gap or to the left of all bars. `middles` maps each bar to the y of its centre, `halfBar`
+ * is half a bar's height, and arrows stay between `leftX` and `rightX`.
  */
 export class Router {
   private readonly bars: readonly Bar[]
@@ -42,7 +40,7 @@ export class Router {
   private readonly halfBar: number
   private readonly leftX: number
   private readonly rightX: number
-  /** Where lines begin and end so far, and where they pass rows. */
+  /** The attachment points of the arrows routed so far, and the vertical slots in which they cross rows. */
   private readonly touched: { bar: Bar; side: number; x: number }[] = []
   private readonly slots: { x: number; from: number; to: number }[] = []
 
@@ -54,7 +52,7 @@ export class Router {
     this.rightX = rightX
   }
 
-  /** The `nth` of `all` lines between these two bars, from 0. */
+  /** Routes arrow number `nth` (from 0) of the `all` arrows between these two bars. */
   route(a: Bar, b: Bar, nth: number, all: number): Route {
     const ya = this.middleOf(a)
     const yb = this.middleOf(b)
@@ -106,7 +104,7 @@ export class Router {
     return this.middles.get(bar) ?? 0
   }
 
-  /** Where a line passes these bars, with the least way round. */
+  /** Chooses and reserves the x at which an arrow passes the bars in `between` with the smallest detour. */
   private slotBy(between: readonly Bar[], a: Bar, b: Bar): number {
     const ends = between.map(bar => ({
       from: bar.fromX - CLEAR,
@@ -131,7 +129,7 @@ export class Router {
     return x
   }
 
-  /** A place on one side of a bar, as near as can be to the one wanted, where no other line begins or ends. */
+  /** Chooses and reserves the free attachment point nearest to `wanted` on the top (-1) or bottom (1) side of a bar. */
   private touch(bar: Bar, side: number, wanted: number): number {
     const least = bar.fromX + INSET
     const most = Math.max(least, bar.toX - INSET)
@@ -151,8 +149,8 @@ export class Router {
 }
 
 /**
- * Where the nth of all lines between two bars touches one: where both are at the same time, or else at the end towards
- * the other one. Lines run side by side; those that `hang` between two bars of one height, within one another.
+ * Returns the preferred x at which arrow `nth` of `all` attaches to `bar`: where the two bars overlap in time, or else
+ * at the end nearest to `other`. Arrows run in parallel, or nested if they `hang` between bars at the same height.
  */
 function aim(bar: Bar, other: Bar, nth: number, all: number, hang = false): number {
   const from = Math.max(bar.fromX, other.fromX)
@@ -169,8 +167,8 @@ function aim(bar: Bar, other: Bar, nth: number, all: number, hang = false): numb
 const num = (value: number): number => Math.round(value * 10) / 10
 
 /**
- * A curve that leaves the first point and reaches the last upright. `leave` and `reach`: how far up or down the handles
- * lie.
+ * Returns a cubic Bézier curve that is vertical at both ends. `leave` and `reach` are the vertical offsets of its
+ * control points.
  */
 function curves([a, b]: readonly [Point, Point], leave: number, reach: number): Route {
   const c1 = a.y + leave
@@ -185,7 +183,7 @@ function curves([a, b]: readonly [Point, Point], leave: number, reach: number): 
   }
 }
 
-/** Two curves as one line, straight between them. */
+/** Joins two curves with straight segments through the given points. */
 function join(first: Route, through: readonly Point[], last: Route): Route {
   return {
     path: `${first.path}${through.map(({ x, y }) => `L${num(x)} ${num(y)}`).join('')}${last.path.replace(/^M[^C]*/, '')}`,

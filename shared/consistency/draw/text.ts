@@ -1,7 +1,4 @@
-/**
- * Share of the font's size that a character is wide at most, on average: a label that fits by this fits in every usual
- * font.
- */
+/** An upper bound on the average character width in common fonts, as a fraction of the font size. */
 const WIDE = 0.6
 const WIDE_MONO = 0.61
 
@@ -9,8 +6,8 @@ export const widthOf = (text: string, size: number, mono = false): number =>
   text.length * size * (mono ? WIDE_MONO : WIDE)
 
 /**
- * Text as it may stand in an element or an attribute of SVG. What XML forbids, and what turns the direction of writing,
- * becomes a question mark.
+ * Escapes text for an SVG element or attribute. Characters that XML forbids, and control and formatting characters such
+ * as bidirectional overrides, become `?`.
  */
 export function escaped(text: string): string {
   return text
@@ -23,7 +20,7 @@ export function escaped(text: string): string {
 }
 
 /**
- * As much of a text as fits, with an ellipsis where something is left out; empty when there is no room for anything.
+ * Truncates text with an ellipsis to fit `width`. Returns an empty string if fewer than two characters would remain.
  */
 export function cut(text: string, width: number, size: number, mono = false): string {
   if (widthOf(text, size, mono) <= width) return text
@@ -31,7 +28,7 @@ export function cut(text: string, width: number, size: number, mono = false): st
   return room < 2 ? '' : `${Array.from(text).slice(0, room).join('')}…`
 }
 
-/** A sentence in lines that fit; at most `linesMax`, the last of which says with an ellipsis that there was more. */
+/** Wraps text to `width`. Text beyond `linesMax` lines is truncated. */
 export function wrapped(text: string, width: number, size: number, linesMax: number): string[] {
   const lines: string[] = []
   let line = ''

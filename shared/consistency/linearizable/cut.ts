@@ -1,3 +1,7 @@
+// Shortens a witness by replacing a prefix of the history with the states that the prefix may have led to. The *cut* is
+// the position where the remaining suffix starts. Each supported model has a function that lists the possible states at
+// a cut.
+
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
@@ -6,9 +10,9 @@ import { relaxed } from './relax.ts'
 import { textsOnTheWay } from './explain/texts.ts'
 import { leaves, rise } from './useless.ts'
 
-/** More states than that tell a reader nothing. */
+/** The maximum number of initial states in a witness. More would not help a reader. */
 const STATES_MAX = 64
-/** Operations called in the first end that is tried. */
+/** The number of calls in the first suffix that is tried. */
 const LENGTH_FIRST = 4
 
 type Possible = (operations: readonly Operation[], from: readonly Json[], cut: number) => readonly Json[] | null
@@ -19,9 +23,9 @@ const distinct = (values: readonly Json[]): readonly Json[] =>
 const isOver = ({ status, ret }: Operation, cut: number): boolean => status === 'ok' && ret! < cut
 
 /**
- * What was there at the start, or was left by what was over. If the last changes before the cut were under way, they
- * may happen first after it instead, from one of those states: a write from any, and a compare-and-set after the change
- * whose value it found.
+ * Returns the initial states and the values left by operations that returned before the cut. Updates that span the cut
+ * can take effect just after it instead, starting from one of these states: a write from any of them, and a
+ * compare-and-set after the update whose value it found.
  */
 const registerStates: Possible = (operations, from, cut) =>
   distinct([
@@ -35,8 +39,8 @@ const registerStates: Possible = (operations, from, cut) =>
   ])
 
 /**
- * All that was over was counted. What was under way may be counted first after the cut, for the order of additions does
- * not matter.
+ * Returns the initial states plus all updates that returned before the cut. Additions commute, so updates that span the
+ * cut can be applied after it.
  */
 const counterStates: Possible = (operations, from, cut) => {
   const counted = operations.filter(one => isOver(one, cut)).reduce((sum, one) => sum + rise(one), 0)
@@ -44,9 +48,9 @@ const counterStates: Possible = (operations, from, cut) => {
 }
 
 /**
- * Beginnings of the texts answered later, made of what was put and appended, later too, so that a sentence about a
- * text that cannot be made is true of the whole history. As nothing is put after the cut, no other text can lead to any
- * of the answers.
+ * Returns the prefixes of later results that can be built from the puts and appends. Updates after the cut are
+ * included, so that an explanation that a string cannot be built holds for the whole history. Returns null if a put
+ * ends after the cut: without one, no other string can lead to any of the results.
  */
 const textStates: Possible = (operations, from, cut) => {
   const later = operations.filter(one => !isOver(one, cut))
@@ -55,7 +59,7 @@ const textStates: Possible = (operations, from, cut) => {
   return answers.length === 0 ? null : [...new Set(answers)].flatMap(answer => textsOnTheWay(answer, operations, from))
 }
 
-/** Free, or held by an owner who may have acquired it more often than it was released for that owner. */
+/** Returns the free state, and every owner that may have acquired the lock more often than it released it. */
 const holderStates: Possible = (operations, from, cut) => {
   const held = new Map(from.map(owner => [owner, 1]))
   for (const one of operations)
@@ -73,23 +77,29 @@ const possible: { readonly [type: string]: Possible } = {
   kv: textStates,
 }
 
-/** Whether operations break linearizability when they may begin in any of these states. Deterministic. */
+/**
+ * A deterministic test of whether the operations violate linearizability from every one of the given initial states.
+ */
 export type BreaksFrom = (operations: readonly Operation[], from: readonly Json[]) => Broken
 
-/** The end of a history, and the states in which it may begin. */
+/** A suffix of a history and its possible initial states. */
 export interface Cut {
   operations: readonly Operation[]
   from: readonly Json[]
 }
 
 /**
- * The shortest end of a history that breaks linearizability whatever came before, or null. What was over before the cut
- * is replaced by the states that it may have led to; what was under way may have happened before or not, so it is
- * unanswered from now on. What explains the history explains such an end: split its order after the last of those that
- * were over at the cut. All before that had begun before the cut, and led to a state that is listed, or one to which
- * what was under way leads from a listed one. The states at the start are listed, too, so that the end breaks for a
- * reader who begins as the history did. More states only make it harder to break. Null also where there are too many,
- * or where a model does not tell them here. Costs O(log n) calls of `breaks`.
+ * Returns the shortest suffix found that violates linearizability regardless of what preceded it. Returns null if there
+ * is none, if there are too many possible states, or if the model is not supported. Makes O(log n) calls to `breaks`.
+ *
+ * Operations that returned before the cut are replaced by the states that they may have led to. Operations that span
+ * the cut may or may not have taken effect already, so they become indeterminate.
+ *
+ * Soundness: split any linearization of the history after the last operation that returned before the cut. Everything
+ * in the first part was called before the cut. It leads to a listed state, or to one that the spanning operations reach
+ * from a listed state, so the suffix is linearizable too. The original initial states are also listed, so that the
+ * suffix is still a violation when read from the history's own start. Extra states can only make a violation harder to
+ * show.
  */
 export function cutOff(
   type: string,
@@ -120,8 +130,8 @@ export function cutOff(
     if (broken === true) best = end
     return broken === 'stopped' ? 'stopped' : broken === true
   }
-  // Short ends first, for long ones take long: twice as long each time until one breaks, then between it and the one
-  // before.
+  // Try short suffixes first, because long ones are slow. Double the length until one is a violation, then binary
+  // search between that length and the previous one.
   let most = calls.length - 1
   let least = most + 1
   for (let length = LENGTH_FIRST; best === null; length *= 2) {

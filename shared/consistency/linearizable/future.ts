@@ -5,52 +5,53 @@ import type { Problem } from './problem.ts'
 import { Reach } from './reach.ts'
 import type { States } from './states.ts'
 
-/** How many answers beyond those under way are looked at. */
+/** The number of reads beyond the current candidates that are checked for reachability. */
 const AHEAD = 4
 
-/** How many answers are looked at to find that a state is spent; beyond that it counts as not. */
+/** The number of reads examined to prove a state dead. If more would be needed, the state counts as live. */
 const SPENT_AHEAD = 32
 
 /**
- * How many pairs of a read and an operation that may set its state are kept; where thousands are under way at once
- * there are more, and nothing is looked at.
+ * The maximum number of (read, setter) pairs. Thousands of concurrent operations exceed it, which disables lookahead.
  */
 const SETTERS_MAX = 1 << 22
 
 /**
- * Looks ahead: whether an answer that is still to be explained can no more come about. It cannot when the model says
- * that the state is hopeless for it and every operation is used up that could set another: one that `sets` knows, that
- * is called before the answer came, that sets a state not hopeless for it, and that can be the last to set one before
- * it.
+ * Lookahead for the search: detects that a remaining read has become unreachable, or that the current state is dead (no
+ * read will observe it). A *setter* is an operation for which `Model.sets` is defined.
  *
- * Why the last: suppose the answer came about after all. Then some operation to come sets a state, since without one it
- * is hopeless; take the last of those before it that did. From its state none but others led to the answer, so that
- * state is not hopeless for it. And no operation that always sets lies between the two in real time, for it would be a
- * later one.
+ * A read is unreachable if `Model.hopeless` rules out the current state and all the read's possible setters are used
+ * up. A possible setter is called before the read returns, sets a state that is not ruled out, and can be the last
+ * setter before the read.
+ *
+ * Proof: suppose that the read is satisfied after all. Then some remaining operation sets the state, so take the last
+ * one that does before the read. No setter lies between them, so its state is not ruled out. Nor does an unconditional
+ * setter lie between them in real time, since that would be a later setter. It is therefore a possible setter that is
+ * not used up.
  */
 export class Future {
   private readonly problem: Problem
   private readonly reach: Reach
   private readonly states: States
-  /** For each answered operation the next one in the order of calls, itself included, whose answer is looked at. */
+  /** For each completed operation, the first read with a result at or after it in call order. */
   private readonly nextRead: Int32Array
-  /** For each of those, where its possible setters among the answered ones stand in `setters`. */
+  /** For each read, the offset of its possible completed setters in `setters`. */
   private readonly settersStart: Int32Array
   private readonly setters: readonly number[]
   /**
-   * The other way round: for each answered operation where the reads that it may be the last to set a state for stand
-   * in `readers`.
+   * The inverse index: for each completed operation, the offset in `readers` of the reads for which it is a possible
+   * setter.
    */
   private readonly readersStart: Int32Array
   private readonly readers: Int32Array
   /**
-   * When each answered operation has set a state for certain: its return, or never. Null for a model in which no state
-   * is spent.
+   * For each completed operation, the position by which it has certainly set the state: its return, or infinity. Null
+   * if dead states cannot be used with this model or history.
    */
   private readonly setBy: Float64Array | null
-  /** For each answered operation the first of those times from there on. */
+  /** The suffix minima of `setBy`. */
   private readonly firstSetBy: Float64Array
-  /** For each kind of read the groups of unanswered operations that could set a state for it. */
+  /** For each kind of read, the groups of indeterminate operations that could set a suitable state. */
   private readonly groupsFor = new Map<number, readonly number[]>()
 
   private constructor(
@@ -87,7 +88,10 @@ export class Future {
       this.firstSetBy[i] = Math.min(this.firstSetBy[i + 1] as number, setBy?.[i] ?? Infinity)
   }
 
-  /** Null for a model that says nothing of what is hopeless. Takes O(n log n) a time what is under way at once. */
+  /**
+   * Builds the lookahead. Returns null if the model has no `hopeless` method or `SETTERS_MAX` is exceeded. Takes O(n
+   * log n) times the number of concurrent operations.
+   */
   static of(model: Model, problem: Problem, states: States): Future | null {
     if (model.hopeless === undefined) return null
     const { answered, still } = problem
@@ -117,7 +121,7 @@ export class Future {
     return groups
   }
 
-  /** Whether any answer is out of reach while nothing is done, such as a value that nobody wrote. */
+  /** Returns whether any read is unreachable from the outset, such as a read of a value that was never written. */
   isLostFromStart(state: number, isDone: Uint8Array, usedOf: Int32Array): boolean {
     const { nextRead } = this
     const count = this.problem.answered.length
@@ -127,9 +131,9 @@ export class Future {
   }
 
   /**
-   * Whether an answer is out of reach: of those under way in `choices` from `start` to `end`, or of the next ones, none
-   * of which is done, from `next` on. `isDone`, `usedOf`: which answered operations are done, and how many of each
-   * group of unanswered ones.
+   * Returns whether a read is unreachable. Checks the candidates in `choices` from `start` to `end`, and the first few
+   * reads from `next` on, none of which is linearized yet. `isDone` flags the linearized completed operations, and
+   * `usedOf` counts the used operations of each indeterminate group.
    */
   isLost(
     state: number,
@@ -158,9 +162,9 @@ export class Future {
   }
 
   /**
-   * Whether nothing of a state will be read: no answer to come that may be given before another state is set for
-   * certain can come of it. Where such a model is in two spent states, with the same operations to come, the same may
-   * come of both: whatever comes before a state is set can happen in either, as no read with an answer is among it.
+   * Returns whether the state is dead: it cannot satisfy any remaining read that may occur before the state is
+   * certainly overwritten. In a total model, two dead states with the same remaining operations are equivalent, because
+   * the operations before the next overwrite include no read with a result and so are possible in both.
    */
   isSpent(state: number, choices: Int32Array, start: number, end: number, next: number): boolean {
     const {
@@ -189,9 +193,9 @@ export class Future {
   }
 
   /**
-   * In a spent state of a total model: one of the choices that always sets a state of which no answer to come can come;
-   * or -1. It may go first: no answer is missed where it stood, as it is the last to set a state for none; nor here, as
-   * none comes of the state now before another is set.
+   * Returns a candidate that unconditionally sets a state that no remaining read can observe, or -1. Requires a dead
+   * state of a total model. The candidate can be linearized immediately: no read needs it later, because it is a
+   * possible setter for none, and no read needs the current state.
    */
   spentSetter(choices: Int32Array, start: number, end: number, isDone: Uint8Array): number {
     const { setBy, readers, readersStart } = this

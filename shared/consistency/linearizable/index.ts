@@ -10,19 +10,19 @@ import { isLinearizable } from './search.ts'
 import { linearizableWords, witnessOf } from './explain/witness.ts'
 
 /**
- * Steps that each partition gets at first, and how many times more in each round after: one that is hard does not keep
- * the judge from the others.
+ * Step budget of each partition in the first pass, and its growth factor per pass. This keeps one hard partition from
+ * starving the others.
  */
 const STEPS_FIRST = 20_000
 const STEPS_FACTOR = 8
 
 /**
- * Steps for one question of those that make a witness smaller, besides two for each operation in it, and for all of
- * them; to put a question takes one for each operation. Beyond, the witness stays as small as it is by then.
+ * Step budgets for minimising a witness: per candidate (plus two per operation in it), and in total. Preparing a
+ * candidate costs one step per operation. Minimisation stops when the total is used up.
  */
 const STEPS_QUESTION = 10_000
 const STEPS_QUESTIONS = 500_000
-/** So many steps more for each operation: enough to halve all of them some ten times, which leaves few. */
+/** Extra minimisation steps per operation: enough to halve the history about ten times, which leaves few operations. */
 const STEPS_AN_OPERATION = 40
 
 function witnessFor(
@@ -67,7 +67,7 @@ function run({ model: { type, init }, operations }: History, budget: Budget): Ve
       const { outcome, broken } = decide(type, model, partition[1], meter)
       if (outcome === 'violated')
         return { verdict: 'violated', witness: witnessFor(type, model, partition[0], broken, budget) }
-      // What ran out of memory would do so again.
+      // A search that stopped with steps left ran out of memory, and would do so again.
       if (outcome === 'unknown' && meter.used < given) tooLarge++
       else if (outcome === 'unknown') again.push(partition)
       stepsLeft -= meter.used
@@ -82,8 +82,8 @@ function run({ model: { type, init }, operations }: History, budget: Budget): Ve
 }
 
 /**
- * Linearizability of whole histories, key by key, which is enough (Herlihy and Wing, 1990, theorem 1). `unknown` when
- * the budget is spent.
+ * Linearizability of complete histories. Checking each key separately is sufficient (Herlihy and Wing, 1990, theorem
+ * 1). The verdict is `unknown` if the budget runs out.
  */
 export const linearizable: Check = {
   title: 'Linearizability',

@@ -2,16 +2,16 @@ import type { Json } from '../../sim/model/json.ts'
 import { hashOf, sameJson } from '../json.ts'
 
 /**
- * Numbers values 0, 1, 2 ... in the order in which they are added. Constant time a value; numbers and strings, the
- * usual ones, cost one look-up.
+ * Assigns consecutive numbers from 0 to distinct JSON values, in insertion order. Takes constant time per value.
+ * Primitives, the common case, need only a map lookup.
  */
 export class Numbering {
   private readonly plain = new Map<Json, number>()
-  /** Lists and objects, by their hashes: equal ones need not be the same object. */
+  /** Arrays and objects by hash, since equal values need not be the same object. */
   private readonly built = new Map<number, { value: Json; number: number }[]>()
   count = 0
 
-  /** False when an equal value was there before. */
+  /** Adds a value. Returns false if an equal value is already present. */
   add(value: Json): boolean {
     if (typeof value !== 'object' || value === null) {
       if (this.plain.has(value)) return false

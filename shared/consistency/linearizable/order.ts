@@ -1,17 +1,20 @@
 import type { Operation } from '../history.ts'
 
 /**
- * Whether `a` has to come before `b` in every order that a check allows; not before itself. What explains a break in
- * these terms is true of linearizability and of sequential consistency alike.
+ * Whether `a` must precede `b` in every order that a check allows. The relation is irreflexive. An explanation written
+ * in terms of it holds for both linearizability and sequential consistency.
  */
 export type Before = (a: Operation, b: Operation) => boolean
 
-/** Linearizability: what was over before another began comes before it. Unanswered operations are never over. */
+/**
+ * Real-time order, for linearizability: `a` returned before `b` was called. An indeterminate operation precedes
+ * nothing.
+ */
 export const inTime: Before = (a, b) => a.status === 'ok' && a.ret !== null && a.ret < b.call
 
 /**
- * Sequential consistency: only what one client did is in order (Lamport, "How to make a multiprocessor computer...",
- * 1979). What follows an unanswered operation is not after it. The calls tell the order: by a coarse clock a client's
- * operation may overlap its next.
+ * Program order, for sequential consistency (Lamport, "How to make a multiprocessor computer...", 1979). An
+ * indeterminate operation precedes nothing. Compares calls only, because with a coarse clock a client's operation may
+ * appear to overlap its next one.
  */
 export const ofOneClient: Before = (a, b) => a.client === b.client && a.status === 'ok' && a.call < b.call

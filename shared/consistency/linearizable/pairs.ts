@@ -1,14 +1,14 @@
 import { finish, mix } from '../../sim/engine/hash.ts'
 
-/** What a pair is told that was never set. */
+/** The value returned for a pair that is not in the table. */
 export const UNSET = -2
 
-/** Pairs have room for so many slots, 48 MB; half of them are ever filled. */
+/** The maximum number of slots (48 MB). At most half of them are filled. */
 const SLOTS_MAX = 1 << 22
 
 /**
- * Remembers a number for each pair of small whole numbers, such as a state and a kind of operation: open addressing,
- * three words a pair. Once they are too many it forgets all, so it is for what can be found again.
+ * A hash table from pairs of small integers, such as a state and an operation kind, to numbers. It uses open addressing
+ * with three words per slot. It clears itself when full, so use it only for values that can be recomputed.
  */
 export class Pairs {
   private words = new Int32Array(3 * 16).fill(UNSET)
@@ -19,7 +19,7 @@ export class Pairs {
     return this.words[this.place(a, b) + 2] as number
   }
 
-  /** `value`: 0 or more, or -1. */
+  /** `value` must be at least -1. */
   set(a: number, b: number, value: number): void {
     const place = this.place(a, b)
     const { words } = this
@@ -34,7 +34,7 @@ export class Pairs {
     words[place + 2] = value
   }
 
-  /** Where the pair stands, or would. */
+  /** Returns the offset of the pair's slot, or of the empty slot where it belongs. */
   private place(a: number, b: number): number {
     const { words, mask } = this
     let slot = finish(mix(a, b)) & mask

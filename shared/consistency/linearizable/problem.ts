@@ -4,41 +4,41 @@ import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 
 /**
- * Operations of one partition as a search wants them: in arrays by number, answered ones apart from unanswered ones,
- * and those with the same `f`, `arg` and `result` of one kind. Left out is what cannot matter: failed operations, and
- * unanswered ones that change nothing.
+ * The operations of one partition, laid out in arrays for the search. Completed and indeterminate operations are stored
+ * separately. Operations with the same `f`, `arg` and `result` are of the same *kind*. Failed operations and
+ * indeterminate read-only operations cannot affect the verdict and are omitted.
  */
 export interface Problem {
-  /** Answered operations in the order of their calls: their places in it are their numbers. */
+  /** The completed operations in call order. The search identifies them by their index here. */
   answered: readonly Operation[]
   call: Float64Array
   ret: Float64Array
   kind: Int32Array
-  /** 1 for those that change no state in which they can happen. */
+  /** 1 for each operation that is read-only given its result. */
   still: Uint8Array
   /**
-   * The span of time that shows the place of each, without bounds where none does; null when the model knows of none.
+   * The interval from `Model.spans` for each operation, unbounded where there is none. Null if no operation has one.
    */
   spans: { begin: Float64Array; end: Float64Array } | null
-  /** A random word for each answered operation: the exclusive or of some tells which (Zobrist, 1970). */
+  /** A random word for each completed operation. Their XOR is the hash of a set of operations (Zobrist, 1970). */
   word: Int32Array
-  /** One operation of each kind. */
+  /** One representative operation of each kind. */
   kinds: readonly Operation[]
-  /** How many answered operations are of a kind. */
+  /** The number of completed operations of each kind. */
   answeredOfKind: Int32Array
   unanswered: Unanswered
 }
 
-/** Unanswered operations by their kinds, which come in the order of their first calls. */
+/** The indeterminate operations, grouped by kind. Groups are ordered by their first call. */
 interface Unanswered {
   count: number
   /** The kind of each group. */
   kind: Int32Array
-  /** Where each group's operations begin in `call`; the last entry is the end. */
+  /** The offset of each group in `call`, followed by the total length. */
   start: Int32Array
-  /** The groups of which it depends on the state before which state they lead to. */
+  /** The groups whose resulting state depends on the previous state. */
   dependent: readonly number[]
-  /** Call of each operation, group by group, in order within a group. */
+  /** The call position of each operation, group by group, ascending within a group. */
   call: Float64Array
 }
 
@@ -51,21 +51,21 @@ function spansOf(model: Model, operations: readonly Operation[], from: readonly 
   }
 }
 
-/** Numbers the kinds of operations, in the order in which they are met. */
+/** Numbers the kinds of operations in order of first appearance. */
 class Kinds {
   readonly all: Operation[] = []
   private readonly numbers = new Map<number, number>()
   /**
-   * Numbers of values: plain ones as they are, others by their text. One value with two texts makes two kinds, which is
-   * harmless.
+   * Value numbers: primitives are keyed directly, other values by their JSON text. Equal values with different texts
+   * yield two kinds, which is harmless.
    */
   private readonly plain = new Map<Json | undefined, number>()
   private readonly texts = new Map<string, number>()
   private valueCount = 0
   private readonly names: string[] = []
   /**
-   * More than there are values: an operation has two. A model has few `f`, so that names are exact for ten million
-   * operations.
+   * The radix of a kind's numeric key. It exceeds the number of values, of which each operation has two. Models have
+   * few operation names, so the keys stay exact for ten million operations.
    */
   private readonly base: number
 
@@ -114,8 +114,8 @@ function unansweredOf(
 }
 
 /**
- * Operations may come in any order. Takes O(n) for those in the order of their calls. `from`: the states in which the
- * object may have been at the start.
+ * Builds the search problem from operations in any order. Takes O(n) if they are already in call order. `from` lists
+ * the possible initial states.
  */
 export function problemOf(model: Model, operations: readonly Operation[], from: readonly Json[]): Problem {
   let inOrder = true

@@ -2,18 +2,18 @@ import type { Model } from '../model.ts'
 import type { Problem } from './problem.ts'
 import type { States } from './states.ts'
 
-/** Finds which operations may set a state for a read. */
+/** An index for finding the possible setters of a read. A setter is an operation for which `Model.sets` is defined. */
 export class Reach {
   private readonly problem: Problem
   private readonly states: States
-  /** For each kind the number of the state that it sets, or -1. */
+  /** For each kind, the number of the state that it sets, or -1. */
   private readonly setsOf: Int32Array
-  /** Answered operations that set, in the order of their calls. */
+  /** The completed setters in call order. */
   private readonly byCall: readonly number[]
-  /** A heap-shaped tree over those: the last return of all below a node; leaves from `leaves` on. */
+  /** A segment tree over `byCall` with the latest return below each node. The leaves start at index `leaves`. */
   private readonly lastRet: Float64Array
   private readonly leaves: number
-  /** Those that always set, in the order of their returns, and the last call of all up to each. */
+  /** The unconditional setters in return order, and the prefix maxima of their calls. */
   private readonly byRet: readonly number[]
   private readonly lastCall: Float64Array
 
@@ -39,23 +39,26 @@ export class Reach {
     this.lastCall = Float64Array.from(this.byRet, i => (last = Math.max(last, call[i] as number)))
   }
 
-  /** For each answered operation when it has set a state for certain: its return, or never. */
+  /**
+   * Returns, for each completed operation, the position by which it has certainly set the state: its return, or
+   * infinity.
+   */
   setBy(): Float64Array {
     const setBy = new Float64Array(this.problem.answered.length).fill(Infinity)
     for (const i of this.byRet) setBy[i] = this.problem.ret[i] as number
     return setBy
   }
 
-  /** Whether operations of one kind set a state that is not hopeless for reads of another. */
+  /** Returns whether operations of `kind` set a state that may satisfy reads of the kind `read`. */
   mayHelp(kind: number, read: number): boolean {
     const state = this.setsOf[kind] as number
     return state !== -1 && !this.states.isHopeless(state, read)
   }
 
   /**
-   * Adds the answered operations that could be the last to set a state before a read, and set one that is not hopeless
-   * for it: those called before it ended, and not over before another, which always sets, began and was over before the
-   * read began.
+   * Appends to `found` the completed operations that could be the last setter before `read` and whose state may satisfy
+   * it. Such an operation was called before the read returned, and no unconditional setter lies entirely between it and
+   * the read.
    */
   settersOf(read: number, found: number[]): void {
     const { call, ret } = this.problem
@@ -64,7 +67,10 @@ export class Reach {
     this.collect(1, 0, this.leaves, firstAbove(this.byCall, call, ret[read] as number), cutoff, read, found)
   }
 
-  /** Of the places from `first` on below a tree node, those before `limit` that end after `cutoff`. */
+  /**
+   * Collects the suitable setters below a tree node, which covers `width` indices from `first`. Visits only those with
+   * an index below `limit` that return after `cutoff`.
+   */
   private collect(
     node: number,
     first: number,
@@ -86,7 +92,7 @@ export class Reach {
   }
 }
 
-/** The first place in `order`, by which `of` rises, where it is above `bound`. */
+/** Returns the first index in `order` whose value in `of` exceeds `bound`. `order` must be sorted by that value. */
 function firstAbove(order: readonly number[], of: Float64Array, bound: number): number {
   let low = 0
   let high = order.length

@@ -1,6 +1,6 @@
 import type { Operation } from '../history.ts'
 
-/** The same operation when nobody knows its answer: it may happen at any time after its call, or never. */
+/** Returns the operation as an indeterminate one, which may take effect at any time after its call, or never. */
 export function unanswered(operation: Operation): Operation {
   if (operation.status === 'info') return operation
   const { atMs, ...rest } = operation
@@ -8,34 +8,33 @@ export function unanswered(operation: Operation): Operation {
   return atMs === undefined ? relaxed : { ...relaxed, atMs: [atMs[0], null] }
 }
 
-/** What may be left out, so that whatever explains a history still explains the rest. */
+/** Rules for dropping operations such that any order that explains a history also explains what remains. */
 export interface Rules {
-  /**
-   * Whether it changed nothing where it happened, whatever came before: a read, or a compare-and-set that was refused.
-   */
+  /** Returns whether the operation certainly changed nothing, like a read or a rejected compare-and-set. */
   idle(operation: Operation): boolean
-  /** The list without unanswered operations that can help to explain nothing in it. Keeps all answered ones. */
+  /** Drops the indeterminate operations that cannot help to explain any response. Keeps all completed ones. */
   helpful(operations: readonly Operation[]): readonly Operation[]
 }
 
-/** 'unknown': it would take too long to find out. 'stopped': so it would for all others from now on. */
+/** Whether operations violate a check. `unknown`: too expensive to decide. `stopped`: so is every later query. */
 export type Broken = boolean | 'unknown' | 'stopped'
 
-/** Whether operations break the check. Deterministic. */
+/** A deterministic test of whether the operations violate the check. */
 export type Breaks = (operations: readonly Operation[]) => Broken
 
 /**
- * The fewest operations found that still break a check, in the order given; `operations` has to break it. Made by steps
- * of three sorts, and after each of them, whatever order of operations explains the list before the step explains the
- * list after it:
- * - an operation that changed nothing is left out: the order without it has the same states;
- * - another becomes unanswered: it may still happen where it did. (What it did there does not depend on whether its
- *   answer was heard.)
- * - an unanswered one that cannot help is left out, as `rules.helpful` shows. So if the result breaks, the history
- *   does, for what the result shows. The result is the smallest in the sense that no single operation of it can be
- *   relaxed any more, and the smallest of up to three tries, that drop early ones first, or late ones, or those that
- *   change nothing last. Where `breaks` answers 'unknown', the operations stay, and all that are left where it answers
- *   'stopped'. Costs O(n) calls of `breaks` for n operations, few when the result is small.
+ * Minimises a list of operations that violates a check, preserving its order. There are three kinds of relaxation step:
+ * - Drop a read-only operation. The remaining order passes through the same states.
+ * - Make any other operation indeterminate. It can still take effect at the same point, since its effect does not
+ *   depend on whether the response arrived.
+ * - Drop an indeterminate operation that `rules.helpful` shows to be useless.
+ *
+ * Any order that explains the list before a step also explains it afterwards, so a violation in the result proves one
+ * in the history. The result is 1-minimal: no single operation can be relaxed further. It is the smallest of up to
+ * three attempts (`tries`), which relax early operations first, late ones first, or read-only ones last.
+ *
+ * If `breaks` returns `unknown`, the operations under test stay. If it returns `stopped`, all remaining ones stay.
+ * Makes O(n) calls to `breaks`, and few if the result is small.
  */
 export function relax(
   operations: readonly Operation[],
@@ -56,15 +55,15 @@ const late: Order = answered => answered.toReversed()
 const idleLast: Order = (answered, { idle }) => [...answered.filter(one => !idle(one)), ...answered.filter(idle)]
 const orders: readonly Order[] = [early, late, idleLast]
 
-/** Fewer operations first; of as many, fewer whose answers matter. */
+/** Ranks a result by its number of operations, then by its number of completed ones. Lower is better. */
 const weight = (operations: readonly Operation[]): number =>
   operations.length * 1_000_000 + operations.filter(isAnswered).length
 
 const isAnswered = ({ status }: Operation): boolean => status === 'ok'
 
 /**
- * Relaxes runs of answered operations, half of all at once at first, then ever fewer (Zeller and Hildebrandt's delta
- * debugging, 2002).
+ * Relaxes chunks of completed operations, starting with half of them and halving the chunk size (Zeller and
+ * Hildebrandt's delta debugging, 2002).
  */
 function shrink(
   start: readonly Operation[],
@@ -94,8 +93,8 @@ function shrink(
 }
 
 /**
- * Relaxes some operations at once: those without effect are left out, the others become unanswered, and of these what
- * can help to explain nothing is left out too.
+ * Relaxes the operations that `which` selects: drops the read-only ones and makes the others indeterminate. Then drops
+ * all indeterminate operations that cannot help to explain a response.
  */
 export function relaxed(
   operations: readonly Operation[],
@@ -106,11 +105,12 @@ export function relaxed(
 }
 
 /**
- * Where linearizability breaks first: the operations as they were known at the first answer at which they break. Those
- * called later are left out, those not yet answered are unanswered, or left out if they change nothing. What explains
- * the history explains this: take its order up to the last of those answered by then; nothing called after that answer
- * stands there. So all later answers break too, and the first is found by halving, O(log n) calls of `breaks`. Not for
- * checks that know no time, such as sequential consistency.
+ * Returns the history as it was known at the first response that violates linearizability. Operations called later are
+ * dropped. Those still pending become indeterminate, or are dropped if they are read-only.
+ *
+ * A linearization of the history, truncated after the last operation that had returned by then, contains no later call
+ * and so explains this prefix. All longer prefixes are therefore violations too, and a binary search finds the first
+ * with O(log n) calls to `breaks`. Not valid for checks that ignore real time, such as sequential consistency.
  */
 export function firstBreak(operations: readonly Operation[], breaks: Breaks, rules: Rules): readonly Operation[] {
   const ends = operations

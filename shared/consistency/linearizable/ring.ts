@@ -1,23 +1,23 @@
 /**
- * Operations by number, in order, some taken out, and put back in the opposite order: a ring linked both ways, in which
- * what was taken out remembers its neighbours (Knuth, "Dancing links", 2000). All in constant time.
+ * A circular doubly linked list of operation indices. A removed entry keeps its links, so removals can be undone in
+ * reverse order (Knuth, "Dancing links", 2000). Removing or restoring an entry takes constant time.
  */
 export class Ring {
-  /** Stands between the last one and the first. */
+  /** The sentinel between the last entry and the first. */
   readonly end: number
-  /** 1 for those taken out. */
+  /** 1 for each removed entry. */
   readonly isTaken: Uint8Array
-  /** How many are taken out. */
+  /** The number of removed entries. */
   taken = 0
-  /** The exclusive or of the words of those taken out. */
+  /** The XOR of the hash words of the removed entries. */
   hash = 0
   private readonly next: Int32Array
   private readonly last: Int32Array
-  /** What was taken out, in that order: the first `taken` count. */
+  /** The removed entries in order of removal. Only the first `taken` are valid. */
   readonly trail: Int32Array
   private readonly word: Int32Array
 
-  /** `word`: one for each operation. */
+  /** `word` holds one hash word per operation. */
   constructor(word: Int32Array) {
     const count = word.length
     this.word = word
@@ -33,12 +33,12 @@ export class Ring {
     this.last[0] = count
   }
 
-  /** The first of those left, or `end`. */
+  /** Returns the first remaining entry, or `end`. */
   first(): number {
     return this.next[this.end] as number
   }
 
-  /** The one left that follows, or `end`. Also of one that was taken out last. */
+  /** Returns the next remaining entry, or `end`. Also works for the most recently removed entry. */
   after(operation: number): number {
     return this.next[operation] as number
   }
@@ -53,7 +53,7 @@ export class Ring {
     this.hash ^= this.word[operation] as number
   }
 
-  /** Puts back the ones taken out last, until `taken` are left. */
+  /** Restores the most recently removed entries until only `taken` remain removed. */
   putBackTo(taken: number): void {
     while (this.taken > taken) {
       const operation = this.trail[--this.taken] as number

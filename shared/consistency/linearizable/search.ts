@@ -1,3 +1,8 @@
+// The general linearizability search for one partition. It is Wing and Gong's backtracking search ("Testing and
+// verifying concurrent objects", 1993) with Lowe's memoisation of configurations ("Testing for linearizability", 2017).
+// The problem is NP-complete (Gibbons and Korach, 1997): the search is exponential in the number of concurrent
+// operations at worst, but linear in the length of most histories.
+
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
@@ -12,15 +17,10 @@ import { Visited } from './visited.ts'
 export type Outcome = 'fine' | 'violated' | 'unknown'
 
 /**
- * Whether the operations of one partition are linearizable: whether there is an order of them that explains all answers
- * and in which no operation comes before one that had ended when it began (Herlihy and Wing, "Linearizability", 1990).
- * `operations`: in any order, with calls and returns all different. `from`: the states in which the object may have
- * been before them. `unknown` when the meter runs out or memory does, and never otherwise.
- *
- * The search is Wing and Gong's ("Testing and verifying concurrent objects", 1993), which tries what may come next and
- * goes back where it fails, with Lowe's memory of configurations ("Testing for linearizability", 2017). Exponential in
- * the number of operations under way at once at worst (the problem is NP-complete: Gibbons and Korach, 1997), linear in
- * the length of most histories.
+ * Decides whether the operations of one partition have an order that explains all responses and respects real-time
+ * order (Herlihy and Wing, "Linearizability", 1990). `operations` may be in any order, but all call and return
+ * positions must be distinct. `from` lists the possible initial states. Returns `unknown` only if the meter or the
+ * memory limit is exhausted.
  */
 export function isLinearizable(
   model: Model,
@@ -31,15 +31,13 @@ export function isLinearizable(
   return findOrder(model, operations, meter, from).outcome
 }
 
-/**
- * An order that explains all answers, unanswered operations in it where they have to happen, and the state before it.
- */
+/** A linearization and its initial state. The order includes the indeterminate operations that take effect in it. */
 export interface Explained {
   from: Json
   order: () => readonly Operation[]
 }
 
-/** The same, and what explains the operations if it is fine; null otherwise. */
+/** Like `isLinearizable`, but also returns the linearization if the outcome is `fine`. */
 export function findOrder(
   model: Model,
   operations: readonly Operation[],
@@ -58,39 +56,40 @@ export function findOrder(
 }
 
 /**
- * Choices on the stack at most: 128 MB. Some thousands of operations under way at once come to it, and the search says
- * unknown.
+ * The maximum number of candidates on the stack (128 MB). A few thousand concurrent operations reach it, and the search
+ * then returns `unknown`.
  */
 const CHOICES_MAX = 1 << 25
 
-/** Groups of unanswered operations that are tried for one step of the meter. */
+/** The number of groups of indeterminate operations that can be tried for one step of the meter. */
 const GROUPS_PER_STEP = 64
 
 const NONE = -1
 const STOPPED = -2
-/** Stands for all states of which nothing will be read. */
+/** The state number shared by all dead states, which no read will observe. */
 const SPENT = -1
 
 /**
- * A configuration is what has been put in order so far: which answered operations, which unanswered ones, and the state
- * they led to. The search holds one, and the way to it on a stack. What may come next in it are the answered operations
- * called before any of those to come had ended, and unanswered ones called before that.
+ * A depth-first search over configurations. A configuration consists of the completed and indeterminate operations
+ * linearized so far and the resulting state. The candidates for the next step are the operations that were called
+ * before the earliest return among the remaining ones.
  *
- * Not every way is tried. Each rule below leaves out only ways for which another, not longer, is tried instead, at the
- * same configuration or at one met before. So if some met configuration could be completed, take the shortest
- * completion, and of those the one met first: its next step was not left out, which leads to a shorter one. Hence when
- * all has been tried in vain, there is no order.
+ * The rules below prune the search. Each skips a path only if an equally short or shorter one is tried, from the
+ * same configuration or one visited earlier. To see that this is complete, suppose that some visited configuration can
+ * be completed. Take the shortest completion, breaking ties by the earliest visit. Its first step was not pruned, and
+ * leads to a configuration with a shorter completion, a contradiction. So if the search fails, no linearization exists.
  *
- * 1. An operation that changes no state and fits goes first, at once: whatever comes before it in a completion can as
- *    well come after it.
- * 2. In a state of which nothing will be read, a write of which nothing will be read goes first, at once (`Future`).
- * 3. Of answered operations of one kind, the one that ends first is taken: they could change places. An unanswered one
- *    waits for them.
- * 4. Of unanswered operations of one kind, the one called first is taken.
- * 5. After an unanswered operation comes one for which it made a difference. Otherwise that one could have come without
- *    it.
- * 6. A configuration that can do no more than one met before is not looked at (`Visited`), nor one in which an answer
- *    is out of reach (`Future`).
+ * 1. A read-only operation that matches the state is linearized immediately: whatever precedes it in a completion can
+ *    equally follow it.
+ * 2. In a dead state (one that no read will observe), a write that no read will observe is linearized immediately
+ *    (`Future`).
+ * 3. Among completed candidates of one kind, only the one that returns first is tried, since they are interchangeable.
+ *    An indeterminate operation of that kind waits for them.
+ * 4. Among indeterminate operations of one kind, only the one called first is tried.
+ * 5. An indeterminate operation must be followed by an operation whose outcome it changes. Otherwise it could be
+ *    omitted.
+ * 6. A configuration is skipped if a visited one dominates it (`Visited`), or if some response has become unreachable
+ *    (`Future`).
  */
 class Search {
   private readonly problem: Problem
@@ -100,27 +99,27 @@ class Search {
   private readonly visited: Visited
   private readonly spend = (): boolean => this.meter.step()
 
-  /** Answered operations to come. */
+  /** The completed operations that are not linearized yet. */
   private readonly toCome: Ring
-  /** How many unanswered ones of each group were used, and which ones, a bit each. */
+  /** The linearized indeterminate operations: as a count per group, and as a bit set. */
   private readonly usedOf: Int32Array
   private readonly used: Int32Array
 
-  // The stack, by depth.
+  // The search stack, as parallel arrays indexed by depth.
   private depth = 0
   private readonly state: Int32Array
-  /** Where the operations that may come next stand in `choices`. */
+  /** The range of `choices` that holds the candidates at each depth. */
   private readonly choicesStart: Int32Array
   private readonly choicesEnd: Int32Array
-  /** The first return among the operations to come. */
+  /** The earliest return among the remaining operations. */
   private readonly bound: Float64Array
-  /** Which choice is tried next: answered operations first, then groups of unanswered ones. */
+  /** The next choice to try: completed operations first, then groups of indeterminate ones. */
   private readonly cursor: Int32Array
-  /** How many answered operations were put in order before the step that led here. */
+  /** The number of completed operations linearized before the step that led here. */
   private readonly takenBefore: Int32Array
-  /** The group of the unanswered operation that led here, or `NONE`. */
+  /** The group of the indeterminate operation that led here, or `NONE`. */
   private readonly group: Int32Array
-  /** Whether operations were taken at once on arrival. */
+  /** Whether rule 1 or 2 linearized any operation on arrival. */
   private readonly took: Uint8Array
   private choices = new Int32Array(64)
 
@@ -145,7 +144,10 @@ class Search {
     this.took = new Uint8Array(depths)
   }
 
-  /** Searches from one first state. Everything is as before when it has been in vain, but for what was met. */
+  /**
+   * Searches from one initial state. A `violated` outcome restores everything except the visited set, so the search can
+   * be run again from another state.
+   */
   run(from: Json): Outcome {
     this.depth = 0
     this.group[0] = NONE
@@ -170,7 +172,7 @@ class Search {
     }
   }
 
-  /** What is in order when all is complete. Groups give their operations in the order of their calls. */
+  /** Returns the linearization after a successful run. Each group supplies its operations in call order. */
   order(operations: readonly Operation[]): Operation[] {
     const {
       problem: { answered, unanswered },
@@ -194,7 +196,10 @@ class Search {
     return order
   }
 
-  /** Goes one step on, and returns the state after it, `IMPOSSIBLE` when all choices have been tried, or `STOPPED`. */
+  /**
+   * Takes the next untried step and returns the resulting state. Returns `IMPOSSIBLE` if all choices have been tried,
+   * or `STOPPED` if the meter runs out.
+   */
   private choose(): number {
     const { problem, depth } = this
     const start = this.choicesStart[depth] as number
@@ -218,7 +223,7 @@ class Search {
       }
       if (group % GROUPS_PER_STEP === GROUPS_PER_STEP - 1 && !this.meter.step()) return STOPPED
       const member = (problem.unanswered.start[group] as number) + (this.usedOf[group] as number)
-      // Groups come in the order of their first calls.
+      // Groups are ordered by their first call, so no later group can be a candidate either.
       if (
         (problem.unanswered.call[problem.unanswered.start[group] as number] as number) > (this.bound[depth] as number)
       ) {
@@ -241,7 +246,7 @@ class Search {
     }
   }
 
-  /** The state after an operation of that kind, or `IMPOSSIBLE` when it cannot come next, or need not. */
+  /** Returns the state after an operation of this kind, or `IMPOSSIBLE` if the model rejects it or rule 5 prunes it. */
   private tryKind(kind: number): number {
     const { depth } = this
     const state = this.states.after(this.state[depth] as number, kind)
@@ -253,7 +258,7 @@ class Search {
     return useless ? IMPOSSIBLE : state
   }
 
-  /** Whether one of that kind may come next that ends before `ret`. */
+  /** Returns whether a candidate of this kind returns before `ret` (rule 3). */
   private waits(kind: number, ret: number): boolean {
     const { problem, depth } = this
     for (let i = this.choicesStart[depth] as number; i < (this.choicesEnd[depth] as number); i++) {
@@ -263,7 +268,7 @@ class Search {
     return false
   }
 
-  /** Whether an answer shows that another choice comes first. */
+  /** Returns whether `Model.spans` requires another candidate to precede `operation`. */
   private isOvertaking({ begin, end }: NonNullable<Problem['spans']>, operation: number): boolean {
     for (let i = this.choicesStart[this.depth] as number; i < (this.choicesEnd[this.depth] as number); i++) {
       if ((end[this.choices[i] as number] as number) < (begin[operation] as number)) return true
@@ -277,7 +282,7 @@ class Search {
     this.takenBefore[this.depth] = this.toCome.taken
   }
 
-  /** Takes at once what may go first at once, and finds what may come next. */
+  /** Enters a configuration: applies rules 1 and 2, lists the candidates, and checks whether it can be pruned. */
   private arrive(reached: number): 'complete' | 'new' | 'known' | 'stopped' {
     const { depth, future } = this
     if (!this.meter.step() || this.states.isFull) return 'stopped'
@@ -315,15 +320,16 @@ class Search {
   }
 
   /**
-   * Takes all that fits and changes nothing, and lists what may come next. Returns the first operation after those,
-   * which is the ring's end if there is none.
+   * Linearizes every read-only candidate that matches `state`, and lists the other candidates. Returns the first
+   * operation after them, the ring's sentinel if there is none, or `STOPPED` if the stack is full.
    */
   private scan(state: number): number {
     const { problem, depth, toCome } = this
     let end = this.choicesStart[depth] as number
     let bound = Infinity
     let operation = toCome.first()
-    // What ends first among those kept bounds who else may come: all met before then began before that, too.
+    // The earliest return among the listed candidates bounds the scan. Operations are in call order, so those already
+    // scanned were also called before that bound.
     for (
       ;
       operation !== toCome.end && (problem.call[operation] as number) < bound;
@@ -349,8 +355,7 @@ class Search {
   }
 
   /**
-   * Whether something may come next that could not, or with another outcome, without the unanswered operation that led
-   * here.
+   * Returns whether the indeterminate operation that led here enables some candidate or changes its outcome (rule 5).
    */
   private isHelped(): boolean {
     const {

@@ -3,43 +3,41 @@ import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import { Pairs, UNSET } from './pairs.ts'
 
-/** The answer of `after` when an operation cannot happen. */
+/** The result of `after` for an operation that is not possible in the state. */
 export const IMPOSSIBLE = -1
 
-/** What the states that are kept may take, about: 256 MB. Beyond it the search says unknown. */
+/** Approximate memory limit for stored states (256 MB). Beyond it, the search returns `unknown`. */
 const BYTES_MAX = 1 << 28
-/** What a state takes about: so much to be found, and more for each item of a list and each letter of a text. */
+/** Estimated size of a state: a fixed overhead, plus a cost per array item or one byte per character of a string. */
 const BYTES_LEAST = 100
 const BYTES_AN_ITEM = 8
 
 /**
- * The states that a search has met, by number, and which operation leads from which to which: each step of the model is
- * made once, and two states are the same exactly when their numbers are. Operations come as kinds: those of one kind
- * have the same `f`, `arg` and `result`, which is all that a step depends on.
+ * Interns the states of a search and caches the model's transitions. Two states are equal exactly when their numbers
+ * are. Transitions are keyed by operation kind, because a step depends only on `f`, `arg` and `result`.
  */
 export class States {
   private readonly model: Model
   private readonly kinds: readonly Operation[]
   private readonly known: Json[] = []
-  /** Texts, numbers and the like are found by the engine's own map, which remembers the hash of a text. */
+  /** Numbers of primitive states. A native `Map` benefits from the engine's cached string hashes. */
   private readonly plain = new Map<Json, number>()
   private readonly byHash = new Map<number, number[]>()
   private readonly steps = new Pairs()
   private readonly hopeless = new Pairs()
   private bytes = 0
 
-  /** `kinds`: one operation of each kind. */
+  /** `kinds` holds one representative operation of each kind. */
   constructor(model: Model, kinds: readonly Operation[]) {
     this.model = model
     this.kinds = kinds
   }
 
-  /** The state with that number. */
   at(number: number): Json {
     return this.known[number] as Json
   }
 
-  /** The number of a state. */
+  /** Returns the number of a state, interning it if it is new. */
   numberOf(state: Json): number {
     if (typeof state !== 'object' || state === null) {
       const found = this.plain.get(state)
@@ -63,12 +61,12 @@ export class States {
     return this.known.push(state) - 1
   }
 
-  /** Whether there is no room for more. */
+  /** Whether the stored states exceed the memory limit. */
   get isFull(): boolean {
     return this.bytes > BYTES_MAX
   }
 
-  /** The number of the state after an operation of that kind, or `IMPOSSIBLE`. */
+  /** Returns the number of the state after an operation of this kind, or `IMPOSSIBLE`. */
   after(state: number, kind: number): number {
     const known = this.steps.get(state, kind)
     if (known !== UNSET) return known
@@ -78,10 +76,7 @@ export class States {
     return next
   }
 
-  /**
-   * Whether the model says that nothing but operations that set leads from that state to one in which a read of that
-   * kind is possible.
-   */
+  /** Returns the cached result of `Model.hopeless` for this state and a read of this kind. */
   isHopeless(state: number, kind: number): boolean {
     let known = this.hopeless.get(state, kind)
     if (known === UNSET) {

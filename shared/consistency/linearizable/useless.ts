@@ -1,3 +1,11 @@
+// Model-specific rules for dropping the indeterminate operations that cannot help to explain any response.
+//
+// All rules rest on the same argument. Take any order of all completed operations and some indeterminate ones that
+// satisfies the model and `before`. Removing the useless operations, possibly with some other indeterminate ones,
+// leaves an order that still satisfies both. So a history can be explained with the useless operations exactly when it
+// can without them. Removal never violates `before`, so each proof only has to consider the model. An operation cannot
+// help one that must precede it.
+
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
@@ -8,23 +16,17 @@ import { Numbering } from './numbering.ts'
 import type { Before } from './order.ts'
 import type { Rules } from './relax.ts'
 
-/**
- * Which unanswered operations can help to explain nothing. All rules are of one form: given any order of all answered
- * operations and some unanswered ones that follows the model and `before`, the useless ones can be taken out, some
- * other unanswered ones with them, and the order still follows both. So operations can be explained with the useless
- * ones exactly when they can without. Taking out never breaks `before`, so only the model is to be looked at; and what
- * comes before an operation stands before it in every order, so that the operation helps it in none.
- */
+/** The rules for one model. */
 interface Use {
-  /** Answered operations that `model.pure` does not name but that, with their answer, changed nothing. */
+  /** Returns whether a completed operation that `model.pure` does not cover was read-only given its result. */
   idle?(operation: Operation): boolean
-  /** Of one partition's operations the unanswered ones that may help. */
+  /** Returns the indeterminate operations of one partition that may help to explain a response. */
   help(unanswered: readonly Operation[], answered: readonly Operation[], before: Before): ReadonlySet<Operation>
 }
 
 /**
- * What a change leaves in the register, or undefined if it changes nothing. A compare-and-set that sets a value to
- * itself changes nothing.
+ * Returns the value that an update leaves in the register, or undefined if the operation changes nothing. A
+ * compare-and-set from a value to itself changes nothing.
  */
 export function leaves({ f, arg, result }: Operation): Json | undefined {
   if (f === 'write' || f === 'put') return arg
@@ -33,30 +35,29 @@ export function leaves({ f, arg, result }: Operation): Json | undefined {
   return sameJson(from, to) ? undefined : to
 }
 
-/** Which value the register held when it happened, or undefined if it does not say. */
+/** Returns the value that the operation observed in the register, or undefined if its result does not reveal one. */
 export function found({ f, arg, result }: Operation): Json | undefined {
   if (f === 'read' || f === 'get' || mayAnswerOld({ f })) return result
   return f === 'cas' && result === true ? (arg as readonly [Json, Json])[0] : undefined
 }
 
 /**
- * A register's write helps those that may meet the value that it leaves: a read of it, a compare-and-set from it; a
- * refused compare-and-set from another value; one whose answer is not known, whatever it leaves. An unanswered
- * compare-and-set counts only if it helps itself.
+ * A write helps the operations that may observe its value: a read of that value, a compare-and-set from it, a rejected
+ * compare-and-set from another value, and any completed compare-and-set with an unknown result. An indeterminate
+ * compare-and-set counts as an observer only if it is helpful itself.
  *
- * Why the others can be taken out, and with them each unanswered compare-and-set that found another value: then at
- * every operation that is left the register either holds what it held, or held what one taken out had left. By
- * induction along the order: a write makes both alike again. If what it held was left by an operation that stays, both
- * are alike since then, for a compare-and-set among those stays only if it did its work, on a value that both held. And
- * if an operation that stays met a value left by `p`, then `p` helps it, for it does not come before `p`, and so `p`
- * stays.
+ * Proof: remove the other writes, and every indeterminate compare-and-set that failed its comparison. At each remaining
+ * operation, either the register holds the same value as in the original order, or the original value came from a
+ * removed operation. This follows by induction along the order: a remaining write makes both runs agree again, and they
+ * keep agreeing, because a compare-and-set that remains succeeded on a value that both runs held. If a remaining
+ * operation observed a value left by `p`, it does not precede `p`, so `p` helps it and was not removed.
  */
 const register: Use = {
   idle: ({ f, result }) => f === 'cas' && result === false,
   help(unanswered, answered, before) {
     const values = new Numbering()
     const meeting: Operation[][] = []
-    /** Those that may meet many values. */
+    /** Operations that are consistent with many values. */
     const choosy: Operation[] = []
     const meets = (operation: Operation): void => {
       const value =
@@ -96,9 +97,9 @@ const register: Use = {
 }
 
 /**
- * After a put the text begins with what was put until the next put, and after an append it contains what was appended.
- * So one whose text no get can have met stands where no get follows before the next put, and may be taken out. A put
- * or an append that answers the text before it is a get, too.
+ * Until the next put, the string starts with the value of the last put and contains every later append. If no get can
+ * have observed an update's text, then no get lies between that update and the next put, so it can be removed. A put or
+ * append that returns the previous value also counts as a get.
  */
 const keyValue: Use = {
   help: (unanswered, answered, before) =>
@@ -117,8 +118,8 @@ const keyValue: Use = {
 }
 
 /**
- * Acquire and release take turns, so an acquire helps only the release right after it. If that one is unanswered too,
- * both can be taken out. And so the other way round.
+ * Acquires and releases alternate, so an acquire helps only the release that directly follows it, and vice versa. If
+ * both are indeterminate, both can be removed.
  */
 const mutex: Use = {
   help: (unanswered, answered, before) =>
@@ -126,9 +127,10 @@ const mutex: Use = {
 }
 
 /**
- * With owners an acquire helps only an answered release for its owner; otherwise it is taken out with the release after
- * it. A release helps only an acquire that stays: where none follows, nothing follows that was answered. It
- * also stays with an acquire of its owner, or a sentence would say that this owner still held the lock.
+ * An acquire helps only a completed release for the same owner. Otherwise it can be removed together with the release
+ * that follows it. A release helps only an acquire that remains: if none follows, no completed operation follows. A
+ * release also remains if an acquire for its owner does, or the explanation would claim that this owner still held the
+ * lock.
  */
 const ownedMutex: Use = {
   help(unanswered, answered, before) {
@@ -147,13 +149,13 @@ const ownedMutex: Use = {
   },
 }
 
-/** By how much a counter rises. */
+/** Returns the signed amount by which an operation changes a counter. */
 export const rise = ({ f, arg }: Operation): number =>
   f === 'read' ? 0 : (arg === null ? 1 : Number(arg)) * (f === 'decrement' ? -1 : 1)
 
 /**
- * What a counter can hold at most and at least when `read` happens, if each operation that may come before it comes
- * before it where that leads furthest.
+ * Returns lower and upper bounds on the counter's value at `read`. Operations that must precede the read count towards
+ * both bounds. Each operation that may precede it counts towards the bound that it widens.
  */
 export function reach(
   read: Operation,
@@ -174,8 +176,8 @@ export function reach(
 }
 
 /**
- * A counter's rise helps each read that it can come before. That some reads found too little for it is left to the
- * sentence, which counts.
+ * A non-zero update helps every read that it can precede. Whether the amounts fit the values read is left to the
+ * explanation, which adds them up.
  */
 const counter: Use = {
   help: (unanswered, answered, before) =>
@@ -189,9 +191,9 @@ const counter: Use = {
 }
 
 /**
- * What nobody who was answered took out stays in the queue to the end, or leaves by an unanswered dequeue, which is
- * taken out with it: the others meet the same next one. And a dequeue after which no answered dequeue follows changes
- * no answer.
+ * An item that no completed dequeue returned either stays in the queue or is removed by an indeterminate dequeue.
+ * Dropping its enqueue, along with that dequeue, changes no other result. Nor does dropping a dequeue that no completed
+ * dequeue follows.
  */
 const queue: Use = {
   idle: ({ f, result }) => f === 'dequeue' && result === null,
@@ -208,7 +210,9 @@ const queue: Use = {
     ),
 }
 
-/** As for a queue; but no item is in another's way, so a dequeue helps none that names its item. */
+/**
+ * As for a FIFO queue, except that items do not block each other, so a dequeue cannot help one that returns an item.
+ */
 const unorderedQueue: Use = {
   ...queue,
   help(unanswered, answered, before) {
@@ -221,7 +225,7 @@ const unorderedQueue: Use = {
   },
 }
 
-/** Every read after an add has its element. So where no read that may follow has it, none follows. */
+/** Every read after an add contains its element. If no read that may follow the add contains it, no read follows. */
 const set: Use = {
   help(unanswered, answered, before) {
     const reads = answered.filter(({ f }) => f === 'read')
@@ -242,8 +246,8 @@ const uses: { readonly [type: string]: Use } = {
 }
 
 /**
- * The rules by which `relax` may leave operations out, for a model by its name in the registry. `before`: what the
- * check keeps in order. Of a model that is not known here only operations without effect are left out.
+ * Returns the rules by which `relax` may drop operations. `type` is the model's registry name, and `before` is the
+ * order that the check enforces. For a model without specific rules, only read-only operations are dropped.
  */
 export function rulesFor(type: string, model: Model, before: Before): Rules {
   const use = Object.hasOwn(uses, type) ? uses[type]! : null

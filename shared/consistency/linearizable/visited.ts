@@ -1,27 +1,27 @@
 import { finish, mix } from '../../sim/engine/hash.ts'
 
-/** Words of memory that a search may use: 256 MB. Beyond it the search says unknown. */
+/** Memory limit in 32-bit words (256 MB). Beyond it, the search returns `unknown`. */
 const WORDS_MAX = 1 << 26
 
 /**
- * `new`: not met before. `known`: nothing can come of it that did not come, or will come, of one met before. `stopped`:
- * no room for more, or no steps.
+ * `new`: the configuration must be explored. `known`: a visited configuration equals or dominates it. `stopped`: memory
+ * or steps ran out.
  */
 export type Met = 'new' | 'known' | 'stopped'
 
 /**
- * The configurations that a search has met (Lowe, "Testing for linearizability", 2017): the state, which answered
- * operations are still to come, and which unanswered ones were used. One that has the same to come from the same state
- * and used fewer unanswered operations can do whatever the other can, so the other need not be looked at. Compared
- * exactly: a hash only finds the place.
+ * The configurations that a search has visited (Lowe, "Testing for linearizability", 2017). Each consists of a state,
+ * the remaining completed operations and the indeterminate operations used. One configuration dominates another if it
+ * has the same state and remaining operations and used a subset of the other's indeterminate operations. Comparisons
+ * are exact: the hash only locates the slot.
  *
- * All in one array of words. A group: [hash, state, count, first member, ...to come]. A member of a group: [next
- * member, ...used], one bit each.
+ * Everything is stored in one array of words. A group is [hash, state, count, first member, ...candidates]. Each member
+ * of a group is [next member, ...bit set of used operations].
  */
 export class Visited {
   private readonly usedWords: number
   private words = new Int32Array(1 << 8)
-  /** Word 0 stands for none. */
+  /** The next free offset. Offset 0 is reserved as the null pointer. */
   private end = 1
   private slots = new Int32Array(1 << 5)
   private groups = 0
@@ -31,9 +31,9 @@ export class Visited {
   }
 
   /**
-   * Meets a configuration. `toCome` from `start` to `end`: the operations that might come next, in order, which says of
-   * all whether they are still to come. `hash`: the same for the same ones to come. `spend` is asked for every few
-   * members compared, and may stop it.
+   * Looks up a configuration and records it if it is new. `toCome` from `start` to `end` holds the candidates in order,
+   * which determine the whole set of remaining operations. `hash` is a hash of that set. `spend` is called after every
+   * few members compared, and stops the lookup by returning false.
    */
   meet(
     state: number,
@@ -97,7 +97,7 @@ export class Visited {
         if ((ours & ~theirs) !== 0) more = false
       }
       if (fewer) return 'known'
-      // The new one does whatever that one does.
+      // The new configuration dominates this member, so unlink the member.
       if (more) this.words[link] = this.words[member] as number
       else link = member
     }

@@ -3,36 +3,38 @@ import type { Operation } from '../history.ts'
 import { Numbering } from './numbering.ts'
 import { unanswered } from './relax.ts'
 
-/** `operations`: at most six, in the order of their calls, relaxed as a witness is; they break the check alone. */
+/**
+ * A verdict. A violation has at most six operations in call order, relaxed as in a witness, that violate the check on
+ * their own.
+ */
 export type ByZones = { verdict: 'fine' } | { verdict: 'violated'; operations: readonly Operation[] }
 
 /**
- * Whether a register's history is linearizable, when every value is written once at most and the first value never:
- * Gibbons and Korach's zones ("Testing shared memories", 1997), with unanswered writes and a first value. Null when it
- * does not apply: other operations than `read` and `write`, or a value written twice. O(n log n) for n operations in
- * any order, in fact one pass and a sort of the zones.
+ * Decides whether a register history is linearizable, provided that no value is written twice and the initial value is
+ * never written. Uses Gibbons and Korach's zones ("Testing shared memories", 1997), extended with indeterminate writes
+ * and an initial value. Returns null if the precondition fails or there are operations other than `read` and `write`.
+ * Accepts operations in any order and takes O(n log n): a linear scan and a sort of the zones.
  *
- * Why it is exact. Put each write and the reads of its value into one *cluster*; the reads of the first value form one
- * with a write that ended before all else. Failed operations, reads without a known answer and unanswered writes that
- * nobody read explain nothing and hinder nothing, so they are left out; an unanswered write that was read did happen,
- * some time after its call, as one whose end is never. Between a write and the next one all reads return its value, so
- * an order that explains the answers is clusters in a row, each its write first. One cluster can be laid out in itself
- * exactly when none of its reads ended before its write began. Cluster A has to stand before B when one of A's
- * operations ended before one of B's began, that is when `firstEnd(A) < lastCall(B)`: written A -> B. A row exists
- * exactly when these arrows have no circle, and laid out so, the operations of one cluster by their calls after its
- * write, nothing stands after what it ended before.
+ * Correctness: group each write with the reads of its value into a *cluster*. The reads of the initial value form a
+ * cluster with a virtual write that precedes everything. Failed operations, reads without a result and unread
+ * indeterminate writes impose no constraint. An indeterminate write that was read took effect, and counts as returning
+ * at infinity. All reads between two writes return the first one's value, so a linearization is a sequence of clusters,
+ * each starting with its write. A cluster can be ordered internally exactly when none of its reads returned before its
+ * write was called. Cluster A must precede B (A -> B) if an operation of A returned before one of B was called, that
+ * is, if `firstEnd(A) < lastCall(B)`. A sequence exists exactly when these edges have no cycle. Placing each cluster's
+ * reads after its write in call order then respects real-time order.
  *
- * If there is a circle, there is one of two: take on it the cluster A with the least `firstEnd`, B before it (B -> A)
- * and C before B. Then `firstEnd(A) <= firstEnd(C) < lastCall(B)`, so A -> B as well. Hence only pairs need a look.
- * Call the stretch between `firstEnd` and `lastCall` the zone, *forward* if `firstEnd` comes first. Two forward zones
- * conflict exactly when they overlap, a forward one and a backward one exactly when the backward lies inside, and two
- * backward ones never. So the forward zones are sorted, each is compared with the next, and each backward one with the
- * last forward one that begins before it.
+ * Any cycle implies a cycle of length two. Let A be the cluster on it with the smallest `firstEnd`, with C -> B -> A.
+ * Then `firstEnd(A) <= firstEnd(C) < lastCall(B)`, so A -> B as well. It is therefore enough to check pairs. The *zone*
+ * of a cluster is the interval between `firstEnd` and `lastCall`. It is *forward* if `firstEnd` comes first, and
+ * *backward* otherwise. Two forward zones conflict exactly when they overlap, a forward and a backward zone exactly
+ * when the backward one lies inside the other, and two backward zones never. So the algorithm sorts the forward zones,
+ * compares each with the next, and compares each backward zone with the last forward zone that starts before it.
  */
 export function decideByZones(operations: readonly Operation[], init: Json): ByZones | null {
   const values = new Numbering()
   values.add(init)
-  /** The place in `operations` of each cluster's write; cluster 0, of the first value, has none. */
+  /** The index in `operations` of each cluster's write. Cluster 0, for the initial value, has none. */
   const writeOf: number[] = [-1]
   for (let at = 0; at < operations.length; at++) {
     const { f, status, arg } = operations[at]!
@@ -57,7 +59,7 @@ export function decideByZones(operations: readonly Operation[], init: Json): ByZ
   return pair === null ? { verdict: 'fine' } : { verdict: 'violated', operations: clusters.smallest(...pair) }
 }
 
-/** When it was over; an unanswered one never. */
+/** Returns the operation's return position, or infinity if it is indeterminate. */
 const endOf = ({ status, ret }: Operation): number => (status === 'ok' && ret !== null ? ret : Infinity)
 
 class Clusters {
@@ -65,7 +67,7 @@ class Clusters {
   private readonly writeOf: readonly number[]
   private readonly firstEnd: Float64Array
   private readonly lastCall: Float64Array
-  /** The places of the operations that ended first and were called last; -1 for the write before all. */
+  /** The index of each cluster's first operation to return and last to be called. -1 is the virtual initial write. */
   private readonly endsFirst: Int32Array
   private readonly calledLast: Int32Array
 
@@ -83,7 +85,7 @@ class Clusters {
     }
   }
 
-  /** Puts the read at that place into the cluster. */
+  /** Adds the read at index `at` to the cluster. */
   add(cluster: number, at: number): void {
     const read = this.operations[at]!
     const end = endOf(read)
@@ -97,7 +99,7 @@ class Clusters {
     }
   }
 
-  /** Two clusters each of which has to stand before the other, or null. */
+  /** Returns two clusters that must each precede the other, or null. */
   conflict(): [number, number] | null {
     const { firstEnd, lastCall } = this
     const forward: number[] = []
@@ -123,9 +125,9 @@ class Clusters {
   }
 
   /**
-   * The fewest operations of two conflicting clusters that show it: for each arrow one that ended and one that was
-   * called after, and the writes, so that their values come from somewhere. A write whose end shows nothing is relaxed
-   * to an unanswered one.
+   * Returns the fewest operations that demonstrate the conflict between two clusters: for each edge, one operation that
+   * returned and one called after it, plus the writes that supply the values. A write whose return is not needed is
+   * relaxed to an indeterminate one.
    */
   smallest(a: number, b: number): readonly Operation[] {
     let best: { ended: number[]; all: Set<number> } | null = null
@@ -147,8 +149,9 @@ class Clusters {
   }
 
   /**
-   * All pairs that show `from` -> `to`, each the place of one that ended and of one called after it, writes before
-   * reads. Empty pairs, not none, when the first value shows it.
+   * Returns the index pairs that prove the edge `from` -> `to`: an operation that returned, and one called after it.
+   * Pairs with writes come first. Returns one empty pair if `from` is the initial value's cluster, which needs no
+   * proof.
    */
   private arrows(from: number, to: number): number[][] {
     if (this.writeOf[from]! < 0) return [[]]

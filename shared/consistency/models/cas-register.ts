@@ -5,7 +5,7 @@ import type { Operation } from '../history.ts'
 import { otherF, takesNothing } from './refusals.ts'
 import { describeAccess } from './register.ts'
 
-/** `[from, to]` of a compare-and-set. */
+/** Returns the `[from, to]` argument of a compare-and-set. */
 const pairOf = (arg: Json): readonly [from: Json, to: Json] => arg as readonly [Json, Json]
 
 function describe(operation: Operation): string {
@@ -16,7 +16,7 @@ function describe(operation: Operation): string {
   return result === undefined ? asked : `${asked} (${result === true ? 'done' : 'refused'})`
 }
 
-/** Setting a value to itself changes nothing, done or refused. */
+/** Treats a compare-and-set from a value to itself as read-only, whether or not it succeeds. */
 const pure = ({ f, arg }: Operation): boolean =>
   f === 'read' || (f === 'cas' && sameJson(pairOf(arg)[0], pairOf(arg)[1]))
 
@@ -40,10 +40,10 @@ const make: ModelKind['make'] = (init): Model => ({
     if (f === 'write') return { state: arg, always: true }
     return f === 'cas' && result !== false ? { state: pairOf(arg)[1], always: result === true } : undefined
   },
-  // Only a write or another cas changes what a read finds, or whether a cas fits.
+  // Only a write or another cas can change what a read returns or whether a cas succeeds.
   hopeless: (state, { f, arg, result }) =>
     f === 'read' ? !sameJson(state, result) : sameJson(state, pairOf(arg)[0]) !== result,
-  // Of a refused one it cannot be said what it found.
+  // A rejected cas does not reveal the value that it found.
   amend: (_state, { f, arg, result }) =>
     f === 'read'
       ? { f: 'write', arg: result ?? null }
@@ -63,10 +63,9 @@ const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
 }
 
 /**
- * A register that also compares and sets in one step: `cas [from, to]` answers true and writes `to` if the register
- * holds `from`, and answers false otherwise (Herlihy, "Wait-free synchronization", 1991). A read that answers null
- * found the register's null, which is its usual first state; one without a result may have found anything, and so may a
- * cas.
+ * A register with atomic compare-and-set (Herlihy, "Wait-free synchronization", 1991). `cas [from, to]` writes `to` and
+ * returns true if the register holds `from`, and returns false otherwise. A read with the result null found the value
+ * null, which is the default initial state. A read or cas without a result may have found any value.
  */
 export const casRegister: ModelKind = {
   title: 'Compare-and-set register',

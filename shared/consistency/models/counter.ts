@@ -42,5 +42,5 @@ const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
 
 const refuseInit: ModelKind['refuseInit'] = init => (Number.isSafeInteger(init) ? null : 'init must be a whole number')
 
-/** A number that is raised and lowered by amounts, 1 unless said otherwise, and read. */
+/** An integer with `increment`, `decrement` and `read`. The amount defaults to 1. */
 export const counter: ModelKind = { title: 'Counter', usualInit: 0, make, refuseInit, refuse }

@@ -9,7 +9,7 @@ import { register } from './register.ts'
 import { set } from './set.ts'
 import { unorderedQueue } from './unordered-queue.ts'
 
-/** All models. A model is one file and one line here; the key is what a history file names. */
+/** Registry of the models, by the name that history files use. Register a new model here. */
 export const models: { readonly [type: string]: ModelKind } = {
   register,
   'cas-register': casRegister,

@@ -13,7 +13,7 @@ function describe(operation: Operation): string {
   return result === undefined ? `get ${where}` : `get ${JSON.stringify(result)} from ${where}`
 }
 
-/** One key of the store: the others are other partitions. */
+/** Models a single key, since each key is its own partition. */
 const make: ModelKind['make'] = (init): Model<string> => ({
   init: textOf(init),
   step(state, { f, arg, result }) {
@@ -28,7 +28,7 @@ const make: ModelKind['make'] = (init): Model<string> => ({
   partition: ({ key }) => key ?? '',
   pure: ({ f }) => f === 'get',
   sets: ({ f, arg }) => (f === 'put' ? { state: textOf(arg), always: true } : undefined),
-  // Without a put it only grows.
+  // Without a put, the string only grows.
   hopeless: (state, { result }) => !textOf(result).startsWith(state),
   amend: (_state, { f, result }) => (f === 'get' ? { f: 'put', arg: textOf(result) } : null),
   total: true,
@@ -46,7 +46,7 @@ const refuseInit: ModelKind['refuseInit'] = init =>
   typeof init === 'string' ? null : 'init must be a text, which every key holds at the start'
 
 /**
- * Texts by key: get, put, and append to the end, as in the lab of MIT's course 6.824 whose histories Porcupine
- * publishes. A put or an append with a result found that text there.
+ * A store of strings with `get`, `put` and `append`, as in the MIT 6.824 lab whose histories Porcupine publishes. The
+ * result of a put or append, if present, is the previous value.
  */
 export const kv: ModelKind = { title: 'Key-value store', usualInit: '', make, refuseInit, refuse }

@@ -2,7 +2,7 @@ import { hashOf } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import { otherF, saysNothing, takesNothing } from './refusals.ts'
 
-/** The state says whether it is locked. */
+/** The state is true while the lock is held. */
 const make: ModelKind['make'] = (init): Model<boolean> => ({
   init: init === true,
   step: (locked, { f }) => (locked === (f === 'release') ? !locked : undefined),
@@ -23,7 +23,7 @@ const refuseInit: ModelKind['refuseInit'] = init =>
   typeof init === 'boolean' ? null : 'init must be true (locked) or false (free)'
 
 /**
- * A lock without an owner: acquire happens only while it is free, release only while it is locked, whoever holds it (so
- * does Knossos judge a mutex). An acquire that was refused has status `fail`.
+ * A lock without an owner, like the mutex of Knossos. `acquire` requires it to be free, and `release` requires it to be
+ * held by any client. A rejected acquire has the status `fail`.
  */
 export const mutex: ModelKind = { title: 'Mutex', usualInit: false, make, refuseInit, refuse }

@@ -5,7 +5,7 @@ import { otherF, saysNothing } from './refusals.ts'
 
 const isOwner = (value: Json): boolean => typeof value === 'number' || typeof value === 'string'
 
-/** The state is who holds it, null while it is free. */
+/** The state is the holder, or null while the lock is free. */
 const make: ModelKind['make'] = (init): Model => ({
   init,
   step(holder, { f, arg }) {
@@ -30,8 +30,8 @@ const refuseInit: ModelKind['refuseInit'] = init =>
   init === null || isOwner(init) ? null : 'init must be null (free) or who holds it, a number or a text'
 
 /**
- * A lock that only its holder can release, and that its holder cannot acquire again: the `OwnerAwareMutex` of Jepsen's
- * test of Hazelcast. `arg` is the owner for whom it is done, usually the client itself.
+ * A non-reentrant lock that only its holder can release: the `OwnerAwareMutex` of Jepsen's Hazelcast test. `arg` is the
+ * owner on whose behalf the client acts, and defaults to the client itself.
  */
 export const ownedMutex: ModelKind = {
   title: 'Mutex with an owner',

@@ -4,7 +4,7 @@ import { hashOf, identityOf, sameJson, valueText } from '../json.ts'
 import type { Model, ModelKind, Span } from '../model.ts'
 import { otherF, saysNothing, takesNothing } from './refusals.ts'
 
-/** An enqueue or a dequeue in words. */
+/** Returns a label for an enqueue or a dequeue. */
 export function describeQueued({ f, arg, result }: Operation): string {
   if (f === 'enqueue') return `enqueue ${valueText(arg)}`
   return result === undefined
@@ -17,8 +17,8 @@ export function describeQueued({ f, arg, result }: Operation): string {
 const NEVER: Span = { begin: Infinity, end: Infinity }
 
 /**
- * A value that was put in once left when the one dequeue took place that answered it. If none did, it never left,
- * unless an unanswered one took it.
+ * Returns, for each enqueue of a unique value, the interval of the dequeue that returned the value. If there is no such
+ * dequeue, the value never left the queue, unless a dequeue without a result may have removed it.
  */
 function spans(operations: readonly Operation[], from: readonly (readonly Json[])[]): (Span | null)[] {
   const put = new Map<Json, number>()
@@ -38,7 +38,7 @@ function spans(operations: readonly Operation[], from: readonly (readonly Json[]
   })
 }
 
-/** The state lists what waits, the next one to leave first. */
+/** The state lists the queued items, head first. */
 const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
   init: init as readonly Json[],
   step(waiting, { f, arg, result }) {
@@ -53,7 +53,7 @@ const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
   partition: ({ key }) => key ?? '',
   pure: () => false,
   still: ({ f, result }) => f === 'dequeue' && result === null,
-  // One that was lost counts as taken.
+  // Treat a lost item as dequeued.
   amend: (waiting, { f, result }) =>
     f === 'dequeue' && waiting.some(one => sameJson(one, result ?? null)) ? { f: 'dequeue', arg: null } : null,
   spans,
@@ -73,7 +73,7 @@ const refuseInit: ModelKind['refuseInit'] = init =>
     : 'init must be an array of values, none of them null: what waits at the start'
 
 /**
- * First in, first out, as in Herlihy and Wing, "Linearizability" (1990). To dequeue from an empty queue answers null
- * and changes nothing.
+ * A FIFO queue, as in Herlihy and Wing, "Linearizability" (1990). A dequeue from an empty queue returns null and
+ * changes nothing.
  */
 export const queue: ModelKind = { title: 'Queue', usualInit: [], make, refuseInit, refuse }

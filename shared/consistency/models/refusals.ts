@@ -1,17 +1,18 @@
 import type { Json } from '../../sim/model/json.ts'
 
-/** `"read", "write" or "cas"`, for a message. */
+/** Formats names for an error message: `"read", "write" or "cas"`. */
 const listed = (names: readonly string[]): string =>
   `${names
     .slice(0, -1)
     .map(name => `"${name}"`)
     .join(', ')} or "${names.at(-1) ?? ''}"`
 
-/** What `f` should have been. */
+/** Returns the error message for an `f` that is not one of `names`. */
 export const otherF = (...names: readonly string[]): string => `f must be ${listed(names)}`
 
 /**
- * For operations whose answer says only that they happened. `null` counts as no answer, since some files write it so.
+ * Returns an error message if an operation without a return value has a result. Accepts null, which some files use for
+ * a missing result.
  */
 export const saysNothing = (what: string, result: Json | undefined): string | null =>
   result === undefined || result === null ? null : `${what} answers nothing: leave result out`

@@ -4,7 +4,7 @@ import type { Model, ModelKind } from '../model.ts'
 import { otherF, takesNothing } from './refusals.ts'
 import { wasWords } from './replaced.ts'
 
-/** A read or a write in words. */
+/** Returns a label for a read or a write. */
 export function describeAccess(operation: Operation): string {
   const { f, arg, result } = operation
   if (f === 'write') return `write ${valueText(arg)}${wasWords(operation)}`
@@ -34,7 +34,7 @@ const refuse: ModelKind['refuse'] = ({ f, arg }) => {
 }
 
 /**
- * One value that is read and written (Lamport, "On interprocess communication", 1986). A read without a result may have
- * read anything. A write of null is a delete. A write with a result found that value there.
+ * A read/write register (Lamport, "On interprocess communication", 1986). A read without a result may have read any
+ * value. A write of null is a delete. The result of a write, if present, is the previous value.
  */
 export const register: ModelKind = { title: 'Register', usualInit: null, make, refuseInit: () => null, refuse }

@@ -1,11 +1,11 @@
 import type { Operation } from '../history.ts'
 import { valueText } from '../json.ts'
 
-/** Whether it is a change that may answer the value that it replaced, as a swap or Redis's GETSET does. */
+/** Returns whether the operation is an update that may return the previous value, like a swap or Redis's GETSET. */
 export const mayAnswerOld = ({ f }: Pick<Operation, 'f'>): boolean => f === 'write' || f === 'put' || f === 'append'
 
-/** Whether it is such a change, and did answer: it read and wrote in one step. */
+/** Returns whether the operation is an update that did return the previous value, and so read and wrote atomically. */
 export const answersOld = (operation: Operation): boolean => operation.result !== undefined && mayAnswerOld(operation)
 
-/** ` (was 2)` after the words for such a change; nothing if it did not answer. */
+/** Returns a suffix with an update's previous value, such as ` (was 2)`, or an empty string if it has no result. */
 export const wasWords = ({ result }: Operation): string => (result === undefined ? '' : ` (was ${valueText(result)})`)

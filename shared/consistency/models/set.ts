@@ -3,10 +3,10 @@ import { compareJson, hashOf, identityOf, sameJson, valueText } from '../json.ts
 import type { Model, ModelKind } from '../model.ts'
 import { otherF, saysNothing, takesNothing } from './refusals.ts'
 
-/** The elements of a state or of an answer, in any order; null and no answer have none. */
+/** Returns the elements of a state or a result. Null and undefined count as empty. */
 export const elementsOf = (list: Json | undefined): readonly Json[] => (Array.isArray(list) ? list : [])
 
-/** Remembered while a list is: one answer is asked for thousands of elements. */
+/** Cache of each list's element keys. A single result can be queried for thousands of elements. */
 const identities = new WeakMap<readonly Json[], ReadonlySet<string | number>>()
 
 function identitiesOf(list: Json | undefined): ReadonlySet<string | number> {
@@ -16,23 +16,23 @@ function identitiesOf(list: Json | undefined): ReadonlySet<string | number> {
   return known
 }
 
-/** Whether a state or an answer has the element. Constant time, after the first question to that list. */
+/** Returns whether a state or result contains the element. Takes constant time after the first query on that list. */
 export const has = (list: Json | undefined, element: Json): boolean => identitiesOf(list).has(identityOf(element))
 
-/** How many different elements a state or an answer has. */
+/** Returns the number of distinct elements in a state or result. */
 export const sizeOf = (list: Json | undefined): number => identitiesOf(list).size
 
 const withElement = (elements: readonly Json[], element: Json): readonly Json[] =>
   elements.some(one => sameJson(one, element)) ? elements : [...elements, element].sort(compareJson)
 
-/** Of an answer with more elements a reader is told how many. */
+/** The largest result whose elements are listed. A larger one is described by its size. */
 const DESCRIBED_MAX = 10
 
-/** E.g. `[1,2]`, or `500 elements`. */
+/** Formats a result, such as `[1,2]` or `500 elements`. */
 const elementsWords = (list: Json | undefined): string =>
   sizeOf(list) > DESCRIBED_MAX ? `${sizeOf(list)} elements` : valueText(list)
 
-/** The state lists each element once, sorted. */
+/** The state is a sorted list without duplicates. */
 const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
   init: [...new Map(elementsOf(init).map(one => [identityOf(one), one])).values()].sort(compareJson),
   step(elements, { f, arg, result }) {
@@ -62,7 +62,7 @@ const refuseInit: ModelKind['refuseInit'] = init =>
   init === null || Array.isArray(init) ? null : 'init must be an array of the elements at the start'
 
 /**
- * A set that only grows, as Knossos's `set`: `add` puts an element in, `read` answers all. In which order an answer
- * lists them, and how often, does not matter.
+ * A grow-only set, like the `set` of Knossos. `add` inserts an element and `read` returns all elements. Order and
+ * duplicates in a result are ignored.
  */
 export const set: ModelKind = { title: 'Set', usualInit: [], make, refuseInit, refuse }

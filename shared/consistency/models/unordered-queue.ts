@@ -4,14 +4,14 @@ import type { Model, ModelKind } from '../model.ts'
 import { describeQueued, queue } from './queue.ts'
 
 /**
- * Stands in a state for a dequeue of which nobody knows what it took: one of the items before it is gone. Which one is
- * left open until later answers settle it, so one state stands for all choices, and a step needs no guess.
+ * A marker in a state for a dequeue with an unknown result: one of the items before the marker is gone. Later results
+ * determine which one, so a single state represents all the choices and `step` stays deterministic.
  */
 const TAKEN = null
 
 /**
- * The one way to write a state: without a beginning of which all is gone, and sorted between two `TAKEN`. Undefined if
- * some `TAKEN` has no item of its own before it.
+ * Returns the canonical form of a state: without any fully consumed prefix, and with the items between `TAKEN` markers
+ * sorted. Returns undefined if some marker has no item of its own before it.
  */
 function settled(entries: readonly Json[]): readonly Json[] | undefined {
   let runs: Json[][] = [[]]
@@ -32,7 +32,7 @@ const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
     if (f === 'enqueue') return settled([...entries, arg])
     if (entries.length === 0) return result === undefined || result === null ? entries : undefined
     if (result === undefined) return settled([...entries, TAKEN])
-    // Of equal items the last leaves: an earlier one can stand for any `TAKEN` that the last can.
+    // Remove the last of equal items: an earlier one can match any `TAKEN` that the last one can.
     const at = result === null ? -1 : entries.findLastIndex(entry => sameJson(entry, result))
     return at < 0 ? undefined : settled(entries.toSpliced(at, 1))
   },
@@ -45,7 +45,7 @@ const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
 })
 
 /**
- * A queue from which any waiting item may leave next, as Knossos's `unordered-queue`: a multiset. A dequeue answers
- * null only when nothing waits; one without a result took any item, if there was one.
+ * A queue whose items may leave in any order (a multiset), like the `unordered-queue` of Knossos. A dequeue returns
+ * null only if the queue is empty. A dequeue without a result removed an arbitrary item, if there was one.
  */
 export const unorderedQueue: ModelKind = { ...queue, title: 'Unordered queue', make }

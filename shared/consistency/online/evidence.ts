@@ -8,9 +8,9 @@ import { isStill, keptOf } from './kept.ts'
 import type { ObjectState } from './state.ts'
 
 /**
- * The part of an object's history that a witness is looked for in: the latest operations, and the states in which the
- * object may have been before them. Nearly always no order of these explains `answer`, and some order explains the
- * rest; but what came before is known less exactly than it was judged by.
+ * The part of an object's history that is searched for a witness: the latest operations and the possible states before
+ * them. Almost always, these operations are linearizable without `answer` but not with it. Exceptions are possible
+ * because the evidence summarises the earlier history less precisely than the checker does.
  */
 export interface Evidence {
   partition: string
@@ -19,13 +19,14 @@ export interface Evidence {
   answer: Operation
 }
 
-/** Steps of search for one question: what takes more counts as explained. */
+/** Step budget for one search. A search that exceeds it counts as finding no violation. */
 const STEPS_QUESTION = 5_000
 
 /**
- * The evidence of a break by `answer`: what is kept, without what the check made up (`Model.amend`). Answers that were
- * right only by that show the break that was told before, not this one: they count as never given here, if this one
- * breaks without them. They are found once each, with O(log n) searches, and noted.
+ * Returns the evidence for the violation caused by `answer`: the retained history without synthetic operations
+ * (`Model.amend`). Responses that only a synthetic operation explains belong to an earlier violation, so they are
+ * discarded if the new violation holds without them. Each is found once, with O(log n) searches, and recorded in
+ * `excused`.
  */
 export function evidenceOf(object: ObjectState, model: Model, answer: Operation): Evidence {
   const { partition, kept } = object
@@ -56,7 +57,9 @@ export function evidenceOf(object: ObjectState, model: Model, answer: Operation)
     : evidence
 }
 
-/** What was known when an answer came, those that are excused as never answered. */
+/**
+ * Returns the history as it was known at position `end`, treating the `excused` operations as if they had not returned.
+ */
 function asKnownBy(
   operations: readonly Operation[],
   end: number,

@@ -7,18 +7,18 @@ import { keptOf, tellsAll } from './kept.ts'
 import { stateBefore } from './order.ts'
 import type { Configuration, ObjectState, Placed } from './state.ts'
 
-/**
- * A part of the steps for an order that is near the one at hand, and a part for each of the two searches through all.
- */
+/** Divisors of the step budget: for the local repair of the current order, and for each of the two full searches. */
 const NEAR = 64
 const ALL = 2
 
 /**
- * Looks for another order that explains all answers so far, when the one at hand does not take the latest, that of
- * `operation`. First one that differs from it only since `operation` was called: mostly there is one. Then all, as
- * whole histories are searched, among the operations that are kept, since that search leaves out most of what leads
- * nowhere; and where that does not decide, from the configurations on: Wing and Gong's search with a memo (Lowe,
- * "Testing for linearizability", 2017).
+ * Searches for a new linearization when the response of `operation` does not fit the current order, and stores it in
+ * `object`.
+ *
+ * It first reorders only the part since `operation` was called, which usually succeeds. Next it runs the offline
+ * search, which prunes better, on the retained operations. If that is inconclusive, it runs Wing and Gong's search with
+ * memoisation from each configuration (Lowe, "Testing for linearizability", 2017). If the retained history is not
+ * exact, the offline search runs last instead, and can only prove a violation.
  */
 export function explain(
   object: ObjectState,
@@ -35,7 +35,10 @@ export function explain(
   return outcome === 'unknown' && !isExact && searchKept(object, model, steps) === 'violated' ? 'violated' : outcome
 }
 
-/** Looks among all that is kept. Only if that tells all is it taken for the order, and `fine` an answer. */
+/**
+ * Runs the offline search on the retained operations. A `fine` outcome is conclusive, and replaces the current order,
+ * only if the retained history is exact (`tellsAll`).
+ */
 function searchKept(object: ObjectState, model: Model, steps: number): 'fine' | 'violated' | 'unknown' {
   const { outcome, explained } = findOrder(model, keptOf(object, model), new Meter({ steps }), object.kept.since.from)
   if (explained === null || !tellsAll(object)) return outcome
@@ -47,7 +50,7 @@ function searchKept(object: ObjectState, model: Model, steps: number): 'fine' | 
   return outcome
 }
 
-/** Looks for what may come after each configuration. */
+/** Searches for a linearization from each configuration in turn. */
 function searchOn(object: ObjectState, model: Model, budget: { steps: number }): 'fine' | 'violated' | 'unknown' {
   for (const configuration of object.configurations) {
     const search = new Search(entriesFrom(object, configuration), model, budget)
@@ -61,7 +64,10 @@ function searchOn(object: ObjectState, model: Model, budget: { steps: number }):
   return 'violated'
 }
 
-/** Looks for an order that begins as the one at hand, up to the last that was over when `operation` was called. */
+/**
+ * Tries to repair the current order, keeping it fixed up to the last operation that returned before `operation` was
+ * called. Returns whether it succeeded.
+ */
 function mend(object: ObjectState, model: Model, operation: Operation, budget: { steps: number }): boolean {
   const { order } = object
   const from = order.findLastIndex(({ ret }) => ret !== null && ret < operation.call) + 1
@@ -70,7 +76,7 @@ function mend(object: ObjectState, model: Model, operation: Operation, budget: {
     const place = order.findIndex(({ id }) => id === one.id)
     if (one.status === 'ok' && (place >= from || one.id === operation.id))
       entries.push({ operation: one, must: true, still, overwrites, over: one.ret as number, like: -1 })
-    // Of one never answered that has no place it is not known any more whether it had one.
+    // Skip an operation that will never return and is not in the order: it may have been in the trimmed prefix.
     else if (one.status === 'info' && !still && (place >= from || (open && place < 0)))
       entries.push({ operation: one, must: false, still, overwrites, over: Infinity, like: -1 })
   }
@@ -80,7 +86,7 @@ function mend(object: ObjectState, model: Model, operation: Operation, budget: {
   return true
 }
 
-/** What may come after a configuration. */
+/** Returns the operations that may follow a configuration. */
 function entriesFrom(object: ObjectState, { used, free, read, spent }: Configuration): Entry[] {
   const entries: Entry[] = []
   for (const { operation, still, overwrites } of object.waiting) {
@@ -106,8 +112,9 @@ function entriesFrom(object: ObjectState, { used, free, read, spent }: Configura
 }
 
 /**
- * `must`: it needs a place in the order. `over`: when it was over, though it needs none, as it may have come before
- * all; Infinity for one never answered. `like`: the entry before, if it asks the same and is used first; -1 for none.
+ * An operation for the search. `must`: it has to be linearized. `over`: its return position, or infinity if it has
+ * none. A completed operation is optional if it may have taken effect unobserved before the search's starting point.
+ * `like`: the index of an equivalent entry that must be used first, or -1.
  */
 interface Entry {
   operation: Operation
@@ -118,7 +125,7 @@ interface Entry {
   like: number
 }
 
-/** What was found to lead nowhere: the state, and a bit for each entry that was in the order. */
+/** A memoised dead end: the state, and a bit set of the entries that were linearized. */
 interface Failed {
   state: Json
   done: readonly number[]
@@ -127,11 +134,11 @@ interface Failed {
 class Search {
   readonly order: Placed[] = []
   private readonly entries: readonly Entry[]
-  /** A bit for each entry that is in the order. */
+  /** A bit set of the linearized entries. */
   private readonly done: number[]
-  /** Whether every one that changes the state overwrites: then what an optional one did must be read at once. */
+  /** Whether every update is an overwrite. If so, an optional update is useful only if it is read immediately. */
   private readonly allOverwrite: boolean
-  /** Whether the model can say what is hopeless. */
+  /** Whether `Model.hopeless` can prune the search, which requires that no entry sets the state. */
   private readonly looksAhead: boolean
   private readonly failed = new Map<number, Failed[]>()
   private readonly model: Model
@@ -164,7 +171,8 @@ class Search {
   }
 
   /**
-   * The first to be over of those that need a place: none called after that may come before it. -1 when none is left.
+   * Returns the remaining required entry that returns first, or -1 if there is none. No operation called after that
+   * return may precede it.
    */
   private next(): number {
     let next = -1
@@ -179,8 +187,8 @@ class Search {
   }
 
   /**
-   * Until when an operation must have been called to leave every choice to those that need no place: they may come
-   * before it still.
+   * Returns the earliest return among the remaining optional entries. Linearizing an operation called before that
+   * position still allows any of them to follow.
    */
   private freeUntil(): number {
     let until = Infinity
@@ -192,16 +200,16 @@ class Search {
   }
 
   /**
-   * Whether an order of what is left explains its answers from `state` on. `before`: the state before an operation that
-   * could be left out, and of which nothing has made use yet.
+   * Returns whether the remaining entries can be linearized from `state`. `before` is the state before the previous
+   * step, if that step was optional and nothing has depended on it yet.
    */
   from(state: Json, before: Json | undefined): boolean {
     const { entries, model } = this
     const reads: number[] = []
     let next = this.next()
     const freeUntil = this.freeUntil()
-    // Reads that fit hinder nothing, as they change nothing, unless some that need no place could not have one any
-    // more.
+    // Linearize matching reads immediately. They change nothing, so this is safe unless it would rule out an optional
+    // entry.
     for (let at = 0; next >= 0 && at < entries.length; at++) {
       const { must, still, operation } = entries[at] as Entry
       if (
@@ -215,7 +223,7 @@ class Search {
       this.put(at, state)
       reads.push(at)
       if (at !== next) continue
-      // More of them may be possible now.
+      // The bound has moved, so rescan for reads that are now candidates.
       next = this.next()
       at = -1
     }
@@ -228,7 +236,7 @@ class Search {
     return false
   }
 
-  /** Tries all that may come next; `next` is the first that must be over. */
+  /** Tries every candidate for the next step. `next` is the required entry that returns first. */
   private goesOn(state: Json, before: Json | undefined, next: number): boolean {
     const { entries, model } = this
     const target = entries[next] as Entry
@@ -248,7 +256,7 @@ class Search {
       )
         return false
       if (before !== undefined) {
-        // The same without the one before: pointless.
+        // Prune if the previous, optional step makes no difference to this one.
         const without = model.step(before, operation)
         if (without !== undefined && model.equal(without, after)) return false
       }
@@ -265,7 +273,7 @@ class Search {
     return false
   }
 
-  /** Whether an answer that may come next is right in that state. */
+  /** Returns whether `state` satisfies a remaining required read that was called no later than `over`. */
   private isRead(state: Json, over: number): boolean {
     for (let at = 0; at < this.entries.length; at++) {
       const { must, still, operation } = this.entries[at] as Entry

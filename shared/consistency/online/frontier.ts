@@ -1,3 +1,8 @@
+// Maintains all possible configurations of an object, response by response (just-in-time linearization: Lowe, "Testing
+// for linearizability", 2017). A response is *retired*, that is, folded into the configurations, only when no operation
+// called before it is still pending. The configurations therefore never guess a result, and never include an operation
+// that later fails.
+
 import type { Json } from '../../sim/model/json.ts'
 import { assert } from '../../sim/model/assert.ts'
 import type { Operation } from '../history.ts'
@@ -7,18 +12,12 @@ import { keep } from './kept.ts'
 import type { Class, Configuration, ObjectState, OnlineLimits, Waiting } from './state.ts'
 
 /**
- * All ways in which an object may have gone, answer by answer (just-in-time linearization: Lowe, "Testing for
- * linearizability", 2017). An answer is worked off only when every operation called before it is answered or never will
- * be: so nothing is ever guessed, and an operation that turns out to have failed was in no configuration.
- */
-
-/**
- * How many answers one event works off at most: after an operation that hung for long there are many, and none of them
- * is urgent.
+ * The maximum number of responses retired per event. A long-pending operation leaves a backlog, but retiring it is not
+ * urgent.
  */
 const ANSWERS_PER_EVENT = 4
 
-/** Works off what can be. */
+/** Retires the oldest responses that are ready. */
 export function advance(object: ObjectState, model: Model, limits: OnlineLimits): void {
   for (let done = 0; done < ANSWERS_PER_EVENT && object.due.length > 0 && !object.stuck; done++) {
     const id = object.due[0] as number
@@ -35,7 +34,7 @@ export function advance(object: ObjectState, model: Model, limits: OnlineLimits)
       return
     }
     keep(object, model, operation, limits.kept)
-    // An order that explains all answers was found before.
+    // A linearization that includes this response has already been found.
     assert(next.length > 0, 'an explained answer left no configuration')
     object.configurations = next
     object.due.shift()
@@ -43,7 +42,7 @@ export function advance(object: ObjectState, model: Model, limits: OnlineLimits)
   }
 }
 
-/** Puts the never answered operations that were called before `ret` into their classes. */
+/** Moves the indeterminate operations called before `ret` from the waiting list to their equivalence classes. */
 function settleUnanswered(object: ObjectState, ret: number): void {
   const { waiting, classes } = object
   for (let at = 0; at < waiting.length && (waiting[at] as Waiting).operation.call < ret; at++) {
@@ -60,16 +59,18 @@ function settleUnanswered(object: ObjectState, ret: number): void {
 const asksSame = (a: Operation, b: Operation): boolean => a.f === b.f && sameJson(a.arg, b.arg)
 
 /**
- * A configuration on the way to an answer. `before`: the state before the latest step, if nothing has made use of that
- * step yet, and the next one would hide it if it overwrites, or it could be left out. `optional`: it could be left out
- * before any other too, as it was never answered and has hidden nothing.
+ * An intermediate configuration while a response is being retired.
+ *
+ * `before` is the state before the latest step, if no read has observed that step and it was an overwrite or an
+ * indeterminate operation. Following such a step with an overwrite is redundant. `optional` is true if the step was
+ * indeterminate and hid no other write, so that it is redundant before any operation whose outcome it does not change.
  */
 interface Way extends Configuration {
   before: Json | undefined
   optional: boolean
 }
 
-/** The configurations after the answer of `target`, or null if more than `most` had to be looked at. */
+/** Returns the configurations after the response of `target`, or null if more than `most` would have to be explored. */
 function workOff(object: ObjectState, model: Model, target: Waiting, most: number): Configuration[] | null {
   const ret = target.operation.ret as number
   const { id } = target.operation
@@ -111,7 +112,7 @@ function workOff(object: ObjectState, model: Model, target: Waiting, most: numbe
         model,
       )
     if (settled) continue
-    /** The state after `operation`, unless it need not be looked at. */
+    /** Returns the state after `operation`, or undefined if the step is impossible or can be pruned. */
     const stepped = (operation: Operation, overwrites: boolean): Json | undefined => {
       if (way.before !== undefined && overwrites) return undefined
       const state = model.step(way.state, operation)
@@ -120,7 +121,7 @@ function workOff(object: ObjectState, model: Model, target: Waiting, most: numbe
       const sooner = model.step(way.before, operation)
       return sooner !== undefined && model.equal(sooner, state) ? undefined : state
     }
-    /** What all that could follow overwrites must be read at once. */
+    /** Returns whether a state is useless: every possible update overwrites it, and no waiting read matches it. */
     const isLost = (state: Json): boolean =>
       allOverwrite && !reads.some(one => !read.includes(one.id) && model.step(state, one) !== undefined)
     const hides = (overwrites: boolean, own: number | null): number[] => {
@@ -160,7 +161,7 @@ function workOff(object: ObjectState, model: Model, target: Waiting, most: numbe
       if (state === undefined || isLost(state)) continue
       const hidden = hides(overwrites, null)
       const optional = hidden.length === free.length
-      // One that changes nothing may still hide what others did.
+      // An operation that leaves the state unchanged is still useful if it hides other writes.
       if (optional && model.equal(state, way.state)) continue
       addTo(
         ways,
@@ -182,7 +183,7 @@ function workOff(object: ObjectState, model: Model, target: Waiting, most: numbe
   return after
 }
 
-/** Lets every answered read that fits take effect: that hinders nothing, as it changes nothing. */
+/** Linearizes every completed read that matches the state. This is always safe, because reads change nothing. */
 function readAll(way: Way, reads: readonly Operation[], model: Model): Way {
   let { read } = way
   for (const one of reads)
@@ -191,8 +192,8 @@ function readAll(way: Way, reads: readonly Operation[], model: Model): Way {
 }
 
 /**
- * Adds a configuration unless one there is as good: in the same state, and able to do whatever this one can. With
- * `from`, those up to there stay, as they are being looked at; otherwise worse ones go.
+ * Adds a configuration unless an existing one with the same state dominates it. Removes those that it dominates, unless
+ * `from` is given, which means that the caller is iterating over the list.
  */
 function addTo<C extends Configuration>(all: C[], one: C, model: Model, from?: number): void {
   for (let at = 0; at < all.length; at++) {
@@ -204,7 +205,10 @@ function addTo<C extends Configuration>(all: C[], one: C, model: Model, from?: n
   all.push(one)
 }
 
-/** Never answered operations are better kept, reads better done, and best of all is what may be either. */
+/**
+ * Returns whether `a` dominates `b`, given equal states. It is better to have spent fewer indeterminate operations, to
+ * have satisfied more reads, and to have an update in `free`, where it can count as applied or not.
+ */
 const isAsGood = (a: Configuration, b: Configuration): boolean =>
   a.used.every(id => b.used.includes(id)) &&
   b.used.every(id => a.used.includes(id) || a.free.includes(id)) &&

@@ -1,3 +1,14 @@
+// An incremental linearizability checker with bounded memory and plain JSON state. After each call or response, its
+// verdict is that of the whole history so far, in which pending operations may or may not have taken effect.
+//
+// It maintains two structures per object. The *configurations* (`frontier.ts`) cover all linearizations up to a
+// response before which no operation is still pending. The *order* (`order.ts`) is one linearization of everything
+// after that. A response that fits the order is cheap. Otherwise `explain.ts` searches for another order, and reports a
+// violation if there is none.
+//
+// The cost of an event is bounded by `OnlineLimits`. It is usually linear in the number of concurrent operations, and
+// exponential at worst.
+
 import { fail } from '../../sim/model/assert.ts'
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation, Status } from '../history.ts'
@@ -12,21 +23,9 @@ import { ONLINE_LIMITS } from './state.ts'
 import type { ObjectState, OnlineLimits, OnlineState, Waiting } from './state.ts'
 
 /**
- * Linearizability judged event by event, object by object, with bounded memory and in plain JSON. After every event the
- * verdict is that of the whole history so far, in which open operations may have happened or not.
- *
- * Of each object two things are kept. The *configurations* (`frontier.ts`) are all ways in which it may have gone up to
- * an answer before which nothing is open any more. The *order* (`order.ts`) is one explanation of all that came after.
- * An answer that fits into the order costs next to nothing; if it does not, another order is searched from the
- * configurations (`explain.ts`), and when there is none the answer broke the object.
- *
- * What an event costs is bounded by the limits, exponential in the number of operations under way at once at worst, and
- * mostly linear in it.
- */
-
-/**
- * `amended`: what may have happened unseen from now on, so that the next break is one of its own; null for nothing.
- * `unknown`: a limit was passed, and from then on for ever: what the object was cannot be known again.
+ * The result of one event. `amended` is the synthetic operation, if any, that may take effect from now on so that the
+ * same fault is not reported again. `unknown` means that a limit was exceeded. It is permanent for that object, because
+ * its state cannot be recovered.
  */
 export type Outcome =
   | { verdict: 'fine' }
@@ -37,15 +36,12 @@ export type { Evidence }
 
 const FINE: Outcome = { verdict: 'fine' }
 
-/** The check before the first event. */
+/** Returns the checker's initial state. */
 export function startOnline(limits: OnlineLimits = ONLINE_LIMITS): OnlineState {
   return { limits, objects: {}, open: [] }
 }
 
-/**
- * The verdict on all events so far: one broken object breaks the whole, and what is not known of one is not known of
- * the whole.
- */
+/** Returns the verdict on all events so far: `violated` if any object is, otherwise `unknown` if any object is. */
 export function verdictOf(state: OnlineState): 'fine' | 'violated' | 'unknown' {
   let verdict: 'fine' | 'unknown' = 'fine'
   for (const name in state.objects) {
@@ -56,7 +52,9 @@ export function verdictOf(state: OnlineState): 'fine' | 'violated' | 'unknown' {
   return verdict
 }
 
-/** An operation begins; whatever it says of its answer is not looked at. Its `call` is later than all before. */
+/**
+ * Records the call of an operation, ignoring its response fields. Its `call` must be later than all previous events.
+ */
 export function called(state: OnlineState, model: Model, operation: Operation): Outcome {
   const partition = model.partition(operation)
   const name = `=${partition}`
@@ -80,15 +78,16 @@ export function called(state: OnlineState, model: Model, operation: Operation): 
 }
 
 /**
- * An operation is answered, or it is known that it never will be (`info`). `ret`: the place of this event, later than
- * all before; `atMs`: when it was, for operations that say when they were called. Throws `AssertionFailed` for one that
- * is not open, and for a write that answers the old value: writes are put in order here without a look at the state.
+ * Records the response to an operation, or that none will ever arrive (`info`), and returns the outcome of this event
+ * alone. `ret` is the event's position and must be later than all previous ones. `atMs` is its time, and is used only
+ * if the operation has a call time. Throws `AssertionFailed` if the operation is not pending, or if it is an overwrite
+ * that returns the previous value: this checker orders overwrites without looking at the state.
  *
- * The outcome is of this event alone. After an answer that broke its object, that answer is taken as never given (a
- * read is dropped, any other operation may have happened or not), and once, at any time from then on, what would have
- * made it right may happen (`Model.amend`: for a read of 3 a write of 3). So of a write that is lost for good one read
- * is told, and not each that comes after. As all this only relaxes, a second break is one of its own: all that was
- * really asked and answered, but for the answers told before, has no order.
+ * After a violation, the offending response is discarded: a read is dropped, and any other operation becomes
+ * indeterminate. In addition, an operation that would have made the response correct may take effect once, at any later
+ * time (`Model.amend`, such as a write of 3 for a read of 3). A permanently lost write is therefore reported for one
+ * read, not for every later one. Both steps only relax the history, so a second violation is independent: the real
+ * history has no linearization even without the responses already reported.
  */
 export function answered(
   state: OnlineState,
@@ -110,7 +109,7 @@ export function answered(
   if (outcome.verdict === 'unknown') return outcome
   advance(object, model, state.limits)
   trim(object)
-  // A break is told even if nothing can be said afterwards.
+  // Report a violation even if this event also exceeds the limit.
   const tooMany =
     object.unanswered > state.limits.unanswered
       ? giveUp(object, `more than ${state.limits.unanswered} operations were never answered`)
@@ -118,7 +117,7 @@ export function answered(
   return outcome.verdict === 'violated' ? outcome : tooMany
 }
 
-/** An object of which nothing is known but the state that it is in. */
+/** Creates the record of an object in the state `from`, with no operations. */
 function begin(partition: string, from: Json, hash: number): ObjectState {
   return {
     partition,
@@ -137,7 +136,7 @@ function begin(partition: string, from: Json, hash: number): ObjectState {
   }
 }
 
-/** Judges one answer. */
+/** Checks one response and updates the object. */
 function settle(
   state: OnlineState,
   object: ObjectState,
@@ -153,8 +152,8 @@ function settle(
     leaveOpen(object, waiting)
     return FINE
   }
-  // Field by field: in plain JSON no result is no field, and a copy of the state must come to the same text as the
-  // state.
+  // List the fields explicitly. JSON drops an undefined `result`, so a spread would give a cloned state a different key
+  // order, and the clone must serialise to the same text as the original.
   const { id, client, f, key, arg, call } = operation
   const answer: Operation = {
     id,
@@ -188,7 +187,7 @@ function settle(
   }
   const evidence = evidenceOf(object, model, answer)
   object.verdict = 'violated'
-  // The order at hand still explains all that was answered before.
+  // The current order still explains all earlier responses.
   if (status === 'fail') insert(object, waiting)
   waiting.operation = operation
   waiting.still = model.pure(operation)
@@ -196,7 +195,10 @@ function settle(
   return { verdict: 'violated', evidence, amended: status === 'ok' ? amend(object, model, answer) : null }
 }
 
-/** Lets what would have made an answer right happen unseen. */
+/**
+ * Adds a synthetic indeterminate operation that would have made the response correct. Returns it, or null if the model
+ * offers none.
+ */
 function amend(object: ObjectState, model: Model, answer: Operation): Operation | null {
   const amends = model.amend?.(stateBefore(object, object.order.length), answer) ?? null
   if (amends === null) return null
@@ -219,21 +221,21 @@ function amend(object: ObjectState, model: Model, answer: Operation): Operation 
 }
 
 /**
- * An operation that will never be answered may happen at any time from now on, or never; if it is a read, it does not
- * matter.
+ * Marks an operation as never returning, so that it may take effect at any later time, or never. Drops it if it is
+ * read-only.
  */
 function leaveOpen(object: ObjectState, waiting: Waiting): void {
   waiting.open = false
   if (waiting.still) object.waiting.splice(object.waiting.indexOf(waiting), 1)
 }
 
-/** Puts an operation back among those that wait. */
+/** Reinserts an operation into the waiting list, in call order. */
 function insert(object: ObjectState, waiting: Waiting): void {
   const at = object.waiting.findIndex(one => one.operation.call > waiting.operation.call)
   object.waiting.splice(at < 0 ? object.waiting.length : at, 0, waiting)
 }
 
-/** Forgets all about an object but that it is not known. That it broke before stays said. */
+/** Stops checking an object and discards its data. Its verdict becomes `unknown` unless it is already `violated`. */
 function giveUp(object: ObjectState, given: string): Outcome {
   const { partition, verdict } = object
   Object.assign(object, begin(partition, null, 0), { verdict: verdict === 'violated' ? verdict : 'unknown', given })

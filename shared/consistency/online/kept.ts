@@ -1,16 +1,19 @@
+// A bounded window of each object's recent operations, retained for finding witnesses and for the offline search.
+
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import type { Beginning, Class, ObjectState } from './state.ts'
 
-/** Whether an answered operation changed nothing wherever it happened. */
+/** Returns whether an operation is read-only, taking its result into account if it has completed. */
 export const isStill = (model: Model, operation: Operation): boolean =>
   operation.status === 'ok' && model.still !== undefined ? model.still(operation) : model.pure(operation)
 
 /**
- * Keeps an operation that is about to be worked off. The oldest go when there are too many: up to a moment just before
- * an operation that changes the state, so that for a register the write that its later reads depend on stays inside;
- * and if there was none for long, reads, which a witness may always leave out.
+ * Retains an operation that is about to be retired. When the window is full, drops the oldest operations up to a point
+ * just before an update, so that a register's later reads keep the write that they depend on. If there has been no such
+ * point for a long time, drops the oldest read, which a witness can always omit, or restarts the window if it has no
+ * reads.
  */
 export function keep(object: ObjectState, model: Model, operation: Operation, most: number): void {
   const { kept } = object
@@ -52,15 +55,15 @@ function beginningOf({ configurations }: ObjectState, model: Model): Beginning {
 }
 
 /**
- * Whether what is kept tells all: its operations can be explained exactly when all operations can. Otherwise only if
- * these can not, those can not.
+ * Returns whether the retained history is exact: linearizable if and only if the full history is. Otherwise it can
+ * prove a violation, but not linearizability.
  */
 export const tellsAll = ({ kept: { since, thinned } }: ObjectState): boolean =>
   !thinned && !since.spent && since.doubtful.length === 0
 
 /**
- * What is kept of an object, in the order of calls; operations not answered yet may happen or not. Relaxed only:
- * whatever explains all explains this.
+ * Returns the retained history in call order, with pending operations as indeterminate. It is a relaxation of the full
+ * history: any order that explains the full history also explains it.
  */
 export function keptOf(object: ObjectState, model: Model): Operation[] {
   const { since, past } = object.kept

@@ -1,27 +1,25 @@
+// Maintains one linearization of the responses so far. Most responses fit it directly: a write at the end, and a read
+// at a point where its value was current. A search is needed only when a response does not fit.
+
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import type { ObjectState, Placed } from './state.ts'
 
-/**
- * The order that explains the answers so far, carried on. Most answers fit into it at once: a write at its end, a read
- * where its value still stood. Only when one does not, all the other orders have to be searched.
- */
-
-/** The state before a place in the order; after all of it for its length. */
+/** Returns the state before index `at` of the order, or the final state if `at` is the order's length. */
 export const stateBefore = ({ order, orderFrom }: ObjectState, at: number): Json =>
   at === 0 ? orderFrom : (order[at - 1] as Placed).state
 
 /**
- * Takes the answer of `operation` into the order, if it fits without moving another one. Linear in the part of the
- * order that is kept.
+ * Adds a completed operation to the order if it fits without moving another, and returns whether it did. Takes time
+ * linear in the retained part of the order.
  */
 export function fits(object: ObjectState, model: Model, operation: Operation): boolean {
   const { order } = object
   for (let at = order.length - 1; at >= 0; at--) {
     const placed = order[at] as Placed
     if (placed.id !== operation.id) continue
-    // It was put there before its answer was known.
+    // The operation was linearized before its result was known.
     const after = model.step(stateBefore(object, at), operation)
     if (after === undefined || !model.equal(after, placed.state)) return false
     placed.ret = operation.ret
@@ -33,7 +31,8 @@ export function fits(object: ObjectState, model: Model, operation: Operation): b
     order.push({ id, call, ret, state })
     return true
   }
-  // Earlier, where it changes nothing for those after it, but not before one that was over when it began.
+  // Try earlier points where it leaves the state unchanged, but never before an operation that precedes it in real
+  // time.
   for (let at = order.length - 1; at >= 0; at--) {
     const next = order[at] as Placed
     if (next.ret !== null && next.ret < call) return false
@@ -46,12 +45,11 @@ export function fits(object: ObjectState, model: Model, operation: Operation): b
   return false
 }
 
-/** Whether `id` has a place in the order. */
 export const isPlaced = (object: ObjectState, id: number): boolean => object.order.some(one => one.id === id)
 
 /**
- * Forgets the part of the order that no operation can get into any more: all up to the last one that was over before
- * each open one began.
+ * Drops the prefix of the order into which no operation can be inserted any more: everything up to the last operation
+ * that returned before all pending ones were called.
  */
 export function trim(object: ObjectState): void {
   const { order, waiting } = object

@@ -2,25 +2,25 @@ import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 
 /**
- * What is kept of each object at most, and what is spent on an event. Beyond `waiting`, `unanswered` or `steps` nothing
- * is said of the object any more but `unknown`.
+ * Limits on the memory per object and the work per event. Exceeding `waiting`, `unanswered` or `steps` ends the
+ * checking of that object, which then reports `unknown`.
  */
 export interface OnlineLimits {
-  /** Operations that wait: open, or answered and not worked off, as an earlier one is open. */
+  /** Operations that are pending, or have completed but are not yet retired (see `frontier.ts`). */
   waiting: number
-  /** Configurations looked at to work off one answer. Where there are more, all that comes waits. */
+  /** Configurations explored to retire one response. Beyond this limit, no further response is retired. */
   configurations: number
-  /** Operations never answered: each may still happen, for ever. */
+  /** Indeterminate operations, each of which may take effect at any later time. */
   unanswered: number
-  /** Units of search for one answer. */
+  /** Search steps per response. */
   steps: number
-  /** Operations kept after their time, for witnesses and to search in; at times twice as many. */
+  /** Retired operations retained for witnesses and searches. The window can temporarily hold twice as many. */
   kept: number
 }
 
 /**
- * Enough for a class: a round of some hundred operations on an object is kept whole, and a third of them may stay
- * without an answer.
+ * Default limits, sized for a class. A round with a few hundred operations per object is retained in full, and a third
+ * of them may be indeterminate.
  */
 export const ONLINE_LIMITS: OnlineLimits = {
   waiting: 512,
@@ -31,46 +31,43 @@ export const ONLINE_LIMITS: OnlineLimits = {
 }
 
 /**
- * One way in which the object may have gone up to an answer: the state that it is in, and which later operations have
- * taken effect already, by id in ascending order.
+ * One possible situation of an object after a response: its state, and the later-returning operations that have already
+ * taken effect. Operations are listed by id in ascending order.
  */
 export interface Configuration {
   state: Json
   hash: number
-  /** Those that may change the state. */
+  /** Updates that have taken effect. */
   used: number[]
   /**
-   * Those that may have, without anybody's notice: just before one that overwrote what they did. They still may do so
-   * later instead.
+   * Updates that may have taken effect unobserved, just before an overwrite. Alternatively, they may still take effect
+   * later.
    */
   free: number[]
-  /** Those that change nothing. */
+  /** Read-only operations that have taken effect. */
   read: number[]
-  /** How many operations of each class of never answered ones took effect; what is missing at the end is 0. */
+  /** The number of operations applied from each class of indeterminate ones. Missing trailing entries are 0. */
   spent: number[]
 }
 
-/** An operation whose answer, if it has one, is not worked off. */
+/** An operation that is not yet retired. */
 export interface Waiting {
   operation: Operation
-  /** Its answer may still come. */
+  /** Whether it is pending: a response may still arrive. */
   open: boolean
-  /** It changes no state, as far as is known of it. */
+  /** Whether it is known to be read-only. */
   still: boolean
-  /** It can happen in every state, and always leaves the same one. */
+  /** Whether it is possible in every state and always leaves the same state. */
   overwrites: boolean
 }
 
-/** Never answered operations that ask the same: it makes no difference which of them took effect. */
+/** An equivalence class of indeterminate operations with the same `f` and `arg`, which are interchangeable. */
 export interface Class {
   members: Operation[]
   overwrites: boolean
 }
 
-/**
- * A place in an order that explains all answers so far: the operation, when it was called and answered, and the state
- * after it.
- */
+/** An entry of the current linearization: an operation's id, its call and return positions, and the state after it. */
 export interface Placed {
   id: number
   call: number
@@ -78,65 +75,64 @@ export interface Placed {
   state: Json
 }
 
-/** A moment from which on operations are kept. */
+/** The starting point of a window of retained operations. */
 export interface Beginning {
-  /** The states in which the object may have been. */
+  /** The possible states of the object at that point. */
   from: Json[]
   /**
-   * Operations that some ways to get there hold already, and others do not: a witness may only say that these may
-   * happen.
+   * Operations that some configurations had already applied at that point. A witness must treat them as indeterminate.
    */
   doubtful: number[]
-  /** Some ways to get there had used operations that were never answered. */
+  /** Whether some configuration had already applied an indeterminate operation. */
   spent: boolean
 }
 
-/** What a witness is found in. */
+/** The window of retained operations in which witnesses are found. */
 interface Kept {
   since: Beginning
-  /** Operations worked off since then, in the order of their answers. */
+  /** The operations retired since the window's start, in response order. */
   past: Operation[]
-  /** The beginning that comes next, when the oldest are to go, and how many of `past` came before it. */
+  /** The window's next starting point, and the number of operations in `past` that precede it. */
   next: { since: Beginning; after: number } | null
-  /** Some that changed nothing were left out of `past`. */
+  /** Whether read-only operations have been dropped from `past`. */
   thinned: boolean
-  /** Operations whose answers are known to be right only by what was made up after a break. */
+  /** The ids of operations whose responses are explained only by a synthetic operation added after a violation. */
   excused: number[]
 }
 
-/** All that is known of one object. */
+/** The checker's record of one object. */
 export interface ObjectState {
   partition: string
   verdict: 'fine' | 'violated' | 'unknown'
-  /** Why it is not judged any more; null while it is. */
+  /** The reason why checking stopped, or null while it continues. */
   given: string | null
-  /** In the order of their calls. */
+  /** In call order. */
   waiting: Waiting[]
-  /** Answered ones of them, in the order of their answers. */
+  /** The ids of the completed operations in `waiting`, in response order. */
   due: number[]
-  /**
-   * Every way in which it may have gone up to the last answer that is worked off, but for those that another one
-   * dominates.
-   */
+  /** All possible configurations after the last retired response, except for dominated ones. */
   configurations: Configuration[]
-  /** There would be too many of them after the next answer: none is worked off any more, so more and more wait. */
+  /**
+   * Whether retiring the next response exceeded the configuration limit. If so, no more responses are retired and
+   * `waiting` keeps growing.
+   */
   stuck: boolean
   classes: Class[]
-  /** Operations that were never answered and are in `classes`. */
+  /** The number of indeterminate operations in `classes`. */
   unanswered: number
-  /** How many operations the check made up to go on after breaks: their ids are -1, -2, ... */
+  /** The number of synthetic operations added to continue after violations. Their ids are -1, -2, and so on. */
   amended: number
-  /** An order that explains all answers so far, from its last part on, which begins in `orderFrom`. */
+  /** The state at the start of `order`, which is the retained suffix of a linearization of all responses so far. */
   orderFrom: Json
   order: Placed[]
   kept: Kept
 }
 
-/** The whole check as plain JSON. */
+/** The complete state of the checker, as plain JSON. */
 export interface OnlineState {
   limits: OnlineLimits
-  /** By partition, with a mark before its name, so that no name means something to the language. */
+  /** By partition name, prefixed with `=` so that no name collides with a built-in property such as `__proto__`. */
   objects: { [name: string]: ObjectState }
-  /** Which object each open operation is on. */
+  /** The object of each pending operation. */
   open: { id: number; name: string }[]
 }

@@ -2,9 +2,9 @@ import type { Json } from '../../sim/model/json.ts'
 import { EDN_MARK, isObject, literal, sameJson } from '../json.ts'
 
 /**
- * A value of EDN, the notation of Clojure's data (github.com/edn-format/edn). Texts are strings and whole numbers that
- * a double holds exactly are numbers; `number` is any other: a fraction, a ratio, a decimal with `M`, a whole number
- * beyond 2^53. `at`: at which character it begins.
+ * A value in EDN, Clojure's data notation (github.com/edn-format/edn). Strings and safe integers are JavaScript
+ * primitives. The kind `number` holds all other numbers: floats, ratios, decimals with `M`, and integers beyond 2^53.
+ * `at` is the character offset at which the value begins.
  */
 export type Edn =
   | null
@@ -16,7 +16,7 @@ export type Edn =
   | { readonly kind: 'map'; readonly entries: readonly (readonly [key: Edn, value: Edn])[]; readonly at: number }
   | { readonly kind: 'tagged'; readonly tag: string; readonly value: Edn; readonly at: number }
 
-/** A value as EDN writes it, for sentences. */
+/** Formats a value as EDN. */
 export function ednText(value: Edn): string {
   if (value === null) return 'nil'
   if (typeof value === 'string') return JSON.stringify(value)
@@ -42,11 +42,11 @@ export function ednText(value: Edn): string {
   }
 }
 
-/** A value without its tags: Jepsen prints its records with theirs. */
+/** Strips a value's outer tags. Jepsen prints its records as tagged values. */
 export const untagged = (value: Edn): Edn =>
   typeof value === 'object' && value !== null && value.kind === 'tagged' ? untagged(value.value) : value
 
-/** One way to write each value: lists as vectors, sets and maps sorted, doubles by their values. */
+/** Formats a value canonically: lists as vectors, sets and maps sorted, and floats normalised. */
 function canonicalText(value: Edn): string {
   if (typeof value !== 'object' || value === null) return ednText(value)
   switch (value.kind) {
@@ -72,15 +72,16 @@ function canonicalText(value: Edn): string {
   }
 }
 
-/** Null for a number that is no finite double: a ratio, a decimal, a long whole number. */
+/** Parses a float. Returns null for anything that is not a finite double: a ratio, a decimal or a big integer. */
 const doubleOf = (text: string): number | null =>
   /[.eE]/.test(text) && Number.isFinite(Number(text)) ? Number(text) : null
 
 /**
- * A value of EDN as JSON. Two become the same only when Clojure's `=` calls them equal, and the other way round but for
- * ratios that are not reduced and decimals with more zeros. Nil, booleans, texts, whole numbers up to 2^53, fractions
- * and maps of texts are themselves; lists and vectors are arrays. All others are a `literal`, e.g. `:a`, `#{1 2}` and
- * `1.0`, which is not 1.
+ * Converts EDN to JSON, preserving equality. Two results are equal only if the values are equal under Clojure's `=`.
+ * The converse also holds, except for unreduced ratios and decimals with trailing zeros.
+ *
+ * Nil, booleans, strings, safe integers, non-integral floats and maps with string keys convert directly. Lists and
+ * vectors become arrays. Everything else becomes a `literal`, such as `:a`, `#{1 2}` or `1.0` (which differs from 1).
  */
 export function ednJson(value: Edn): Json {
   if (typeof value !== 'object' || value === null) return value
@@ -93,18 +94,18 @@ export function ednJson(value: Edn): Json {
   return double === null || Number.isInteger(double) ? literal(canonicalText(value)) : double
 }
 
-/** The same, but a set is an array too: for models whose states are collections. */
+/** Like `ednJson`, but also converts a top-level set to an array. For models whose state is a collection. */
 export const ednElements = (value: Edn): Json =>
   typeof value === 'object' && value?.kind === 'set' ? value.items.map(ednJson) : ednJson(value)
 
-/** Whether two values are equal, as `ednJson` tells. */
+/** Returns whether two values are equal after conversion by `ednJson`. */
 export const sameEdn = (a: Edn, b: Edn): boolean => sameJson(ednJson(a), ednJson(b))
 
-/** The name of a keyword; null for any other value. */
+/** Returns the name of a keyword, or null for any other value. */
 export const keywordOf = (value: Edn | undefined): string | null =>
   typeof value === 'object' && value?.kind === 'keyword' ? value.text : null
 
-/** A value of JSON as EDN. `at`: the character at which it is said to begin. */
+/** Converts JSON to EDN. Every collection in the result gets the character offset `at`. */
 export function jsonEdn(value: Json | undefined, at: number): Edn {
   if (typeof value !== 'object' || value === null) return value ?? null
   if (!isObject(value)) return { kind: 'vector', items: value.map(one => jsonEdn(one, at)), at }

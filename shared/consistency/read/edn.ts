@@ -26,21 +26,21 @@ const CLOSERS: { readonly [opener: string]: string } = { '(': ')', '[': ']', '{'
 const NAMES: { readonly [opener: string]: string } = { '(': 'list', '[': 'vector', '{': 'map', '#{': 'set' }
 
 /**
- * Reads every value of a text, in order, each with the character at which it begins. Comments and discarded values
- * (`#_`) are skipped, tags kept. Throws `Unreadable`. Linear time. What follows `countMax` values is not looked at.
+ * Parses up to `countMax` top-level values and returns each with its character offset. Any remaining input is ignored.
+ * Skips comments and discarded values (`#_`), and keeps tags. Takes linear time. Throws `Unreadable`.
  */
 export function readEdn(text: string, countMax = Infinity): { value: Edn; at: number }[] {
   const scanner: Scanner = new Scanner(text)
-  /** The same keyword is the same object: a history repeats a handful of them hundreds of thousands of times. */
+  /** Interned keywords. A history repeats a handful of them hundreds of thousands of times. */
   const keywords = new Map<string, Edn>()
 
   const blank = (): void => {
     while (scanner.take(/[\s,]+/y) !== '' || scanner.take(/;[^\n]*/y) !== '') {
-      /* each of them leads on */
+      /* the condition advances the scanner */
     }
   }
 
-  /** Skips blanks and discarded values. */
+  /** Skips whitespace, comments and discarded values. */
   const toValue = (depth: number): void => {
     if (depth > NESTING_MAX)
       throw new Unreadable(`expected at most ${NESTING_MAX} values within one another`, scanner.at)
@@ -86,7 +86,7 @@ export function readEdn(text: string, countMax = Infinity): { value: Edn; at: nu
 
   const character = (): Edn => {
     const at = scanner.at++
-    // The first one may be a bracket or a quote.
+    // The first character may be a delimiter, such as a bracket or a quote.
     const name = scanner.take(/[^\s][^\s,;"()[\]{}\\]*/uy)
     const code = /^(?:u([0-9a-fA-F]{4})|o([0-3]?[0-7]{1,2}))$/.exec(name)
     if (code !== null)
@@ -138,7 +138,7 @@ export function readEdn(text: string, countMax = Infinity): { value: Edn; at: nu
     return { kind: 'symbol', text: token }
   }
 
-  /** The value that begins here. */
+  /** Parses the value at the cursor. */
   const value = (depth: number): Edn => {
     const at = scanner.at
     switch (scanner.peek()) {

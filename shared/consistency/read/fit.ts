@@ -6,40 +6,40 @@ import { models } from '../models/index.ts'
 import { elementsOf, sizeOf } from '../models/set.ts'
 import { quoted, Unreadable } from './text.ts'
 
-/** What whoever asks says of a history beforehand; null or undefined: as the history says. */
+/** The user's options for parsing. A null `model` or undefined `init` is read from the file or inferred. */
 export interface ReadOptions {
   model: string | null
-  /** The state at the start as it was typed, in JSON or EDN. */
+  /** The initial state as the user typed it, in JSON or EDN. */
   init: string | undefined
-  /** The values of a Jepsen history are `[key value]`, even where that does not show. */
+  /** Whether to treat Jepsen values as `[key value]` even if that cannot be detected. */
   keyed: boolean
-  /** What a read of nil means in a Jepsen history: that nobody knows its answer, or that nothing was there. */
+  /** The meaning of a nil read in a Jepsen history: an unknown result, or an absent value. */
   nil: 'unknown' | 'absent'
 }
 
-/** An operation with the character at which it stands in its text. */
+/** An operation and its character offset in the input. */
 export interface Placed {
   operation: Operation
   at: number
 }
 
-/** What was guessed or taken otherwise than the file says. `at`: the character of the first place that it is about. */
+/** An assumption or reinterpretation to report to the user. `at` is the character offset of the first occurrence. */
 export interface Note {
   text: string
   at?: number
 }
 
-/** What a reader of one format makes of a text. */
+/** The output of the parser for one format. */
 export interface Parsed {
   history: History
   placed: readonly Placed[]
   notes: readonly Note[]
 }
 
-/** A value in a sentence. */
+/** Formats a value for an error message or a note. */
 export const said = (value: Json | undefined): string => (value === undefined ? 'nothing' : quoted(valueText(value)))
 
-/** The model of this name. Throws `Unreadable` when there is none. */
+/** Returns the model with this name. Throws `Unreadable` if there is none. */
 export function modelNamed(type: string, at: number | null): ModelKind {
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined)
@@ -48,14 +48,14 @@ export function modelNamed(type: string, at: number | null): ModelKind {
 }
 
 /**
- * What is to be said of the state at the start where neither the file, for this model, nor whoever asks says it: a
- * verdict may hang on it.
+ * Returns the note that reports the default initial state, for use when neither the file nor the user gave one. The
+ * verdict may depend on that state.
  */
 export const startNote = ({ model: { init } }: History): Note => ({
   text: `Taken to begin as ${said(init)}; --init says otherwise.`,
 })
 
-/** A note if a read of a set lists an element twice, which the model does not mind. */
+/** Returns a note if a read of a set lists an element twice. The set model ignores duplicates. */
 export function duplicateNotes({ history, placed }: Parsed): Note[] {
   if (history.model.type !== 'set') return []
   const read = placed.find(({ operation: { result } }) => sizeOf(result) < elementsOf(result).length)
@@ -69,8 +69,8 @@ export function duplicateNotes({ history, placed }: Parsed): Note[] {
 }
 
 /**
- * A history of these operations, which come in the order of their calls. Throws `Unreadable` at the first that does not
- * fit the model.
+ * Validates the initial state and the operations against a model, fills in defaults and returns the history. `placed`
+ * must be in invocation order. Throws `Unreadable` at the first mismatch.
  */
 export function fit(type: string, init: Json | undefined, placed: readonly Placed[], modelAt: number | null): History {
   const kind = modelNamed(type, modelAt)

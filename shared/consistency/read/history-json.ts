@@ -12,7 +12,7 @@ import type { JsonText } from './json-text.ts'
 import { Unreadable } from './text.ts'
 import { refuseTransaction } from './transactions.ts'
 
-/** What a file says in `format`. */
+/** The value of a history file's `format` member. */
 export const HISTORY_FORMAT = 'history/1'
 
 const MEMBERS: ReadonlySet<string> = new Set([
@@ -33,7 +33,7 @@ const isWhole = (value: Json | undefined): value is number =>
   typeof value === 'number' && Number.isSafeInteger(value) && value >= 0
 const isStatus = (value: Json | undefined): value is Status => value === 'ok' || value === 'fail' || value === 'info'
 
-/** Reads `history/1`. Throws `Unreadable` at the first thing that is not as it should be; see `readHistory`. */
+/** Parses the `history/1` format, which `index.ts` describes. Throws `Unreadable` at the first error. */
 export function historyOfJson({ value: file, placeOf }: JsonText, options: ReadOptions): Parsed {
   if (!isObject(file))
     throw new Unreadable(
@@ -60,7 +60,7 @@ export function historyOfJson({ value: file, placeOf }: JsonText, options: ReadO
   })
   const { placed: given, touching } = positioned(timed)
   const placed = withoutEmptyAnswers(given)
-  // The state that a file says belongs to the model that it says.
+  // The file's initial state applies only to the file's own model.
   const init =
     options.init !== undefined ? initOf(options.init, type, 'json') : type === model['type'] ? model['init'] : undefined
   const history = fit(type, init, placed, placeOf(model))
@@ -80,8 +80,8 @@ export function historyOfJson({ value: file, placeOf }: JsonText, options: ReadO
 }
 
 /**
- * Drops the results of changes that answered nothing. Some files write null for that. It is the old value only of a
- * register, and only in a file in which another write answers more.
+ * Drops the results of updates that returned nothing, for which some files write null. A null result counts as the
+ * previous value only if some successful `write` in the file returns a non-null result.
  */
 function withoutEmptyAnswers(placed: readonly Placed[]): readonly Placed[] {
   const swaps = placed.some(
@@ -93,7 +93,7 @@ function withoutEmptyAnswers(placed: readonly Placed[]): readonly Placed[] {
   })
 }
 
-/** A whole number from 0 of up to 64 bits or so; null for any other value. */
+/** Parses a non-negative integer of up to 20 digits, enough for 64 bits. Returns null for any other value. */
 function timeOf(value: Json | undefined): bigint | null {
   const digits = digitsOf(value) ?? ''
   return /^\d{1,20}$/.test(digits) ? BigInt(digits) : null
@@ -108,7 +108,7 @@ function operationOf(one: Json, n: number, at: number): Timed {
   }
   const { id, client, f, key = null, arg = null, status, result, callTime, retTime = null } = one
   if (!isWhole(id)) return wrong('id', 'a whole number from 0')
-  // A misspelt result would be no result, which any answer fits.
+  // Reject unknown members: a misspelt `result` would count as absent, and an absent result matches anything.
   for (const name of Object.keys(one))
     if (!MEMBERS.has(name))
       throw new Unreadable(`operation ${id}: expected only ${[...MEMBERS].join(', ')}; found ${said(name)}`, at)
@@ -116,7 +116,7 @@ function operationOf(one: Json, n: number, at: number): Timed {
   if (typeof f !== 'string') return wrong('f', 'the name of what is done')
   if (key !== null && typeof key !== 'string') return wrong('key', 'a text, null or absent')
   if (!isStatus(status)) return wrong('status', '"ok", "fail" or "info"')
-  // A file that forgot the value would otherwise be judged as if it had deleted.
+  // Otherwise a write whose value was omitted by mistake would be checked as a delete.
   if (f === 'write' && one['arg'] === undefined) return wrong('arg', 'the value written, null for a delete')
   const call = timeOf(one['call'])
   const ret = timeOf(one['ret'])
@@ -133,7 +133,7 @@ function operationOf(one: Json, n: number, at: number): Timed {
   }
   const retMs = retTime === null ? null : msOf('retTime')
   const times = callTime === undefined ? {} : { atMs: [msOf('callTime'), retMs] as const }
-  // A key of the store that was deleted holds the empty text, as one does that was never put.
+  // In the key-value model a deleted key holds the empty string, like a key that was never written.
   const value = f === 'put' && one['arg'] === null ? '' : arg
   return { operation: { id, client, f, key, arg: value, status, result, ...times }, call, ret, at }
 }

@@ -1,3 +1,13 @@
+// Parses histories from external files and detects their format. Two families are supported.
+//
+// `history/1` is JSON with `format`, `model` (`type`, `init`) and `ops`. Each operation has `id`, `client`, `f`,
+// `status`, `call` and `ret`, and optionally `key`, `arg`, `result`, and `callTime` and `retTime` in ns.
+//
+// Jepsen histories may be EDN or JSON (one event per line, or one list), `history.txt` or a log. Each event has
+// `:process`, `:type`, `:f` and `:value`, and optionally `:key` and `:time` in ns. Other fields and the `:nemesis`
+// process are ignored. An operation that ends in `:info` or never completes may take effect at any later time, or
+// never. A process cannot be reused after an `:info`.
+
 import type { History } from '../history.ts'
 import { duplicateNotes } from './fit.ts'
 import type { Parsed, ReadOptions } from './fit.ts'
@@ -9,37 +19,27 @@ import { attempt, CONTROL, Lines, Scanner, Unreadable } from './text.ts'
 
 export type { ReadOptions } from './fit.ts'
 
-/** Characters at the beginning that must look like text. */
+/** The number of leading characters that are examined to detect a binary file. */
 const LOOKED_AT = 1_000
-/** The members of JSON that are times, which in ns may be longer than a double is exact. */
+/** The JSON members that hold timestamps. In nanoseconds these can exceed the precision of a double. */
 const TIMES: ReadonlySet<string> = new Set(['call', 'ret', 'callTime', 'retTime', 'time'])
 
-/**
- * A history as read, or the first thing that is not as it should be: what was found, what was expected, and on which
- * line from 1.
- */
+/** A parsed history, or the first error with its 1-based line number. */
 export type ReadHistory =
   | {
       ok: true
       history: History
-      /** The line, from 1, on which an operation stands. */
+      /** Returns the 1-based line number of an operation. */
       lineOf(id: number): number | null
-      /** What was guessed or taken otherwise than the file says, in sentences. */
+      /** One sentence for each assumption or reinterpretation that the parser made. */
       notes: readonly string[]
     }
-  /** `line` null: it is about the whole text. */
+  /** `line` is null if the error concerns the whole file. */
   | { ok: false; line: number | null; error: string }
 
 /**
- * Reads a history from outside: `history/1`, which is JSON, or Jepsen's operations: in EDN or JSON, one a line or all
- * in one list, or as the lines of `history.txt` or of a log. Which of them, the text shows. Linear time, but for
- * sorting by calls.
- *
- * What `history/1` says: `format`, `model` (`type`, `init`) and `ops`, each with `id`, `client`, `f`, `status`, `call`,
- * `ret` and, where they are, `key`, `arg`, `result`, `callTime` and `retTime` in ns. What Jepsen says: `:process`,
- * `:type`, `:f`, `:value` and, where they are, `:key` and `:time` in ns; other keys are skipped, and so is the process
- * `:nemesis`. An `:info`, or no completion, means that it may take effect at any later time, or never; a process is
- * dead after its `:info`.
+ * Parses a history in any supported format. Invalid input is returned as an error, not thrown. Takes linear time, apart
+ * from sorting by invocation.
  */
 export function readHistory(text: string, options: ReadOptions): ReadHistory {
   let lines: Lines | undefined
@@ -55,7 +55,7 @@ export function readHistory(text: string, options: ReadOptions): ReadHistory {
   return { ok: true, history, notes, lineOf: id => lineAt(places.get(id)) }
 }
 
-/** The first marks of JSON and of EDN. A line of a log may begin with a bracket too, but no map follows that. */
+/** How JSON and EDN files begin. A log line may also begin with a bracket, but no map follows it. */
 const JSON_BEGINS = /^\s*(?:\{(?!\s*[:;#])|\[\s*\{\s*")/
 const EDN_BEGINS = /^\s*(?:[{(;]|#\S|\[\s*[{;#])/
 

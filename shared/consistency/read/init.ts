@@ -5,10 +5,10 @@ import { readEdn } from './edn.ts'
 import { readJson } from './json-text.ts'
 import { attempt, quoted, Unreadable } from './text.ts'
 
-/** In what a file writes its values. 42.0 is 42 in JSON, and another value in EDN. */
+/** The notation of a file's values. It matters because 42.0 equals 42 in JSON but not in EDN. */
 export type Notation = 'json' | 'edn'
 
-/** JSON written as EDN, with every number as it stands. */
+/** Rewrites JSON text as EDN text, leaving the spelling of numbers unchanged. */
 const respelt = (json: string): string =>
   json.replace(/"(?:[^"\\]|\\.)*"|null|:/g, token =>
     token === 'null' ? 'nil' : token === ':' ? ' ' : JSON.stringify(JSON.parse(token)),
@@ -20,21 +20,21 @@ function valueOf(typed: string, notation: Notation): Edn {
   const [first, ...more] = readEdn(json instanceof Unreadable ? typed : respelt(typed))
   if (first === undefined || more.length > 0)
     throw new Unreadable(`expected one value, found ${first === undefined ? 'nothing' : quoted(typed)}`, null)
-  // A bare word is far more often a text whose quotes the shell took than a symbol.
+  // A bare word is far more likely to be a string whose quotes the shell removed than a symbol.
   if (typeof first.value === 'object' && first.value?.kind === 'symbol')
     throw new Unreadable(`expected a text in double quotes, found ${quoted(typed)}`, null)
   return first.value
 }
 
-/** What is wrong with a state as somebody typed it; null for one value of JSON or of EDN. */
+/** Validates an initial state that the user typed. Returns an error message, or null for a single JSON or EDN value. */
 export function refuseTyped(typed: string): string | null {
   const value = attempt(() => valueOf(typed, 'edn'))
   return value instanceof Unreadable ? `${value.message}.` : null
 }
 
 /**
- * The state at the start as somebody typed it, for a model by its name: the value that the same words would be in the
- * file. Throws `Unreadable` where `refuseTyped` refuses.
+ * Parses an initial state that the user typed, for the model named `type`. The result is the value that the same text
+ * would have in the history file. Throws `Unreadable` for input that `refuseTyped` rejects.
  */
 export function initOf(typed: string, type: string, notation: Notation): Json {
   const value = valueOf(typed, notation)

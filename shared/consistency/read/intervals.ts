@@ -2,7 +2,10 @@ import type { Operation } from '../history.ts'
 import type { Placed } from './fit.ts'
 import { Unreadable } from './text.ts'
 
-/** An operation with the times that its file gives it, in any unit; ns since 1970 are more than a double holds. */
+/**
+ * An operation with the file's timestamps, in any unit. They are bigints because nanoseconds since 1970 exceed the
+ * precision of a double.
+ */
 export interface Timed {
   operation: Omit<Operation, 'call' | 'ret'>
   call: bigint
@@ -12,7 +15,10 @@ export interface Timed {
 
 const compareTimes = (a: bigint, b: bigint): number => Number(a - b)
 
-/** A client that was never answered may go on: the old operation may still take effect. */
+/**
+ * Throws if a client has overlapping operations. A client may continue after an indeterminate operation, although that
+ * operation can still take effect.
+ */
 function refuseTwoAtATime(byCall: readonly Timed[]): void {
   const running = new Map<number, Timed>()
   for (const one of byCall) {
@@ -28,12 +34,14 @@ function refuseTwoAtATime(byCall: readonly Timed[]): void {
 }
 
 /**
- * Gives each call and answer a position of its own, and sorts by calls. Intervals are closed, as in Porcupine:
- * [10, 20] and [20, 30] overlap, so at one time calls come before answers; `touching` says whether times repeat.
- * Times that can serve as positions stay. Throws `Unreadable` where a client calls before it was answered.
+ * Assigns each invocation and response a unique position, and sorts the operations by invocation. Intervals are closed,
+ * as in Porcupine: [10, 20] and [20, 30] overlap, so invocations precede responses with the same timestamp. `touching`
+ * reports whether any timestamp repeats. Timestamps are kept as positions where possible. Throws `Unreadable` if a
+ * client invokes an operation before its previous response.
  */
 export function positioned(timed: readonly Timed[]): { placed: Placed[]; touching: boolean } {
-  // Of a client's calls at one time only the last can have been waited for beyond it. Else the file's order counts.
+  // Break ties by response time: of a client's simultaneous invocations, only the last can return later. Remaining ties
+  // keep the file's order.
   const byCall = timed.toSorted(
     (a, b) => compareTimes(a.call, b.call) || compareTimes(a.ret ?? a.call, b.ret ?? b.call),
   )
@@ -43,11 +51,12 @@ export function positioned(timed: readonly Timed[]): { placed: Placed[]; touchin
     call: { time: one.call, position: Number(one.call) },
     ret: one.ret === null ? null : { time: one.ret, position: Number(one.ret) },
   }))
-  // The sort is stable, so calls stay before the answers of their time.
+  // The sort is stable, so invocations stay before responses with the same timestamp.
   const events = [...spans.map(({ call }) => call), ...spans.flatMap(({ ret }) => ret ?? [])].sort((a, b) =>
     compareTimes(a.time, b.time),
   )
-  // A history is cut half way between two positions, so halves must be exact too.
+  // Renumber if timestamps repeat or are too large. The linearizability checker splits a history halfway between two
+  // positions, so halves must be exact too.
   const touching = events.some(({ time }, at) => time === events[at + 1]?.time)
   const renumbered = touching || events.some(({ position }) => !Number.isSafeInteger(2 * position))
   if (renumbered) for (const [position, event] of events.entries()) event.position = position

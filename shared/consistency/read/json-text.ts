@@ -13,28 +13,28 @@ const SIMPLE: { readonly [character: string]: string } = {
   t: '\t',
 }
 
-/** Significant digits that no double loses, and that no program writes more of. */
+/** The most significant digits that a program needs to print a double exactly. */
 const DIGITS_MAX = 17
 
-/** Whether a number that is no small whole one may be another one once it is read. */
+/** Returns whether parsing may lose digits of a number that is not a safe integer. */
 const losesDigits = (digits: string): boolean =>
   /^-?[0-9]+$/.test(digits) || digits.replace(/[eE].*$/, '').replace(/^[-0.]+|\./g, '').length > DIGITS_MAX
 
-/** JSON with the places of its objects, so that a refusal of one can name its line. */
+/** Parsed JSON with source offsets, so that later errors can report a line number. */
 export interface JsonText {
   value: Json
-  /** The values after the first, where several may follow each other. */
+  /** The top-level values after the first, as in JSON Lines. */
   more: readonly Json[]
-  /** At which character an object or array begins. */
+  /** Returns the character offset at which an object or array begins, or null for other values. */
   placeOf(value: Json): number | null
 }
 
 /**
- * Reads JSON (RFC 8259) more strictly than `JSON.parse`: a name twice in an object is refused, and so is a number that
- * would lose digits, since two different values would become the same one. Throws `Unreadable`. Linear time.
+ * Parses JSON (RFC 8259) more strictly than `JSON.parse`. Rejects duplicate member names, and numbers that would lose
+ * digits, since two different values could then compare equal. Takes linear time. Throws `Unreadable`.
  *
- * @param long names of members whose numbers may be that long: they are kept whole, as a `literal`
- * @param beginsRow whether more values may follow this first one, as in JSON Lines
+ * @param long names of members whose numbers may exceed a double's precision; such numbers are kept as a `literal`
+ * @param beginsRow given the first value, returns whether more objects may follow, as in JSON Lines
  */
 export function readJson(text: string, long: ReadonlySet<string>, beginsRow?: (first: Json) => boolean): JsonText {
   const scanner: Scanner = new Scanner(text)
@@ -58,7 +58,7 @@ export function readJson(text: string, long: ReadonlySet<string>, beginsRow?: (f
   const number = (mayBeLong: boolean): Json => {
     const from = scanner.at
     const digits = scanner.take(/-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?(?:[eE][+-]?[0-9]+)?/y)
-    // What is glued to a number, as in 01 or 1x, belongs to it.
+    // Reject a number with trailing characters, such as 01 or 1x, as one token.
     if (digits === '' || scanner.take(/[\w.+-]/y) !== '') scanner.expected('a JSON value', from)
     const value = Number(digits)
     if (!Number.isFinite(value)) throw new Unreadable(`${quoted(digits)} is too large for a number`, from)
@@ -101,7 +101,7 @@ export function readJson(text: string, long: ReadonlySet<string>, beginsRow?: (f
             if (scanner.skip('}')) break
             if (!scanner.skip(',')) scanner.expected('a comma or a closing brace')
           }
-        // Unlike assignment, this takes "__proto__" for a name like any other.
+        // Unlike assignment, `Object.fromEntries` treats "__proto__" as an ordinary name.
         const object = Object.fromEntries(members)
         places.set(object, from)
         return object
@@ -135,6 +135,6 @@ export function readJson(text: string, long: ReadonlySet<string>, beginsRow?: (f
   }
 }
 
-/** The digits of a number that `readJson` read, long or not; null for any other value. */
+/** Returns the text of a number that `readJson` parsed, even one kept as a `literal`. Null for other values. */
 export const digitsOf = (value: Json | undefined): string | null =>
   typeof value === 'number' ? String(value) : literalText(value)

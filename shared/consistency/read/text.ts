@@ -1,6 +1,6 @@
 /**
- * A text that is no history: what was found and what was expected, and at which character, or null when it is about the
- * whole text.
+ * A parse error. The message says what was expected and what was found. `at` is the character offset, or null if the
+ * error concerns the whole input.
  */
 export class Unreadable extends Error {
   override name = 'Unreadable'
@@ -11,7 +11,7 @@ export class Unreadable extends Error {
   }
 }
 
-/** What `read` returns, or the `Unreadable` that it throws. */
+/** Calls `read` and returns its result, or the `Unreadable` that it throws. Other errors propagate. */
 export function attempt<T>(read: () => T): T | Unreadable {
   try {
     return read()
@@ -21,21 +21,26 @@ export function attempt<T>(read: () => T): T | Unreadable {
   }
 }
 
-/** Deepest nesting of values that is read. A history needs five levels; a hostile text must not exhaust the stack. */
+/** Maximum nesting depth, so that hostile input cannot overflow the stack. A history needs five levels. */
 export const NESTING_MAX = 100
-/** Characters of a text that a refusal quotes. */
+/** Maximum number of input characters quoted in an error message. */
 const QUOTED_MAX = 40
 
-/** A text cut short for a sentence, with no character that moves a cursor or turns the direction of writing. */
+/**
+ * Truncates input for an error message, and replaces control and formatting characters (such as bidirectional
+ * overrides) with `?`.
+ */
 export function quoted(text: string): string {
   const plain = text.slice(0, QUOTED_MAX).replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]+/gu, '?')
   return text.length > QUOTED_MAX ? `${plain}...` : plain
 }
 
-/** Characters below U+0020 but blanks and ends of lines: what no text has, and what JSON forbids within one. */
+/**
+ * Control characters below U+0020, except whitespace. They indicate a binary file, and JSON forbids them in strings.
+ */
 export const CONTROL = /(?![\u007f-\u009f\t\n\r\f\v])\p{Cc}/u
 
-/** Reads a text from left to right. JSON and EDN are read with it. */
+/** A cursor over the input, shared by the JSON and EDN parsers. */
 export class Scanner {
   readonly text: string
   at = 0
@@ -43,17 +48,17 @@ export class Scanner {
     this.text = text
   }
 
-  /** The next character, or an empty string at the end. */
+  /** Returns the next character without consuming it, or an empty string at the end. */
   peek(): string {
     return this.text.charAt(this.at)
   }
 
-  /** Whether a bracket closes here. */
+  /** Returns whether the next character is a closing bracket. */
   closes(): boolean {
     return this.peek() !== '' && ')]}'.includes(this.peek())
   }
 
-  /** What matches here, and steps over it; an empty string for nothing. `pattern` must be sticky. */
+  /** Consumes and returns the match at the cursor, or returns an empty string. `pattern` must be sticky. */
   take(pattern: RegExp): string {
     pattern.lastIndex = this.at
     const [found = ''] = pattern.exec(this.text) ?? []
@@ -61,14 +66,14 @@ export class Scanner {
     return found
   }
 
-  /** Steps over one character if it is this one. */
+  /** Consumes the next character if it equals `character`, and returns whether it did. */
   skip(character: string): boolean {
     if (this.peek() !== character) return false
     this.at++
     return true
   }
 
-  /** Throws `Unreadable`: what should have stood here. */
+  /** Throws `Unreadable`, naming what was expected and the token found at offset `at`. */
   expected(what: string, at = this.at): never {
     this.at = at
     const found = this.take(/[^\s,;"()[\]{}]+|[^]/uy)
@@ -76,8 +81,8 @@ export class Scanner {
   }
 
   /**
-   * A text in double quotes; the first of them is the next character. `escape` reads what follows a backslash. Long
-   * runs without escapes are taken at once, since texts of strangers may have megabytes of them.
+   * Parses a double-quoted string. The cursor must be on the opening quote. `escape` parses what follows a backslash.
+   * Runs without escapes are consumed in one step, because untrusted input may contain megabytes of them.
    */
   string(escape: () => string): string {
     const from = this.at++
@@ -90,7 +95,7 @@ export class Scanner {
     }
   }
 
-  /** Four hexadecimal digits after `\u`. */
+  /** Parses the four hexadecimal digits after `\u`. */
   codeUnit(): string {
     const digits = this.take(/[0-9a-fA-F]{4}/y)
     if (digits === '') this.expected('four hexadecimal digits after \\u')
@@ -98,13 +103,13 @@ export class Scanner {
   }
 }
 
-/** Lines of a text, for refusals and witnesses. Built once, asked in logarithmic time. */
+/** Maps character offsets to line numbers, for errors and witnesses. A lookup takes logarithmic time. */
 export class Lines {
   private readonly starts: number[] = [0]
   constructor(text: string) {
     for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) this.starts.push(at + 1)
   }
-  /** The number, from 1, of the line on which this character stands. */
+  /** Returns the 1-based number of the line that contains offset `at`. */
   of(at: number): number {
     let low = 0
     let high = this.starts.length

@@ -2,7 +2,7 @@ import type { Json } from '../../sim/model/json.ts'
 import { literalText } from '../json.ts'
 import { Unreadable } from './text.ts'
 
-/** What Jepsen's workloads call a transaction, and its steps. */
+/** The operation names that Jepsen's workloads use for transactions. */
 const NAMES: readonly unknown[] = ['txn', 'transfer']
 const STEP = /^:?(?:r|w|append)$/
 
@@ -13,8 +13,8 @@ function isStep(step: Json): boolean {
 }
 
 /**
- * Throws `Unreadable` if an operation is a transaction: by its name, or by a value such as `[[:r :x nil] [:w :y 1]]`,
- * which Elle takes under any name or none. As the value of a register it would get a verdict that means nothing.
+ * Throws `Unreadable` if an operation is a transaction, judging by its name or by a value such as `[[:r :x nil] [:w :y
+ * 1]]`, which Elle accepts under any name or none. Treating that as a register value would give a meaningless verdict.
  */
 export function refuseTransaction(f: Json | undefined, value: Json | undefined, at: number | null): void {
   if (NAMES.includes(f) || (Array.isArray(value) && value.length > 0 && value.every(isStep)))

@@ -1,10 +1,11 @@
 import { finish, mix } from '../../sim/engine/hash.ts'
 
-/** Words of memory that a search may use: 256 MB. Beyond it the search says unknown. */
+/** Memory limit for the stored configurations, in 32-bit words (256 MB). Above it the verdict is `unknown`. */
 const WORDS_MAX = 1 << 26
 
 /**
- * The configurations that a search has met, rows of as many words each. Compared exactly: a hash only finds the place.
+ * The set of configurations that a search has visited: an open-addressing hash set of fixed-width rows. Rows are
+ * compared in full, so a hash collision cannot cause a wrong verdict.
  */
 export class Configurations {
   private readonly width: number
@@ -17,7 +18,9 @@ export class Configurations {
     this.rows = new Int32Array(width * 64)
   }
 
-  /** `new` if no equal row was met before, `full` if there is no more room. The row may change afterwards. */
+  /**
+   * Adds a copy of `row`. Returns `known` if an equal row is present, `full` at the memory limit, and otherwise `new`.
+   */
   meet(row: Int32Array): 'new' | 'known' | 'full' {
     const { width } = this
     let slot = this.slotOf(row, 0)

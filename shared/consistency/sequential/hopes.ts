@@ -1,3 +1,7 @@
+// Lookahead tables for pruning the sequential consistency search. For each read, they list the writes that could
+// produce its result. The search abandons a branch when neither the current state nor any remaining write can satisfy a
+// client's next read.
+
 import type { Json } from '../../sim/model/json.ts'
 import { grouped } from '../grouped.ts'
 import type { Operation } from '../history.ts'
@@ -6,14 +10,14 @@ import { Numbering } from '../linearizable/numbering.ts'
 import type { Plan } from './plan.ts'
 
 /**
- * Which operations can lead to a value: of each client the places in its order of answered ones, rising, and groups of
- * unanswered ones.
+ * The operations that can produce a value. `answered`: the completed ones, as ascending positions in each client's
+ * program order. `groups`: the indexes of groups of indeterminate ones.
  */
 interface Makers {
   answered: readonly { client: number; places: readonly number[] }[]
   groups: readonly number[]
 }
-/** A read of one client: where it stands in the client's order, what it read, and what can lead to that. */
+/** A read: its position in its client's program order, its result, and the operations that can produce that result. */
 export interface Hope {
   place: number
   result: Json
@@ -21,28 +25,28 @@ export interface Hope {
 }
 
 /**
- * For each partition, its reads by client, each client's in its order; null for partitions of other operations than
- * reads and writes of values.
+ * For each partition of the history, the reads of each client in program order. Null if the partition is not pruned,
+ * because it has unsupported operations or exceeds `PAIRS_MAX`.
  */
 export type Hopes = readonly (readonly { client: number; reads: readonly Hope[] }[] | null)[]
 
 const READS: readonly string[] = ['read', 'get']
 const KNOWN: readonly string[] = [...READS, 'write', 'put', 'append', 'cas']
 
-/** Whether what is held is, or by appends may become, what was read. */
+/** Returns whether the state `held` equals `result` or, if the partition has appends (`grows`), is a prefix of it. */
 export const mayBecome = (held: Json, result: Json, grows: boolean): boolean =>
   grows ? typeof held === 'string' && typeof result === 'string' && result.startsWith(held) : sameJson(held, result)
 
 /**
- * Whether an operation leaves, whatever was held before, something that may become what was read. Appends do not: they
- * need a beginning that others left.
+ * Returns whether an operation overwrites the state with a value that can become `result`. Appends do not count,
+ * because they need a prefix that another operation wrote.
  */
 function leads({ f, arg }: Operation, result: Json, grows: boolean): boolean {
   if (f === 'write' || f === 'put') return mayBecome(arg, result, grows)
   return f === 'cas' && mayBecome((arg as readonly Json[])[1]!, result, grows)
 }
 
-/** Which partitions grow by appends. */
+/** Returns, for each partition, whether it has appends. */
 export const growing = ({ clients, groups, kinds, partitions }: Plan): readonly boolean[] => {
   const grows = Array.from({ length: partitions }, () => false)
   for (const { kind, partition } of [...clients.flat(), ...groups])
@@ -51,12 +55,12 @@ export const growing = ({ clients, groups, kinds, partitions }: Plan): readonly 
 }
 
 /**
- * Beyond so many pairs of values read and written in a partition its reads are not looked at beforehand: that only
- * saves time where it is short.
+ * Limit on distinct values read times writes in one partition. Above it no table is built, because the table only saves
+ * time if it is cheap to compute.
  */
 const PAIRS_MAX = 1_000_000
 
-/** The first of items, in the order of their places, that is not before `place`; undefined if there is none. */
+/** Returns the first item whose position is at least `place`, or undefined. `items` must be sorted by position. */
 export function firstFrom<T>(items: readonly T[], placeOf: (item: T) => number, place: number): T | undefined {
   let low = 0
   let high = items.length
@@ -69,8 +73,8 @@ export function firstFrom<T>(items: readonly T[], placeOf: (item: T) => number, 
 }
 
 /**
- * What each read of a register or of a text hopes for. Time: different values read times writes of each partition, up
- * to a limit.
+ * Builds the lookahead tables for reads of registers and strings. Takes O(distinct values read × writes) per partition,
+ * up to `PAIRS_MAX`.
  */
 export function hopesOf(plan: Plan): Hopes {
   const { clients, groups, kinds, partitions } = plan

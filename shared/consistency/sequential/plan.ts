@@ -2,19 +2,19 @@ import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 
 /**
- * Answered operations of one client in its order, as numbers; and for each how many unanswered operations of each group
- * may happen from there on.
+ * A history prepared for the sequential consistency search. Clients, partitions (independent objects) and kinds of
+ * operation are numbered from 0.
  */
 export interface Plan {
-  /** One operation of each kind: those with the same `f`, `arg` and `result`. */
+  /** One representative of each kind. Operations are of the same kind if they have the same `f`, `arg` and `result`. */
   kinds: readonly Operation[]
-  /** How many partitions there are. */
+  /** The number of partitions. */
   partitions: number
-  /** For each client its answered operations, in its order. */
+  /** The completed operations of each client, in program order. */
   clients: readonly (readonly Planned[])[]
   /**
-   * Unanswered operations that are alike: of one kind and one partition. Which of them happens is all one, so only
-   * their number counts.
+   * The indeterminate (`info`) operations, grouped by kind and partition. The members of a group are interchangeable,
+   * so the search only counts how many have taken effect.
    */
   groups: readonly Group[]
 }
@@ -27,17 +27,14 @@ export interface Planned {
   operation: Operation
 }
 
-/** `after`: for each of its operations which client asked for it, and how many answers that one had had. */
+/** `after` has one entry per operation: its client, and how many operations that client had completed before it. */
 interface Group {
   kind: number
   partition: number
   after: readonly { client: number; answers: number }[]
 }
 
-/**
- * What a search needs to know of a history, in any order. Failed operations, and unanswered ones that change nothing,
- * are left out.
- */
+/** Builds the search plan from operations in any order. Omits failed operations and indeterminate read-only ones. */
 export function planOf(model: Model, operations: readonly Operation[]): Plan {
   const kinds: Operation[] = []
   const kindNumbers = new Map<string, number>()

@@ -10,22 +10,22 @@ import { planOf } from './plan.ts'
 import type { Plan, Planned } from './plan.ts'
 
 /**
- * Whether some order of all operations, of all partitions together, explains all answers and keeps each client's own
- * order (Lamport, "How to make a multiprocessor computer that correctly executes multiprocess programs", 1979).
- * `operations`: in any order. An unanswered one comes after what its client had answered before, and before nothing, or
- * does not happen. `unknown` when the meter or memory runs out, and never otherwise.
+ * Checks whether one total order of all operations, across all partitions, explains every result and respects each
+ * client's program order (Lamport, "How to make a multiprocessor computer that correctly executes multiprocess
+ * programs", 1979). `operations` may be in any order. An indeterminate operation takes effect at any point after its
+ * client's earlier completed operations, or never. Returns `unknown` only if the budget or memory runs out.
  *
- * Tries what may come next and goes back where it fails. Exponential in the number of clients at worst (the problem is
- * NP-complete: Gibbons and Korach, "Testing shared memories", 1997); whoever answered first is tried first, so that a
- * history that is linearizable, or nearly, is soon found fine.
+ * The backtracking search is exponential in the number of clients at worst; the problem is NP-complete (Gibbons and
+ * Korach, "Testing shared memories", 1997). Operations are tried in order of response, so a history that is
+ * linearizable, or nearly so, is accepted quickly.
  */
 export function isSequential(model: Model, operations: readonly Operation[], meter: Meter): Outcome {
   return new Search(model, planOf(model, operations), meter).run()
 }
 
 /**
- * What one step did, to be undone. `choice`: a client, or after all clients a group of unanswered operations; `before`:
- * the state of its partition.
+ * The undo record of one step. `choice` is the index of a client or, after all clients, of a group of indeterminate
+ * operations. `before` is the previous state of the partition.
  */
 interface Taken {
   choice: number
@@ -34,15 +34,17 @@ interface Taken {
 }
 
 /**
- * One configuration on the way: what led to it, which operations that change nothing were taken on arrival, and what is
- * left to try.
+ * A frame of the search stack. `led` is the step that reached this configuration, `still` lists the client of each
+ * read-only operation applied on arrival, and `choices` from index `next` on remain to be tried.
  */
 interface Frame {
   led: Taken | null
   still: readonly number[]
   choices: readonly number[]
   next: number
-  /** If an unanswered operation led here and has made no difference yet: what its partition was before. */
+  /**
+   * The step that led here, if it is an indeterminate operation that has not yet affected another operation (rule 2).
+   */
   owes: Taken | null
 }
 
@@ -50,40 +52,46 @@ const placeOfHope = ({ place }: Hope): number => place
 const itself = (place: number): number => place
 
 /**
- * A configuration is how far each client is, how many unanswered operations of each group were used, and the state of
- * each partition.
+ * Depth-first search over configurations. A configuration consists of each client's progress, the number of
+ * indeterminate operations used from each group, and the state of each partition.
  *
- * Not every way is tried:
- * 1. An operation that changes no state and fits goes at once: whatever comes before it in a completion can as well
- *    come after it.
- * 2. After an unanswered operation comes one of its partition for which it made a difference. The operation then owes
- *    none any more.
- * 3. A configuration met before is not looked at again.
- * 4. Nothing can come of a configuration in which a client reads next what is not held, cannot grow from it, and is
- *    written by none that is still to come.
+ * Four rules prune the search.
  *
- * Why none is missed: let some met configurations have completions. Take those with the shortest, of these those with
- * most unanswered operations in it, of these the one met first, R. If R owes nothing, its next step is tried, and leads
- * to a shorter completion: it was not R. If R owes, the way to it is from a configuration B, which owes nothing, by
- * unanswered operations I1 to Im of one partition, each of which made a difference for the next. Say that rule 2 left
- * out R's next step X. If X is of that partition, then Im made no difference for it, and the configuration before R has
- * the same completion and was met earlier. If X is of another, B could as well take X (and, if X is unanswered, what X
- * makes a difference for; if that is nothing, X can be left out) and then I1 to Im. So the configuration that this has
- * led to before Im has a completion that is no longer, with Im in it, or a shorter one. In each case it was not R.
+ * Rule 1: A read-only operation that is legal in the current state is applied at once. Any operation that precedes it
+ * in a completion could equally follow it.
+ *
+ * Rule 2: An indeterminate operation must be followed by an operation on the same partition whose outcome it affects.
+ * Until then the configuration has an obligation (`owes`).
+ *
+ * Rule 3: A visited configuration is not explored again.
+ *
+ * Rule 4: A configuration is abandoned if a client's next read of a partition does not match the state, cannot match it
+ * after appends, and cannot be satisfied by any remaining write.
+ *
+ * Proof that no solution is missed: suppose that the search fails although some visited configurations have
+ * completions. Among those with the shortest completion, take those whose completion has the most indeterminate
+ * operations, and let R be the first visited. If R has no obligation, its next step is tried and reaches a
+ * configuration with a shorter completion, a contradiction. Otherwise R was reached from a configuration B without an
+ * obligation, by indeterminate operations I1 to Im on one partition, each of which affected the next. Suppose that rule
+ * 2 excluded R's next step X. If X is on the same partition, Im did not affect it, so R's predecessor has the same
+ * completion and was visited earlier. If X is on another partition, B could take X first and then I1 to Im. (An
+ * indeterminate X is taken together with the operation that it affects, or omitted if there is none.) The configuration
+ * reached that way just before Im has either a shorter completion, or one of equal length that also contains Im. Each
+ * case contradicts the choice of R.
  */
 class Search {
   private readonly plan: Plan
   private readonly meter: Meter
   private readonly states: States
   private readonly met: Configurations
-  /** The configuration: a word for each client, each group, and each partition. */
+  /** The current configuration: one word for each client, then each group, then each partition. */
   private readonly row: Int32Array
   private readonly hopes: Hopes
   private readonly grows: readonly boolean[]
   private readonly firstGroup: number
   private readonly firstState: number
   private left: number
-  /** Steps of the budget for one choice: it looks at each word of the configuration. */
+  /** The budget cost of one choice, which reads every word of the configuration. */
   private readonly stepsEach: number
 
   constructor(model: Model, plan: Plan, meter: Meter) {
@@ -130,7 +138,8 @@ class Search {
   }
 
   /**
-   * Takes a step if it fits. `owes`: the step of an unanswered operation for which this one has to show a difference.
+   * Applies a choice. Returns its undo record, or null if the step is illegal or pruned. `owes` is the preceding
+   * indeterminate operation, which must affect this one (rule 2).
    */
   private take(choice: number, owes: Taken | null): Taken | null {
     const operation = choice < this.firstGroup ? this.nextOf(choice)! : this.plan.groups[choice - this.firstGroup]!
@@ -152,7 +161,7 @@ class Search {
     return { choice, partition, before }
   }
 
-  /** Whether some client can never read what it reads next. */
+  /** Returns whether some client's next read of the partition can no longer be satisfied (rule 4). */
   private isHopeless(partition: number, state: number): boolean {
     const held = this.states.at(state)
     const grows = this.grows[partition]!
@@ -162,7 +171,7 @@ class Search {
         return (
           next !== undefined &&
           !mayBecome(held, next.result, grows) &&
-          // What this client writes only later does not help.
+          // A write by the same client counts only if it precedes the read.
           !next.makers.answered.some(maker => {
             const still =
               maker.client === client ? firstFrom(maker.places, itself, this.row[client]!) : maker.places.at(-1)
@@ -176,14 +185,14 @@ class Search {
     )
   }
 
-  /** Takes what changes nothing and fits, and lists what may come next. */
+  /** Applies all legal read-only operations (rule 1) and returns the frame for the resulting configuration. */
   private arrive(led: Taken | null): Frame {
     const still: number[] = []
     let owes = led !== null && led.choice >= this.firstGroup ? led : null
     for (let client = 0; client < this.firstGroup; client++) {
       for (let one = this.nextOf(client); one?.pure === true; one = this.nextOf(client)) {
         if (this.states.after(this.row[this.firstState + one.partition]!, one.kind) === IMPOSSIBLE) break
-        // It did not fit before the unanswered operation, or it would have been taken then.
+        // The indeterminate operation enabled this read; otherwise rule 1 would have applied the read earlier.
         if (one.partition === owes?.partition) owes = null
         this.row[client]!++
         this.left--
@@ -193,7 +202,10 @@ class Search {
     return { led, still, choices: this.choices(), next: 0, owes }
   }
 
-  /** Clients with something to do, whose answer came first first; then groups of which one more may happen. */
+  /**
+   * Returns the clients that have operations left, earliest response first, then the groups that can supply another
+   * indeterminate operation.
+   */
   private choices(): number[] {
     const clients: number[] = []
     for (let client = 0; client < this.firstGroup; client++) if (this.nextOf(client) !== undefined) clients.push(client)

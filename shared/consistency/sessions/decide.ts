@@ -9,12 +9,12 @@ import { Meter } from '../verdict.ts'
 import { allEdges, fewEdges, hasCircle, shortestCircle, withoutGates } from './edges.ts'
 import type { Guarantee, Sessions, VersionEdge } from './edges.ts'
 
-/** Steps to list edges, and to find a short circle of them once it is known that there is one. */
+/** Step budget for listing all edges, and again for finding a short cycle, once a cycle is known to exist. */
 const STEPS_CIRCLE = 500_000
 
 /**
- * What is wrong with the accesses to one object: a read of what nobody wrote, a circle of versions, or that each way to
- * tell equal values apart ends in one.
+ * A violation on one object: a read of a value that was never written, a cycle of versions, or `no-assignment` if
+ * values repeat and every possible reads-from relation has a cycle.
  */
 export type SessionBreak =
   | { kind: 'thin-air'; read: number }
@@ -27,8 +27,9 @@ export type SessionVerdict =
   | { verdict: 'violated'; registers: Registers; found: SessionBreak }
 
 /**
- * Whether some order of the versions of one object, the initial one first, keeps the chosen guarantees. Where all
- * written values differ that is one look for a circle; else a search over what each read may have read.
+ * Checks whether some order of one object's versions, starting with the initial one, satisfies the chosen session
+ * guarantees. If all written values are distinct, this is a single cycle test. Otherwise it searches the possible
+ * reads-from relations, and returns `unknown` if the budget runs out.
  */
 export function decideSessions(
   operations: readonly Operation[],

@@ -1,16 +1,20 @@
+// The constraint graph for session guarantees on one object. Its vertices are versions, each identified by the write
+// that created it, or `INITIAL`. Two operations in the same session add an edge between their versions if a chosen
+// guarantee applies to them. The guarantees hold if the graph is acyclic and no edge leads to the initial version.
+
 import { grouped } from '../grouped.ts'
 import { INITIAL, OPEN, isRead } from '../registers.ts'
 import type { Registers } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
 import type { Meter } from '../verdict.ts'
 
-/** The four guarantees of Terry and others, "Session guarantees for weakly consistent replicated data" (1994). */
+/** The four guarantees of Terry et al., "Session guarantees for weakly consistent replicated data" (1994). */
 export const GUARANTEES = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'] as const
 export type Guarantee = (typeof GUARANTEES)[number]
 
 /**
- * One version of an object comes before another, as two operations of one session, `first` before `second`, show. A
- * version is the write that made it, or `INITIAL`.
+ * A constraint that version `from` precedes version `to`. It follows from `guarantee` and two operations of one
+ * session, `first` and then `second`.
  */
 export interface VersionEdge {
   from: number
@@ -24,8 +28,8 @@ const guaranteeOf = (first: boolean, second: boolean): Guarantee =>
   first ? (second ? 'monotonic-reads' : 'writes-follow-reads') : second ? 'read-your-writes' : 'monotonic-writes'
 
 /**
- * What is known of one object: its accesses, and for each client those to it in its order, unanswered writes among
- * them: these come after what was answered before, and nothing comes after them.
+ * The accesses to one object. `each` lists every client's accesses in program order. It includes indeterminate writes,
+ * which follow the client's earlier completed accesses but precede nothing.
  */
 export interface Sessions {
   registers: Registers
@@ -33,8 +37,8 @@ export interface Sessions {
 }
 
 /**
- * What the chosen guarantees say of the order of the versions of one object, each pair of versions of a session once.
- * Quadratic; when the meter is spent some are missing.
+ * Returns every edge that the chosen guarantees imply, once per session and pair of versions. Takes quadratic time. The
+ * result is incomplete if the budget runs out.
  */
 export function allEdges(
   { registers: { operations }, each }: Sessions,
@@ -53,8 +57,8 @@ export function allEdges(
         const from = versionOf(operations, readsFrom, first)
         const guarantee = guaranteeOf(isRead(operations[first]!), isRead(operations[second]!))
         if (from === OPEN || !chosen.has(guarantee) || operations[first]!.status !== 'ok') continue
-        // To read the same version again is no news. But a write never comes before itself: who read what it writes
-        // only later is on a circle of one edge.
+        // Rereading a version adds no constraint. A write cannot precede itself, though: a client that reads a value
+        // before writing it produces a self-loop.
         if ((from === to && isRead(operations[second]!)) || told.get(from)?.has(to) === true) continue
         if (!told.has(from)) told.set(from, new Set())
         told.get(from)!.add(to)
@@ -69,10 +73,12 @@ const versionOf = (operations: Registers['operations'], readsFrom: ReadsFrom, at
   isRead(operations[at]!) ? readsFrom[at]! : at
 
 /**
- * As few edges from which all the others follow, so that there is a circle of these exactly when there is one of all:
- * linear, but for reads of own writes that were overwritten long before. Where a guarantee chains, the latest read
- * stands for all before it, or the latest write. Where it does not, a gate does: a node numbered from
- * `registers.operations.length` on, which comes after all reads, or all writes, of a session so far.
+ * Returns a sparse edge set that has a cycle if and only if `allEdges` has one. Takes linear time, except when a client
+ * reads its own writes long after overwriting them.
+ *
+ * If the chosen guarantees order a session's reads (or writes) among themselves, the latest one represents all earlier
+ * ones. Otherwise a gate does: an auxiliary vertex, numbered from `registers.operations.length`, that follows all reads
+ * (or writes) of the session so far.
  */
 export function fewEdges(
   { registers: { operations }, each }: Sessions,
@@ -106,7 +112,8 @@ export function fewEdges(
         if (chosen.has('monotonic-reads') && lastRead !== OPEN && readsFrom[lastRead] !== version)
           add(readsFrom[lastRead]!, version, lastRead, at)
         if (chosen.has('read-your-writes') && lastWrite !== undefined) {
-          // The latest write is enough where writes chain, and for the initial value, which comes before each.
+          // The latest write suffices if writes are already ordered, or if the initial value was read, which precedes
+          // all writes.
           if (chosen.has('monotonic-writes') || version === INITIAL) {
             if (lastWrite !== version) add(lastWrite, version, lastWrite, at)
           } else {
@@ -145,7 +152,7 @@ export function fewEdges(
   return edges
 }
 
-/** The same circle without gates: what leads through some says one thing of two versions. */
+/** Removes the auxiliary gate vertices from a cycle, merging each path through gates into one edge between versions. */
 export function withoutGates({ registers: { operations } }: Sessions, circle: readonly VersionEdge[]): VersionEdge[] {
   const start = circle.findIndex(({ from }) => from < operations.length)
   const edges: VersionEdge[] = []
@@ -165,14 +172,14 @@ export function withoutGates({ registers: { operations } }: Sessions, circle: re
 }
 
 /**
- * For each version on a circle, or between two, the edges to others of these. Empty if all edges fit one order of
- * versions. Linear.
+ * Returns the subgraph of versions that lie on a cycle or between two cycles, as outgoing edges by version. It is empty
+ * if the graph is acyclic. Takes linear time.
  */
 function circling(edges: readonly VersionEdge[]): Map<number, VersionEdge[]> {
   const out = grouped(edges, ({ from }) => from)
   const into = grouped(edges, ({ to }) => to)
   const gone = new Set<number>()
-  // Those that nothing comes before are on no circle, and so on; and so those that come before nothing.
+  // Repeatedly remove vertices without predecessors, then those without successors: neither can be on a cycle.
   for (const [next, back, end] of [
     [out, into, 'to'],
     [into, out, 'from'],
@@ -206,20 +213,20 @@ const alone = (edges: readonly VersionEdge[]): VersionEdge | undefined =>
   edges.find(({ from, to }) => to === INITIAL && from !== INITIAL) ?? edges.find(({ from, to }) => from === to)
 
 /**
- * Whether edges do not fit one order of versions with the initial one first. One edge to the initial version is a
- * circle by itself. Linear.
+ * Returns whether the edges contain a cycle. An edge to the initial version counts as one, because that version
+ * precedes all others. Takes linear time.
  */
 export const hasCircle = (edges: readonly VersionEdge[]): boolean =>
   alone(edges) !== undefined || circling(edges).size > 0
 
-/** The shortest circle of edges, or when the meter is spent the shortest found by then; null if there is none. */
+/** Returns the shortest cycle, or null if there is none. If the budget runs out, returns the shortest found so far. */
 export function shortestCircle(edges: readonly VersionEdge[], meter: Meter): VersionEdge[] | null {
   const self = alone(edges)
   if (self !== undefined) return [self]
   const out = circling(edges)
   const [first] = out.keys()
   if (first === undefined) return null
-  // From each version left an edge leads to another: whoever follows them comes round.
+  // Every remaining version has an outgoing edge, so following edges must eventually close a cycle.
   const way: VersionEdge[] = []
   const placeOf = new Map<number, number>()
   let version = first
@@ -235,7 +242,7 @@ export function shortestCircle(edges: readonly VersionEdge[], meter: Meter): Ver
   return best
 }
 
-/** The shortest circle through a version of at most `most` edges, or null. */
+/** Returns the shortest cycle through `start` with at most `most` edges, or null. */
 function circleThrough(
   start: number,
   out: ReadonlyMap<number, readonly VersionEdge[]>,

@@ -7,7 +7,10 @@ import type { VersionEdge } from './edges.ts'
 
 const named = (guarantee: VersionEdge['guarantee']): string => guarantee.replaceAll('-', ' ')
 
-/** A sentence that is true of these accesses alone. */
+/**
+ * Describes a violation in a sentence that depends only on the given accesses. `promised` is the name of the violated
+ * guarantee, as it appears in the sentence.
+ */
 export function tellSessions({ operations }: Registers, found: SessionBreak, promised: string): string {
   const at = (access: number) => operations[access]!
   const value = (access: number): string => tellValue(at(access))

@@ -3,7 +3,7 @@ import type { Fault } from '../../sim/model/fault.ts'
 import { includes, inWords, lasting, someNodes, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
-/** A clock bump: the clock jumps, and stays so. */
+/** A single jump of a node's clock. The offset remains after the fault ends. */
 export const clockBump = {
   title: 'Bump a clock',
   sentence: params =>

@@ -2,7 +2,7 @@ import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { includes, inWords, lasting, someNodes, whole } from '../common.ts'
 
-/** Clock drift: the clock runs too fast or too slow. What it gained or lost it keeps. */
+/** A clock that runs fast or slow. The accumulated offset remains after the fault ends. */
 export const clockDrift = {
   title: 'Let a clock drift',
   sentence: params =>

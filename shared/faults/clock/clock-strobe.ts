@@ -3,7 +3,7 @@ import type { Fault } from '../../sim/model/fault.ts'
 import { includes, inWords, lasting, someNodes, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
-/** A clock strobe: the clock jumps ahead and back again, over and over. */
+/** A clock that jumps ahead and back periodically. */
 export const clockStrobe = {
   title: 'Strobe a clock',
   sentence: params =>

@@ -1,7 +1,7 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import { invalid, inWords, includes, lasting } from '../common.ts'
 
-/** A bridge: two sides that cannot reach each other, and one node that reaches both. */
+/** A partial partition: two sides cannot reach each other, but one node reaches both. */
 export const bridge = {
   title: 'Bridge',
   sentence: params => `Only ${String(params['bridge'])} connects ${inWords(params['side'])} with the rest.`,

@@ -6,8 +6,8 @@ const CAUGHT = 'caught by a checksum'
 const THROUGH = 'let through'
 
 /**
- * Corruption: some copies are damaged. A checksum shows it and they are thrown away, or the mission allows lies and
- * they arrive as other messages.
+ * Message corruption. Either a checksum detects the damage and the message is discarded, or, in missions that allow it,
+ * the message is delivered with altered content.
  */
 export const corrupt = {
   title: 'Corrupt messages',

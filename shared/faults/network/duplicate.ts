@@ -2,7 +2,7 @@ import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../common.ts'
 
-/** Duplication: some messages arrive twice, each copy with a travel time of its own. */
+/** Duplication: some messages are delivered twice, each time with an independent latency. */
 export const duplicate = {
   title: 'Duplicate messages',
   sentence: params => `Of the messages ${wayInWords(params)}, ${whole(params, 'share')}% arrive twice.`,

@@ -3,7 +3,7 @@ import type { Fault } from '../../sim/model/fault.ts'
 import { inWords, includes, lasting, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
-/** A flapping cut: it opens and closes, over and over. */
+/** A partition that heals and returns periodically. */
 export const flapping = {
   title: 'Flapping cut',
   sentence: params =>

@@ -1,7 +1,7 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import { between, everyLink, lasting, leadersWords, names, wayInWords } from '../common.ts'
 
-/** A hold: messages are kept back on the link, then all of them arrive at once, in order. Nothing is lost. */
+/** A fault that buffers messages on a link and delivers them all at once, in order, when it ends. */
 export const hold = {
   title: 'Hold, then release',
   sentence: params => `Messages ${wayInWords(params)} are kept back, and all arrive at once when this is over.`,

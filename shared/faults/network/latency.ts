@@ -7,7 +7,10 @@ import { inSeconds } from '../../i18n/format.ts'
 const SHAPES = ['constant', 'uniform', 'normal', 'exponential', 'log-normal', 'pareto'] as const
 type Shape = (typeof SHAPES)[number]
 
-/** The shape of the extra travel time: `spreadMs` on either side of the median, or how far above it 84% stay. */
+/**
+ * Returns the distribution of the extra latency, with median `extraMs`. `spreadMs` is the half-width of a uniform
+ * distribution; for the others it is the distance from the median to the 84th percentile.
+ */
 function shapeOf(params: FaultParams): LatencyShape {
   const medianMs = whole(params, 'extraMs')
   const spreadMs = whole(params, 'spreadMs')
@@ -20,7 +23,7 @@ function shapeOf(params: FaultParams): LatencyShape {
 
 const slow = { extraMs: 2_500, spreadMs: 1_000, share: 100, shape: 'log-normal', correlation: 0 } as const
 
-/** Slow links: extra travel time, one way, for some of the messages. Slow, not dead. */
+/** Extra one-way latency for some or all messages, which can make a live node look dead. */
 export const latency = {
   title: 'Slow links',
   sentence: params =>

@@ -2,7 +2,7 @@ import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { between, everyLink, lasting, leadersWords, names, ppm, wayInWords, whole } from '../common.ts'
 
-/** Lossy links: each message is lost with a fixed share, independently of the others. */
+/** Message loss with a fixed probability, independently for each message. */
 export const loss = {
   title: 'Lossy links',
   sentence: params => `Of the messages ${wayInWords(params)}, ${whole(params, 'share')}% are lost.`,

@@ -1,7 +1,7 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import { between, inWords, lasting, names } from '../common.ts'
 
-/** A one-way cut: some are heard by others but cannot hear them, or the other way round. */
+/** An asymmetric partition: messages are dropped in one direction only. */
 export const oneWay = {
   title: 'Cut one way',
   sentence: params => `Nothing from ${inWords(params['from'])} reaches ${inWords(params['to'])}. The way back is open.`,

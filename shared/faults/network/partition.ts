@@ -1,7 +1,7 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import { inWords, includes, lasting } from '../common.ts'
 
-/** A cut: nothing passes between one side and the rest, either way. */
+/** A symmetric partition between one set of nodes and the rest. */
 export const partition = {
   title: 'Cut the network',
   sentence: params => `Nothing passes between ${inWords(params['side'])} and the rest.`,

@@ -8,8 +8,8 @@ const DROPS = ['newest', 'oldest'] as const
 const intervalMs = (perMinute: number): number => Math.round(MINUTE_MS / perMinute)
 
 /**
- * A narrow link: messages leave one after the other, some wait, and what finds the queue full is dropped. In messages a
- * minute: human clusters send few a second.
+ * A rate limit with a bounded queue per link. When the queue is full, the newest or the oldest message is dropped. The
+ * rate is in messages per minute, because human players send so few.
  */
 export const rate = {
   title: 'Narrow links',

@@ -2,7 +2,7 @@ import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../common.ts'
 
-/** Reordering: some messages wait on arrival until others, sent later on the same link, have passed them. */
+/** Reordering: some messages are held at the receiving end until later messages on the link have overtaken them. */
 export const reorder = {
   title: 'Reorder messages',
   sentence: params =>

@@ -2,7 +2,7 @@ import type { Fault } from '../../sim/model/fault.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { invalid, lasting } from '../common.ts'
 
-/** How many neighbours on each side of the ring make a majority with the node itself. */
+/** Returns how many neighbours a node needs on each side to form a majority with them. */
 const neighbours = (nodes: number): number => Math.ceil((nodes >> 1) / 2)
 
 const distance = (ids: readonly NodeId[], from: NodeId, to: NodeId): number => {
@@ -11,7 +11,8 @@ const distance = (ids: readonly NodeId[], from: NodeId, to: NodeId): number => {
 }
 
 /**
- * A ring of majorities: each node reaches a majority, and no two reach the same one (after Jepsen's `majorities-ring`).
+ * A partial partition in which each node reaches a majority, and no two nodes reach the same one (based on Jepsen's
+ * `majorities-ring`).
  */
 export const ring = {
   title: 'Ring of majorities',

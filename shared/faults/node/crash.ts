@@ -1,7 +1,7 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import { includes, inWords, someNodes } from '../common.ts'
 
-/** A crash: the process dies. Memory and inbox are gone; the machine stays up, so what was written is on the disk. */
+/** A process crash. Memory and inbox are lost. The machine stays up, so even unsynced writes reach the disk. */
 export const crash = {
   title: 'Crash',
   sentence: params => `Crash of ${inWords(params['nodes'])}: memory is lost, the disk is kept.`,
@@ -10,9 +10,9 @@ export const crash = {
     { title: 'Crash the leader', unled: 'Crash one', params: { nodes: ['leader'] } },
     { title: 'Crash a minority', params: { nodes: ['minority'] } },
   ],
-  // As long as a rule may take to notice it: a shorter crash tests none.
+  // Long enough for the rules to detect the crash. A shorter one would not test them.
   durationMsUsual: 30_000,
-  // A crash keeps a student idle: half a minute at most.
+  // Limited because the student is idle while the node is down.
   durationMsMax: 30_000,
   untilHealed: false,
   composes:

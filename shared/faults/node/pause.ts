@@ -3,8 +3,8 @@ import { includes, inWords, someNodes } from '../common.ts'
 import { PAUSE_MS_MAX } from '../../sim/model/limits.ts'
 
 /**
- * A pause, as of a garbage collector or a closed lid: nothing is handled, all that comes queues up, and the node never
- * notices.
+ * A process pause, as from garbage collection or a suspended laptop. The node handles nothing, incoming events are
+ * queued, and the node is not notified of the pause.
  */
 export const pause = {
   title: 'Pause',

@@ -1,7 +1,7 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import { includes, inWords, someNodes } from '../common.ts'
 
-/** A power cut: as a crash, and what was written but not yet synced to the disk is lost too. */
+/** A power failure: a crash that also loses the writes that were not yet synced to disk. */
 export const powerCut = {
   title: 'Crash, last write lost',
   sentence: params =>

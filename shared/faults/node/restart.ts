@@ -1,7 +1,7 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import { includes, inWords, someNodes } from '../common.ts'
 
-/** A restart: a crash that is over before most peers notice. What was in memory is gone all the same. */
+/** A crash that ends before most peers detect it. Memory is still lost. */
 export const restart = {
   title: 'Restart',
   sentence: params => `Restart of ${inWords(params['nodes'])}: memory is lost, the disk is kept.`,

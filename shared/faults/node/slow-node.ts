@@ -4,8 +4,8 @@ import { includes, inWords, lasting, someNodes, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
 /**
- * A slow node: it handles one thing after the other, each takes a while, and the rest waits. Its timers are late by as
- * much.
+ * A slow node. It handles events one at a time, each takes `workMs`, and the rest are queued. Its timers are delayed by
+ * the same amount.
  */
 export const slowNode = {
   title: 'Slow node',

@@ -5,7 +5,7 @@ import type { FaultWordsOf } from './fault-words.ts'
 import { and, inSeconds } from '../../i18n/format.ts'
 
 const nodes = (value: unknown): string => and(Array.isArray(value) ? value.map(String) : [], 'y')
-/** `de A y B a C`, or `entre A y B` where both ends are the same. */
+/** Formats the affected links: `de A y B a C`, or `entre A y B` if both ends are the same. */
 function way(params: FaultParams): string {
   const from = nodes(params['from'])
   const to = nodes(params['to'])
@@ -17,7 +17,7 @@ const ends = { from: 'De', to: 'A' }
 const some = { nodes: 'Nodos' }
 const counted = { messages: 'mensajes' }
 
-/** Every fault in Spanish. */
+/** The Spanish text of every fault. */
 export const spanish: { readonly [F in FaultId]: FaultWordsOf<(typeof faults)[F]> } = {
   partition: {
     title: 'Cortar la red',

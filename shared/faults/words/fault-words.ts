@@ -1,19 +1,19 @@
 import type { Fault, FaultParams, Invalid } from '../../sim/model/fault.ts'
 
-/** What a fault is called and says in another language; the physics stay those of the fault. */
+/** The translated text of a fault. */
 export interface FaultWords {
   title: string
   sentence(params: FaultParams): string
   /** A label for each field. */
   fields: { readonly [name: string]: string }
-  /** A name for each option of its choices. */
+  /** A name for each option of the fault's choice fields. */
   options?: { readonly [option: string]: string }
-  /** Units that are words, by what they are in the fault itself. */
+  /** Translations of the units that are words, keyed by the English unit. */
   units?: { readonly [unit: string]: string }
-  /** Titles of the presets, in their order; with a second one for missions without a leader where the fault has it. */
+  /** The preset titles, in order. A preset with a second title for missions without a leader has a pair. */
   presets: readonly (string | readonly [title: string, unled: string])[]
   composes: string
-  /** What the fault refuses by itself. */
+  /** The fault's own validation errors. */
   invalid?: { readonly [why: string]: string }
 }
 
@@ -26,9 +26,9 @@ type EachNamed<List extends readonly unknown[]> = {
 }
 
 /**
- * The words that this very fault needs, no more and no fewer: a label for each field, a name for each option and
- * preset, a sentence for each that it refuses with. A fault that is not declared with `as const satisfies Fault` does
- * not tell what it needs, and has none that fit.
+ * Exactly the text that fault `F` needs: a label for each field, a name for each option and preset, and a sentence for
+ * each validation error. It is `never` for a fault that is not declared `as const satisfies Fault`, because the names
+ * cannot be inferred.
  */
 export type FaultWordsOf<F extends Fault> = string extends keyof F['fields']
   ? never

@@ -8,9 +8,11 @@ import { trials } from '../common/trials.ts'
 import { seconds } from '../common/words.ts'
 
 /**
- * A node makes an operation, or applies one; who applies it again changes nothing. `after`: operations that came before
- * it though its maker may not know them, such as the one whose answer its customer brings along; names that nobody made
- * are none. `held`: its maker is yet to apply it too.
+ * The creation of an operation at its origin node, or its application at a node. Repeated applications are ignored.
+ *
+ * - `after`: causal dependencies that the origin may not know, such as an operation whose reply the client has seen.
+ *   Names of operations that were never created are ignored.
+ * - `held`: true if the origin has not applied the operation yet either.
  */
 export type Delivery =
   | { change: 'made'; operation: string; node: NodeId; after: readonly string[]; held: boolean }
@@ -29,18 +31,18 @@ interface Made {
   atMs: SimMs
 }
 interface State {
-  /** What each node has made or applied, in order. */
+  /** The operations that each node has created or applied, in order. */
   logs: Table<Known[]>
   applied: Table<Table<true>>
-  /** Of each operation, where it was made, and how long the log of its maker was before. */
+  /** For each operation, its origin and the length of the origin's log before it (`knew`). */
   made: Table<Made>
-  /** How much of the beginning of each maker's log each node has applied: first by node, then by maker. */
+  /** Length of the prefix of each origin's log that a node has applied, by node and then by origin. */
   covered: Table<Table<number>>
 }
 
 const newState = (): State => ({ logs: {}, applied: {}, made: {}, covered: {} })
 
-/** The first operation in the log of the maker that the node has not applied, of those that the maker knew. */
+/** Returns the first operation that precedes `made` in its origin's log and that `node` has not applied, or null. */
 function firstLacking(state: State, node: NodeId, applied: Table<true>, made: Made): Known | null {
   const log = state.logs[made.node] ?? []
   const covered = entryAt(state.covered, node, () => ({}))
@@ -88,15 +90,15 @@ const foldsFor = (deliveries: Shows<Delivery>): Folds<State> =>
     if (isNew || applies) log.push({ operation, fact: fact.n, atMs: fact.atMs })
   })
 
-/** `early`: where each operation would break the claim if it were applied as soon as it comes. */
+/** `early` lists, for each operation, the nodes where applying it immediately would violate the invariant. */
 interface Risks extends State {
   early: Table<NodeId[]>
   tried: number
 }
 
 /**
- * An operation is applied where something of its causal past was still to come when it was made: whoever takes what
- * arrives as it arrives is found out there.
+ * Counts the invariant as exercised when a node applies an operation whose causal past it had not fully applied when
+ * the operation was created. These are the cases in which applying operations in arrival order can go wrong.
  */
 const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
   const lacks = (state: Risks, node: NodeId, made: Made): boolean => {
@@ -121,7 +123,7 @@ const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
             operation,
             others.filter(one => lacks(state, one, made)),
           )
-          // Its maker applies it at once, after what its customer brought along.
+          // The origin applies the operation immediately. That counts if it has explicit or unmet dependencies.
           if (others.length < cluster.nodes.length && (made.after.length > 0 || lacks(state, node, made))) state.tried++
           return
         }
@@ -139,16 +141,15 @@ const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
 }
 
 /**
- * Causal delivery: no operation is applied at a node before one in its causal past (Birman, Schiper and Stephenson,
- * "Lightweight causal and atomic group multicast", 1991). Directly before an operation come all that its maker had made
- * or applied when it made it, and those in `after`; its causal past is these and theirs. Only what comes directly
- * before is looked for, and that is enough: if every node applies that first, then by induction it has applied the
- * whole past.
+ * Checks causal delivery: no node applies an operation before one in its causal past (Birman, Schiper and Stephenson,
+ * "Lightweight causal and atomic group multicast", 1991). An operation's direct predecessors are those that its origin
+ * had created or applied by then, and those in `after`. Only direct predecessors are checked; the rest of the causal
+ * past follows by induction.
  *
- * A node has applied what the maker knew if it has applied the first so many of the maker's log. How many it has is
- * kept for each pair, and only rises: for a cluster of fixed size constant time on average, for a fact and for each
- * name in `after`. An operation once applied counts for ever: a crash undoes none of what happened before. Of what a
- * node lacks of a maker's log only the first is reported, once; the next when it has caught up.
+ * The predecessors at the origin are a prefix of the origin's log. The length of the applied prefix is stored per pair
+ * of nodes and only grows, so for a fixed cluster size the check takes amortized O(1) per fact and per name in `after`.
+ * An applied operation stays applied, even after a crash. Only the first operation that a node lacks from an origin's
+ * log is reported, and only once; the next can be reported after the node has applied it.
  */
 export const causalDelivery = (deliveries: Shows<Delivery>, own: OwnWords = {}): Claim<State> => ({
   words: 'No operation is applied at a node before one in its causal past.',

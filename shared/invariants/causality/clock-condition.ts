@@ -8,10 +8,11 @@ import { trials } from '../common/trials.ts'
 import { seconds } from '../common/words.ts'
 
 /**
- * An event that counts, and the stamp that its node gave it. `name` is its own in the round; of events with one name
- * the first is meant. `after`: names of the events that happened before it directly, beside the one before it at its
- * node: the stamp of the operation that it applies, or the answer that its customer brings along. Names that nobody
- * showed are no edges.
+ * An event with the Lamport timestamp that its node assigned.
+ *
+ * - `name`: identifies the event within the run. If a name repeats, it refers to the first event.
+ * - `after`: the direct predecessors other than the previous event at the same node, such as the creation of the
+ *   operation being applied, or a reply that the client has seen. Unknown names are ignored.
  */
 export interface Stamped {
   name: string
@@ -47,10 +48,10 @@ function edge(first: Mark, second: Mark, judge: Judge): void {
 }
 
 /**
- * Lamport's Clock Condition: if e happened before f, then L(e) < L(f) ("Time, clocks, and the ordering of events",
- * 1978). Only direct edges are compared, and that is enough: happened-before is their transitive closure, and `<` is
- * transitive, so a pair that breaks the condition has an edge that breaks it on every path between them, no later than
- * the pair itself. Constant time for each edge; memory for one mark an event.
+ * Checks Lamport's Clock Condition: if e happened before f, then L(e) < L(f) ("Time, clocks, and the ordering of
+ * events", 1978). Comparing direct edges is sufficient: happened-before is their transitive closure and `<` is
+ * transitive, so every path between a violating pair contains a violating edge, which is detected no later than the
+ * pair would be. O(1) per edge; stores one record per event.
  */
 export const clockCondition = (events: Shows<Stamped>, own: OwnWords = {}): Claim<State> => ({
   words: 'What happened before has the lower Lamport stamp.',
@@ -70,7 +71,7 @@ export const clockCondition = (events: Shows<Stamped>, own: OwnWords = {}): Clai
     state.latest[node] = mark
     if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, mark)
   }),
-  // Something happened before this event: at its node, or where it was told of.
+  // Exercised when an event has a predecessor, at its own node or in `after`.
   trials: trials<{ nodes: Table<true>; named: Table<true> }>({
     init: () => ({ nodes: {}, named: {} }),
     folds: foldsOf(events, (state, { name, node, after }) => {

@@ -7,10 +7,7 @@ import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
 import { seconds } from '../common/words.ts'
 
-/**
- * As `Stamped`, with the vector that the node gave the event: one number for each node of the cluster, in its order;
- * what is missing is 0.
- */
+/** Like `Stamped`, but with a vector timestamp: one entry per node, in cluster order. Missing entries are 0. */
 export interface VectorStamped {
   name: string
   node: NodeId
@@ -19,8 +16,8 @@ export interface VectorStamped {
 }
 
 /**
- * `past`: how many events of each node had happened at or before this one, its own included: its true vector (Fidge,
- * Mattern).
+ * A recorded event. `past` is its true vector timestamp (Fidge, Mattern): the number of events of each node in its
+ * causal past, including the event itself.
  */
 interface Mark {
   name: string
@@ -30,13 +27,13 @@ interface Mark {
   past: number[]
 }
 interface State {
-  /** Events of each node, in order. */
+  /** The events of each node, in order. */
   logs: Table<Mark[]>
-  /** Where the first event of each name stands in them. */
+  /** The position in `logs` of the first event with each name. */
   named: Table<{ node: NodeId; at: number }>
 }
 
-/** `a` is nowhere above `b`, and somewhere below it. */
+/** Returns whether `a` < `b` in vector order: no entry is greater, and at least one is less. */
 function vectorBelow(a: readonly number[], b: readonly number[]): boolean {
   let below = false
   for (let at = 0; at < a.length || at < b.length; at++) {
@@ -51,20 +48,22 @@ function vectorBelow(a: readonly number[], b: readonly number[]): boolean {
 const inWords = (vector: readonly number[]): string => `[${vector.join(', ')}]`
 
 /**
- * Vector clocks are exact: V(e) < V(f) exactly when e happened before f (Fidge, "Timestamps in message-passing
- * systems", 1988; Mattern, "Virtual time and global states", 1989). Only the order is judged, not the numbers: whoever
- * counts by twos is right too.
+ * Checks that vector clocks characterize causality: V(e) < V(f) if and only if e happened before f (Fidge, "Timestamps
+ * in message-passing systems", 1988; Mattern, "Virtual time and global states", 1989). Only the order is checked, not
+ * the values, so a node that increments by two is also correct.
  *
- * Each new event f of a node is compared with 1. the events directly before it, which must be below it; 2. of every
- * other node, the first event that is not in f's past, which must not be below it; and 3. of every other node that has
- * such an event, the last one, which f must not be below. That finds a wrong pair if there is one, no later than its
- * second event. By (1), since `<` is transitive, all that is in f's past is below f, and the vectors of each node rise
- * along its events. So if any event outside f's past is below f, the first one of its node is; and if f is below any,
- * it is below the last one. Which events are in the past is known from the true vectors, that are kept beside. Of a
- * node's events that f is below, the first is shown: it was wrong before those that build on it.
+ * The checker maintains the true vectors to know each event's causal past. For each new event f, it requires:
+ * 1. V(e) < V(f) for each direct predecessor e.
+ * 2. Not V(e) < V(f), where e is another node's first event outside f's past.
+ * 3. Not V(f) < V(e), where e is the last event of a node that has events outside f's past.
  *
- * Time a fact depends on the size of the cluster alone (its square) and on the edges of the event, and for a breach on
- * the events of a node; memory for two vectors an event.
+ * These checks find a violating pair, if one exists, no later than its second event. By (1) and transitivity, all
+ * events in f's past are less than f, and each node's vectors increase. So if any event outside f's past is less than
+ * f, the first such event of its node is too; and if f is less than any event, it is less than that node's last. A
+ * violation of (3) reports the earliest concurrent event that f is less than, because the later ones inherit its error.
+ *
+ * Time per fact depends only on the square of the cluster size and on the event's edges, plus a scan of one node's
+ * events for a violation. Stores two vectors per event.
  */
 export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}): Claim<State> => ({
   words: 'One vector is below another exactly when its event happened before the other.',
@@ -128,7 +127,7 @@ export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}
     if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, { node, at: log.length })
     log.push(mark)
   }),
-  // There is another event to compare with.
+  // Exercised by every event after the first, because there is then a pair to compare.
   trials: trials<{ first: boolean }>({
     init: () => ({ first: true }),
     folds: foldsOf(events, state => {

@@ -2,15 +2,15 @@ import type { ClusterInfo, Folds, Judge } from '../../sim/model/claim.ts'
 import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
 
 /**
- * How a mission's facts show events of one sort, such as "a node leads a term": for each kind of fact that can show
- * one, the event, or null. A claim that several missions share is made from such readers, and knows nothing of their
- * messages.
+ * An extractor of one type of event, such as "a node acts as leader", from a mission's facts. It has one function per
+ * relevant kind of fact, which returns the event or null. Shared invariants are built from extractors, so they do not
+ * depend on any mission's message types.
  */
 export type Shows<E> = { readonly [K in FactKind]?: (fact: FactOf<K>) => E | null }
 
 /**
- * Folds that hand each event shown by a fact to `take`. As fast as hand-written ones: only the kinds of facts that show
- * something are looked at.
+ * Returns fact handlers that pass each extracted event to `take`. Only the kinds of facts that `shows` lists get a
+ * handler, so other facts cost nothing.
  */
 export function foldsOf<T, E>(
   shows: Shows<E>,
@@ -30,7 +30,7 @@ export function foldsOf<T, E>(
   ) as Folds<T>
 }
 
-/** Folds of several sorts of events over one state; of one fact, the events of the first come first. */
+/** Combines sets of fact handlers that share one state. For each fact, the handlers run in argument order. */
 export function joined<T>(...all: readonly Folds<T>[]): Folds<T> {
   type Fold = (state: T, fact: Fact, judge: Judge, cluster: ClusterInfo) => void
   const merged: { [kind: string]: Fold } = {}
@@ -49,7 +49,7 @@ export function joined<T>(...all: readonly Folds<T>[]): Folds<T> {
   return merged as Folds<T>
 }
 
-/** What a mission may say in its own words about a claim that it shares with others. */
+/** A mission's overrides for the text of a shared invariant. */
 export interface OwnWords {
   words?: string
   concept?: string

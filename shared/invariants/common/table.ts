@@ -1,16 +1,16 @@
-/** Entries by name, as plain JSON. */
+/** A string-keyed map that is plain JSON. */
 export type Table<V> = { [name: string]: V }
 
 /**
- * The entry of a name that came with a fact; undefined if there is none. An operation may be called `constructor`: what
- * every object inherits is no entry.
+ * Returns the value for `name`, or undefined. Ignores inherited properties, because keys come from facts and an
+ * operation may be named `constructor`.
  */
 export const entryOf = <V>(table: Table<V>, name: string): V | undefined =>
   Object.hasOwn(table, name) ? table[name] : undefined
 
 /**
- * Makes an entry, or another one. Of the name `__proto__` too, where an assignment would change what the table
- * inherits.
+ * Sets the value for `name` and returns it. Safe for the key `__proto__`, where an assignment would change the
+ * prototype.
  */
 export function setEntry<V>(table: Table<V>, name: string, value: V): V {
   if (name === '__proto__')
@@ -19,7 +19,7 @@ export function setEntry<V>(table: Table<V>, name: string, value: V): V {
   return value
 }
 
-/** The entry of a name, made first if there is none. */
+/** Returns the value for `name`, creating it with `make` if it is missing. */
 export function entryAt<V>(table: Table<V>, name: string, make: () => NoInfer<V>): V {
   const known = entryOf(table, name)
   return known ?? setEntry(table, name, make())

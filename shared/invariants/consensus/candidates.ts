@@ -6,8 +6,8 @@ import { trials } from '../common/trials.ts'
 import type { Leads, Votes } from './terms.ts'
 
 /**
- * Each node that stands in a term, or acts as its leader without having stood, is a trial; of each term the first
- * `free` are none. Constant time a fact for a cluster of fixed size.
+ * Counts an invariant as exercised once for each node that is a candidate in a term, or that acts as its leader without
+ * having been one. The first `free` such nodes of each term do not count. O(1) per fact for a fixed cluster size.
  */
 export function candidatesTry(votes: Shows<Votes>, leads: Shows<Leads>, free: number): Trials {
   type State = { terms: { [term: string]: NodeId[] }; tried: number }

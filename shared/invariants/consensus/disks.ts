@@ -1,23 +1,23 @@
 import type { NodeId } from '../../sim/model/types.ts'
 
 /**
- * What lies on a disk as a sequence that is only cut off and added to, such as a log. `written` counts the node's
- * writes from 1, and the count itself is on the disk: so it ascends along the sequence, and what stays keeps its
- * number. What is new since the last look is found from the end, and no look costs more than what is new.
+ * An entry of a persisted sequence that is only truncated and appended to, such as a log. `written` numbers the node's
+ * writes from 1. The counter is persisted too, so the numbers increase along the sequence and a retained entry keeps
+ * its number. A checker can therefore find the new entries by scanning from the end.
  */
 export interface Written {
   written: number
 }
 
-/** A node's sequence as its disk has it now. */
+/** The sequence that is currently on a node's disk. */
 export interface Disk<E extends Written> {
   node: NodeId
   entries: readonly E[]
 }
 
 /**
- * How many entries, from the start, were there already when the last one was number `seen`; 0 for none. As much time as
- * there are new ones.
+ * Returns the length of the prefix that is unchanged since the last entry had write number `seen` (0 for an empty
+ * sequence). Linear in the number of new entries.
  */
 export function keptSince(entries: readonly Written[], seen: number): number {
   let kept = entries.length

@@ -10,8 +10,9 @@ interface State {
 }
 
 /**
- * Raft's Election Safety: at most one leader a term (Ongaro and Ousterhout, 2014, figure 3). `leads`: who acts as
- * leader; `votes`: the votes that leave. Tried by every second candidate of a term. Constant time a fact.
+ * Checks Raft's Election Safety: at most one leader per term (Ongaro and Ousterhout, 2014, Figure 3). `leads` extracts
+ * actions as leader, and `votes` the votes cast. Every candidate of a term after the first exercises the invariant.
+ * O(1) per fact.
  */
 export const electionSafety = (leads: Shows<Leads>, votes: Shows<Votes>, own: OwnWords = {}): Claim<State> => ({
   words: 'At most one node leads a term.',

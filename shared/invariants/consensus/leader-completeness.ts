@@ -9,7 +9,7 @@ import type { Leads } from './terms.ts'
 import { trials } from '../common/trials.ts'
 import { inOrder } from '../common/witness.ts'
 
-/** A node that began to lead, and the log that its disk had then. */
+/** A leader, with its persisted log at the start of its leadership. `shown` is the fact that reported that log. */
 interface Led {
   node: NodeId
   term: number
@@ -17,7 +17,7 @@ interface Led {
   shown: FactNo
   fact: FactNo
 }
-/** An entry that a leader committed, and the term that it led then. */
+/** A committed entry. `led` is the leader's term at the time of the commit. */
 interface Commit extends Committed {
   led: number
   leadFact: FactNo
@@ -25,11 +25,11 @@ interface Commit extends Committed {
 }
 interface State {
   disks: DiskLogs
-  /** The latest term that each node led. */
+  /** The latest term in which each node was leader. */
   leading: { [node: NodeId]: { term: number; fact: FactNo } }
-  /** By term, ascending. */
+  /** Sorted by term, ascending. */
   led: Led[]
-  /** Each of a later term, and of a higher index, than the one before: the others say nothing that these do not. */
+  /** Strictly increasing in both the leader's term and the index. All other commits are implied by these. */
   commits: Commit[]
 }
 
@@ -51,6 +51,7 @@ function compare(state: State, commit: Commit, led: Led, judge: Judge): void {
   )
 }
 
+/** Inserts `commit` unless a stored commit implies it, and removes the stored commits that it implies. */
 function keep(commits: Commit[], commit: Commit): void {
   let place = commits.length
   while (place > 0 && (commits[place - 1] as Commit).led > commit.led) place--
@@ -62,14 +63,17 @@ function keep(commits: Commit[], commit: Commit): void {
   commits.splice(from, to - from, commit)
 }
 
-/** `committed`: the lowest term in which something was; `latest`: the highest that anybody led. */
+/** `committed` is the lowest term in which a leader committed; `latest` is the highest term that had a leader. */
 interface Reigns {
   leading: { [node: NodeId]: number }
   committed: number | null
   latest: number
 }
 
-/** Somebody begins to lead after a commit of an earlier term, or a leader commits whom others have overtaken. */
+/**
+ * Counts the invariant as exercised when a node becomes leader after a commit in an earlier term, or when a leader
+ * commits although a later term already has a leader.
+ */
 const laterLeadersTry = (leads: Shows<Leads>, commits: Shows<Committed>): Trials =>
   trials<Reigns>({
     init: () => ({ leading: {}, committed: null, latest: -1 }),
@@ -90,12 +94,14 @@ const laterLeadersTry = (leads: Shows<Leads>, commits: Shows<Committed>): Trials
   })
 
 /**
- * Raft's Leader Completeness: an entry committed in a term is in the logs of the leaders of all later terms (Ongaro and
- * Ousterhout, 2014, figure 3 and section 5.4), whichever of the two comes first. Logs are what the disks have; a leader
- * whose disk was never shown is not judged. Of the entries committed before a term the highest stands for all, since it
- * has the others before it (Log Matching); where it does not, a commit was lost, which is `noLostCommit`'s matter.
- * `disks`: the logs; `leads`: who acts as leader; `commits`: what leaders decide. Logarithmic time a fact; a commit by
- * a leader that others have overtaken looks at each of them.
+ * Checks Raft's Leader Completeness: an entry committed in a term is in the logs of the leaders of all later terms
+ * (Ongaro and Ousterhout, 2014, Figure 3 and section 5.4). The commit and the election may occur in either order.
+ * `disks` extracts the persisted logs, `leads` actions as leader, and `commits` the leaders' commit decisions. A leader
+ * whose log was never reported is not checked.
+ *
+ * Of the entries committed before a term, only the one with the highest index is checked: a log that contains it
+ * contains the earlier ones too (Log Matching). The exception is a lost commit, which `noLostCommit` reports.
+ * Logarithmic time per fact; a commit by a stale leader is compared with each later leader.
  */
 export const leaderCompleteness = (
   disks: Shows<DiskLog>,

@@ -8,7 +8,7 @@ import type { OwnWords, Shows } from '../common/observed.ts'
 import { trials } from '../common/trials.ts'
 import { withSort } from '../common/words.ts'
 
-/** An entry as first seen. `before`: the term of the entry before it, 0 for none. */
+/** An entry as first observed. `before` is the term of the previous entry, or 0 if there is none. */
 interface Seen {
   command: Json
   before: number
@@ -21,10 +21,10 @@ interface State {
 }
 
 /**
- * Raft's Log Matching: two logs with an entry of the same index and term are the same up to there (Ongaro and
- * Ousterhout, 2014, figure 3). Said of each entry alone: its index and term fix its command and the term of the entry
- * before; then the entry before is fixed as well, and so on down to the first. Logs of all times are compared. `disks`:
- * the logs. Constant time for each entry that a disk takes.
+ * Checks Raft's Log Matching: if two logs contain an entry with the same index and term, they are identical up to that
+ * index (Ongaro and Ousterhout, 2014, Figure 3). Each entry is checked on its own: its index and term must determine
+ * its command and the term of the previous entry. The full property follows by induction. Past logs are compared as
+ * well as current ones. `disks` extracts the persisted logs. O(1) per persisted entry.
  */
 export const logMatching = (disks: Shows<DiskLog>, own: OwnWords = {}): Claim<State> => ({
   words: 'Two logs that have an entry of the same index and term are the same up to there.',
@@ -55,7 +55,7 @@ export const logMatching = (disks: Shows<DiskLog>, own: OwnWords = {}): Claim<St
     }
     state.written[node] = entries.at(-1)?.written ?? 0
   }),
-  // An entry that some disk has had before comes to a disk.
+  // Exercised when a node persists an entry whose index and term have already appeared on some disk.
   trials: trials<Pick<State, 'written'> & { seen: { [indexAndTerm: string]: true } }>({
     init: () => ({ written: {}, seen: {} }),
     folds: foldsOf(disks, (state, { node, entries }) => {

@@ -1,7 +1,8 @@
 /**
- * All logs ever seen, as one tree: a node of it stands for an entry with all entries before it, so a log is a number,
- * and a copy of a log costs nothing. Any entry is found in logarithmic time by jumps (Myers, "An applicative
- * random-access stack", 1983). Plain JSON; one tree node for each entry that a disk ever took.
+ * Every log observed so far, stored as one tree in plain JSON. A tree node represents an entry together with all
+ * preceding entries, so a log is identified by a number and a snapshot of it is free. Jump pointers find any entry in
+ * logarithmic time (Myers, "An applicative random-access stack", 1983). The arrays are indexed by tree node, `shorter`
+ * is the parent, and every persisted entry adds one tree node.
  */
 export interface LogTree {
   term: number[]
@@ -10,12 +11,12 @@ export interface LogTree {
   jump: number[]
 }
 
-/** The log without entries. */
+/** The root of the tree. */
 export const EMPTY_LOG = 0
 
 export const newLogTree = (): LogTree => ({ term: [0], length: [0], shorter: [0], jump: [0] })
 
-/** The log with one more entry. Constant time. */
+/** Returns the id of `log` with one entry of `term` appended. O(1). */
 export function extended(tree: LogTree, log: number, term: number): number {
   const jump = tree.jump[log] as number
   const over = tree.jump[jump] as number
@@ -29,7 +30,7 @@ export function extended(tree: LogTree, log: number, term: number): number {
   return id
 }
 
-/** The log's first `length` entries; all of it if it is no longer. Logarithmic time. */
+/** Returns the id of `log` truncated to at most `length` entries. O(log n). */
 export function cutTo(tree: LogTree, log: number, length: number): number {
   let at = log
   while ((tree.length[at] as number) > length) {
@@ -39,7 +40,7 @@ export function cutTo(tree: LogTree, log: number, length: number): number {
   return at
 }
 
-/** The term of an entry, counted from 1; null if the log ends before it. Logarithmic time. */
+/** Returns the term of the entry at the 1-based `index`, or null if the log is shorter. O(log n). */
 export function termAt(tree: LogTree, log: number, index: number): number | null {
   return index > (tree.length[log] as number) ? null : (tree.term[cutTo(tree, log, index)] as number)
 }

@@ -4,21 +4,21 @@ import type { Disk, Written } from './disks.ts'
 import { EMPTY_LOG, cutTo, extended, newLogTree } from './log-tree.ts'
 import type { LogTree } from './log-tree.ts'
 
-/** An entry of a replicated log. Its index is its place in the log, from 1. */
+/** An entry of a replicated log. Its index is its 1-based position in the log. */
 export interface LogEntry extends Written {
   term: number
   command: Json
 }
 
 /**
- * A node's whole log as its disk has it: shown when a write is done, and when a node starts with a log. One whose
- * beginning gave way to a snapshot cannot be shown.
+ * A node's complete persisted log, reported when a write completes and when a node starts with a log. It cannot
+ * represent a log whose prefix was replaced by a snapshot.
  */
 export type DiskLog = Disk<LogEntry>
 
 /**
- * A leader decides that the entry of this index and term, and all before it, are committed. Who does not lead decides
- * no such thing.
+ * A leader's decision that the entry with this index and term, and all earlier entries, are committed. Followers do not
+ * produce this event.
  */
 export interface Committed {
   node: NodeId
@@ -26,14 +26,14 @@ export interface Committed {
   term: number
 }
 
-/** A node carries out a command as the one of this index. */
+/** A node's application of the command at `index` to its state machine. */
 export interface Applied {
   node: NodeId
   index: number
   command: Json
 }
 
-/** The logs on all disks, as far as facts have shown them. Nothing is known of a disk before its first fact. */
+/** The last reported log of each node. A node has no entry in `disks` until a fact reports its log. */
 export interface DiskLogs {
   tree: LogTree
   disks: { [node: NodeId]: { log: number; seen: number; fact: FactNo } }
@@ -41,7 +41,7 @@ export interface DiskLogs {
 
 export const watchDisks = (): DiskLogs => ({ tree: newLogTree(), disks: {} })
 
-/** Takes note of what a disk has now. Logarithmic in the log, and constant for each new entry. */
+/** Records a node's current persisted log. O(log n) in the length of the log, plus O(1) per new entry. */
 export function noteDisk(logs: DiskLogs, { node, entries }: DiskLog, fact: FactNo): void {
   const { log: before, seen } = logs.disks[node] ?? { log: EMPTY_LOG, seen: 0 }
   const kept = keptSince(entries, seen)

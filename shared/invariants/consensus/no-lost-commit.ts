@@ -14,9 +14,9 @@ interface Commit extends Committed {
 }
 interface State {
   disks: DiskLogs
-  /** What was first committed at each index. */
+  /** The first entry committed at each index. */
   commits: { [index: string]: Commit }
-  /** The committed entry of the highest index: a disk that has it has those before it (Log Matching). */
+  /** The committed entry with the highest index. A log that contains it contains the earlier ones (Log Matching). */
   highest: Commit | null
 }
 
@@ -30,7 +30,7 @@ function lookForMajority(
     const disk = disks[node]
     return disk !== undefined && termAt(tree, disk.log, commit.index) !== commit.term
   })
-  // So many without it that the others are no majority.
+  // The smallest number of nodes without the entry that leaves the rest short of a majority.
   const needed = nodes.length - majority + 1
   if (without.length < needed) return
   const named = without.slice(0, needed)
@@ -51,15 +51,15 @@ function lookForMajority(
 }
 
 /**
- * A committed entry stays committed: from then on a majority of disks has it at every moment, and no other is ever
- * committed at its index (after State Machine Safety and section 5.4.2 in Ongaro and Ousterhout, 2014). One disk alone
- * may lose it in a run without fault: a node that had no part in the majority may still take an entry from an earlier
- * leader in its place. A disk counts as one without it only when a fact has shown it so.
+ * Checks that a committed entry stays committed: it is always on a majority of disks, and no other entry is ever
+ * committed at its index (based on State Machine Safety and section 5.4.2 of Ongaro and Ousterhout, 2014). A single
+ * node may lose the entry in a correct run: a node outside the majority may still overwrite it with an entry from an
+ * earlier leader. A node counts as lacking the entry only once a fact has reported its log.
  *
- * Every entry is looked for when it is committed, and from then on the highest one alone. Once all disks are shown,
- * that is enough: two entries that a majority has at one time share a disk, so the lower is in the log of the higher
- * (Log Matching) and is lost only with it. `disks`: the logs; `commits`: what leaders decide. Logarithmic time for each
- * node a fact.
+ * Each entry is checked when it is committed, and afterwards only the highest one is. Once all logs have been reported,
+ * that is sufficient: two majorities share a node, so the lower entry is in the prefix of the higher one (Log Matching)
+ * and can only be lost with it. `disks` extracts the persisted logs, and `commits` the leaders' commit decisions.
+ * Logarithmic time per node and fact.
  */
 export const noLostCommit = (disks: Shows<DiskLog>, commits: Shows<Committed>, own: OwnWords = {}): Claim<State> => ({
   words: 'A committed entry is on the disks of a majority, for ever, and no other takes its place.',

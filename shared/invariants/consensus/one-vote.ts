@@ -11,12 +11,15 @@ interface State {
   given: { [node: NodeId]: { [term: string]: { to: NodeId; fact: FactNo } } }
 }
 
-/** By node and term: who got its vote, and who wants it, itself included once it stands. */
+/** By node and term: the candidate that got the vote, and all that requested it (including the node, if it ran). */
 interface Wanted {
   votes: Table<{ to: NodeId | null; by: NodeId[] }>
 }
 
-/** A node that gave its vote is wanted by another candidate of the same term, whoever of the two came first. */
+/**
+ * Counts the invariant as exercised when a node votes for one candidate and another candidate of the same term requests
+ * its vote, in either order.
+ */
 function rivalsTry(votes: Shows<Votes>, asked: Shows<VoteAsked>): Trials {
   type State = Wanted & { tried: number }
   const want = (state: State, node: NodeId, term: number, from: NodeId): Wanted['votes'][string] => {
@@ -43,9 +46,9 @@ function rivalsTry(votes: Shows<Votes>, asked: Shows<VoteAsked>): Trials {
 }
 
 /**
- * Raft's rule that a node votes for at most one candidate a term (Ongaro and Ousterhout, 2014, section 5.2), across
- * crashes. `votes`: the votes that leave, whether or not they arrive; `asked`: requests for votes
- * that arrive. Constant time a fact.
+ * Checks Raft's rule that a node votes for at most one candidate per term, even across crashes (Ongaro and Ousterhout,
+ * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `asked` the delivered
+ * vote requests. O(1) per fact.
  */
 export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: OwnWords = {}): Claim<State> => ({
   words: 'Every node votes for at most one candidate a term, crashes included.',

@@ -13,9 +13,10 @@ interface State {
 }
 
 /**
- * Nobody acts as leader of a term without the votes of a majority for it (Ongaro and Ousterhout, 2014, section 5.2);
- * its own counts without being sent. `heard`: votes that arrive. `leads`: who acts as leader; `votes`: the votes that
- * leave. Tried by everybody who stands. Constant time a fact, but linear in the votes once a term.
+ * Checks that a node acts as leader of a term only after receiving votes from a majority (Ongaro and Ousterhout, 2014,
+ * section 5.2). Its own vote counts without being sent. `heard` extracts the delivered votes, `leads` actions as
+ * leader, and `votes` the votes cast. Every candidate exercises the invariant. O(1) per fact, plus one pass over the
+ * votes per leader and term.
  */
 export const quorumToLead = (
   heard: Shows<VoteHeard>,

@@ -12,7 +12,7 @@ interface State {
   first: { [index: string]: { command: Json; node: NodeId; fact: FactNo } }
 }
 
-/** A node may carry out several commands in one step, such as its whole log after a crash. */
+/** One fact may report several applied commands, for example when a node replays its log after a crash. */
 type Applies = Shows<Applied | Applied[]>
 
 const eachOf = <T>(applies: Applies, take: (state: T, one: Applied, fact: Fact, judge: Judge) => void): Folds<T> =>
@@ -21,8 +21,8 @@ const eachOf = <T>(applies: Applies, take: (state: T, one: Applied, fact: Fact, 
   })
 
 /**
- * Raft's State Machine Safety: no two nodes ever apply different commands at one index (Ongaro and Ousterhout, 2014,
- * figure 3), nor does one node after a crash. `applies`: commands carried out. Constant time for each of them.
+ * Checks Raft's State Machine Safety: no two nodes apply different commands at the same index (Ongaro and Ousterhout,
+ * 2014, Figure 3), and neither does one node before and after a crash. O(1) per applied command.
  */
 export const stateMachineSafety = (applies: Applies, own: OwnWords = {}): Claim<State> => ({
   words: 'All nodes apply the same command at the same index.',
@@ -42,7 +42,7 @@ export const stateMachineSafety = (applies: Applies, own: OwnWords = {}): Claim<
       secondCommand: command,
     })
   }),
-  // A command is carried out where one was before: at another node, or again after a crash.
+  // Exercised when an index is applied again: by another node, or by the same node after a crash.
   trials: trials<{ applied: { [index: string]: true } }>({
     init: () => ({ applied: {} }),
     folds: eachOf(applies, (state, { index }) => {

@@ -1,29 +1,29 @@
 import type { NodeId } from '../../sim/model/types.ts'
 
 /**
- * A node acts as leader of a term, e.g. by a heartbeat, or by an answer to a customer. Shown again and again while it
- * leads.
+ * An action of a node as leader of a term, such as sending a heartbeat or replying to a client. It occurs repeatedly
+ * while the node leads.
  */
 export interface Leads {
   node: NodeId
   term: number
 }
 
-/** A node gives its vote for a term; who stands votes for itself. */
+/** A vote that `node` casts in a term. A candidate votes for itself. */
 export interface Votes {
   node: NodeId
   term: number
   to: NodeId
 }
 
-/** A candidate asks a node for its vote, and the node hears it. */
+/** The delivery of a vote request from the candidate `from` to `node`. */
 export interface VoteAsked {
   node: NodeId
   term: number
   from: NodeId
 }
 
-/** A vote reaches the node that it is for. */
+/** The delivery of a vote from the voter `from` to the candidate `node`. */
 export interface VoteHeard {
   node: NodeId
   term: number

@@ -8,8 +8,8 @@ import { trials } from '../common/trials.ts'
 import { seconds } from '../common/words.ts'
 
 /**
- * A storage saw a write with this token, and accepted it or not. `store`: what keeps one count of tokens, e.g. `C` or
- * `C file-1`.
+ * A write with a fencing token that a storage service accepted or rejected. `store` is the scope within which tokens
+ * are compared, such as `C` or `C file-1`.
  */
 export interface Fenced {
   store: string
@@ -22,11 +22,12 @@ interface State {
 }
 
 /**
- * Fencing: a storage never accepts a token below the highest that it has seen, so that a holder whose lease ran out
- * while it stood still does no harm (Kleppmann, "How to do distributed locking", 2016; Gray and Cheriton, "Leases",
- * 1989, has the write wait out the lease instead). The highest counts across crashes: a storage that forgets it breaks
- * the claim. Equal tokens pass, since a holder writes more than once: that no two grants have one token is for the lock
- * service to see to. Constant time a fact.
+ * Checks fencing: a store never accepts a token lower than the highest it has seen, so a holder whose lease expired
+ * during a pause does no harm (Kleppmann, "How to do distributed locking", 2016). In Gray and Cheriton, "Leases", 1989,
+ * the write waits for the lease to expire instead.
+ *
+ * The highest token counts across crashes, so the store must persist it. Equal tokens are allowed, because a holder may
+ * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
 export const fencingMonotonic = (writes: Shows<Fenced>, own: OwnWords = {}): Claim<State> => ({
   words: 'A storage never accepts a token below the highest that it has seen.',
@@ -49,7 +50,7 @@ export const fencingMonotonic = (writes: Shows<Fenced>, own: OwnWords = {}): Cla
       })
     }
   }),
-  // A write comes with a token below the highest.
+  // Exercised when a write arrives with a token lower than the highest seen.
   trials: trials<{ highest: Table<number> }>({
     init: () => ({ highest: {} }),
     folds: foldsOf(writes, (state, { store, token }) => {

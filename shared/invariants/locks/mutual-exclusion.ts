@@ -8,11 +8,15 @@ import { trials } from '../common/trials.ts'
 import { seconds } from '../common/words.ts'
 
 /**
- * A lock is taken, or left. `untilMs`: the true time at which it falls free by itself, as a lease does (Gray and
- * Cheriton, "Leases", 1989); null for never. Who takes a lock again holds it until the new time.
- * `clockMs`: when it is taken by the clock of a lock service, where `untilMs` is by that clock too. `grant`: where
- * grants have numbers, to leave an earlier one leaves nothing, and each that comes too soon is a breach of its own.
- * `ask`: the number of the holder's ask that is granted. Only a newer ask shows that it has let its earlier grants go.
+ * The acquisition or release of a lock. A holder that acquires the lock again holds it until the new expiry time.
+ *
+ * - `untilMs`: the true time at which the lock expires, as a lease does (Gray and Cheriton, "Leases", 1989); null if it
+ *   never does.
+ * - `clockMs`: the acquisition time on the lock service's clock. If it is given, `untilMs` is on that clock too.
+ * - `grant`: the grant's number, if grants are numbered. Releasing an earlier grant then does not release the current
+ *   one, and each premature grant is a separate violation.
+ * - `ask`: the number of the holder's request that was granted. Only a newer request shows that the holder has given up
+ *   its earlier grants.
  */
 export type Holding =
   | {
@@ -39,9 +43,10 @@ interface Holders {
 }
 
 /**
- * Mutual exclusion of holders: no two hold one lock at once (Dijkstra, "Solution of a problem in concurrent programming
- * control", 1965). A lease that ends in the very millisecond in which the next one begins is over. Reported once for
- * each pair of holders of a lock. Time a fact is linear in those who hold the lock at once: one, until it breaks.
+ * Checks mutual exclusion: a lock never has two holders at once (Dijkstra, "Solution of a problem in concurrent
+ * programming control", 1965). A lease that expires in the same millisecond as the next one begins does not overlap it.
+ * Reports one violation per lock and pair of holders, and per grant if grants are numbered. Time per fact is linear in
+ * the number of concurrent holders, which is one until the invariant is violated.
  */
 export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Claim<Holders> => ({
   words: 'No two hold one lock at once.',
@@ -80,7 +85,7 @@ export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Claim<H
       { holder, fact: fact.n, atMs: fact.atMs, untilMs, grant, ...(ask === undefined ? {} : { ask }) },
     ])
   }),
-  // A lock is taken by another than the last to take it.
+  // Exercised when a lock is acquired by a different holder than last time.
   trials: trials<{ last: Table<string> }>({
     init: () => ({ last: {} }),
     folds: foldsOf(holdings, (state, { change, lock, holder }) => {
@@ -96,8 +101,8 @@ export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Claim<H
 })
 
 /**
- * A write lands where it is kept. `grant`: the number of the grant of the lock under which it was made; every grant has
- * its own, and later ones are higher.
+ * A write that took effect on a resource. `grant` is the number of the lock grant under which it was made. Grant
+ * numbers are unique and increasing.
  */
 export interface Landed {
   resource: string
@@ -116,10 +121,10 @@ interface Places {
 }
 
 /**
- * Mutual exclusion of effects: the writes made under one grant are never interrupted by a write made under another. So
- * no write of a holder whose lease expired lands between those of a later holder, whatever each of them believes
- * (Kleppmann, "How to do distributed locking", 2016). An old write that lands before or after all those of the later
- * holder is another claim's matter: `fencingMonotonic`. Reported once for each pair of grants. Constant time a fact.
+ * Checks mutual exclusion of effects: the writes made under one grant are never interleaved with a write made under
+ * another. So no write by a holder whose lease expired takes effect between those of a later holder, whatever either of
+ * them believes (Kleppmann, "How to do distributed locking", 2016). A single stale write before or after all of the
+ * later holder's writes is left to `fencingMonotonic`. Reports one violation per pair of grants. O(1) per fact.
  */
 export const writesApart = (writes: Shows<Landed>, own: OwnWords = {}): Claim<Places> => ({
   words: 'No write of another holder lands between the writes of one holder.',
@@ -147,7 +152,7 @@ export const writesApart = (writes: Shows<Landed>, own: OwnWords = {}): Claim<Pl
     }
     place.latest = place.lastOf[grant] = { holder, grant, fact: fact.n, atMs: fact.atMs }
   }),
-  // A write lands where the last one was made under another grant.
+  // Exercised when consecutive writes to a resource were made under different grants.
   trials: trials<{ last: Table<number> }>({
     init: () => ({ last: {} }),
     folds: foldsOf(writes, (state, { resource, grant }) => {

@@ -16,21 +16,21 @@ interface Open {
   appliedAt: NodeId[]
 }
 interface State {
-  /** Faults that act. */
+  /** Ids of the active faults. */
   active: string[]
-  /** The last heal, and when it was: both null before the first. */
+  /** The latest fact that ended all faults (a heal), and its time. Both are null before the first heal. */
   healed: FactNo | null
   healedMs: SimMs | null
-  /** Updates that some node lacks, and the names of those that none does. */
+  /** Updates that some node has not applied. `done` holds the names of those that all nodes have applied. */
   open: Table<Open>
   done: Table<true>
-  /** Nodes that were found to lack something since the last heal. */
+  /** Nodes already reported since the last heal. */
   late: Table<true>
 }
 
 const newState = (): State => ({ active: [], healed: null, healedMs: null, open: {}, done: {}, late: {} })
 
-/** Reports each node that lacks one of these updates, with the first that it lacks. */
+/** Reports each node that lacks one of `updates`, naming the earliest that it lacks. */
 function look(state: State, updates: readonly Open[], withinMs: number, judge: Judge, cluster: ClusterInfo): void {
   const { healed, healedMs } = state
   for (const node of cluster.nodes) {
@@ -85,7 +85,7 @@ const foldsFor = (updates: Shows<Delivery>, withinMs: number): Folds<State> =>
     },
   )
 
-/** Each update is a trial, and over when all nodes have applied it. */
+/** Counts the invariant as exercised once per update, when all nodes have applied it. */
 const updatesTry = (updates: Shows<Delivery>, withinMs: number): Trials =>
   trials<State & { wasOpen: boolean }>({
     init: () => ({ ...newState(), wasOpen: false }),
@@ -105,12 +105,14 @@ const updatesTry = (updates: Shows<Delivery>, withinMs: number): Trials =>
   })
 
 /**
- * Convergence as liveness: every update is applied by every node within `withinMs` of its making, or, if something was
- * broken then or later, of the last heal ("eventual delivery" of Shapiro, Preguiça, Baquero and Zawirski,
- * "Conflict-free replicated data types", 2011, with a bound). While any fault acts nothing is asked; while none does,
- * all nodes run. `updates`: as for `causalDelivery`; what a node has applied counts for ever, whatever it lost since
- * (its state is `strongConvergence`'s matter). A node is reported once after each heal, with the first update that it
- * lacks. Constant time a fact for a cluster of fixed size; a look is linear in the updates that somebody lacks.
+ * Checks a bounded form of eventual delivery (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data
+ * types", 2011): every node applies every update within `withinMs` of its creation or, if a fault was active then or
+ * later, of the last heal. Nothing is required while a fault is active; when none is, all nodes are running.
+ *
+ * `updates` is the same extractor as for `causalDelivery`. An applied update stays applied even if the node later loses
+ * it; `strongConvergence` checks the state itself. A node is reported at most once between heals, with the earliest
+ * update that it lacks. O(1) per fact for a fixed cluster size; a deadline check is linear in the number of pending
+ * updates.
  */
 export const appliedEverywhere = (updates: Shows<Delivery>, withinMs: number, own: OwnWords = {}): Claim<State> => ({
   words: `Every node applies every update within ${seconds(withinMs)}, or within that time of the last heal.`,
@@ -136,7 +138,7 @@ export const appliedEverywhere = (updates: Shows<Delivery>, withinMs: number, ow
       return
     }
     const made = key.startsWith('made ') ? entryOf(state.open, key.slice('made '.length)) : undefined
-    // What was made before the last heal has until the look after it.
+    // An update created before the last heal is checked at that heal's deadline instead.
     if (made !== undefined && (healed === null || made.fact > healed)) look(state, [made], withinMs, judge, cluster)
   },
   sentence: v =>

@@ -3,30 +3,32 @@ import type { FactOf } from '../../sim/model/facts.ts'
 import type { HistorySpec } from '../../sim/model/scenario.ts'
 import type { Json, RequestId, Shape } from '../../sim/model/types.ts'
 
-/** An operation of a customer, known from the moment it asks: where the node takes it up at once, that is one fact. */
+/** The fact that starts a client's operation: `requested` if the node accepts it immediately, otherwise `asked`. */
 export type Asked = FactOf<'asked'> | FactOf<'requested'>
-/** Facts that tell of a customer's operation. */
+/** A fact about a client's operation. */
 export type CallFact = Asked | FactOf<'replied' | 'expired' | 'unreached'>
 
 /**
- * What becomes of a customer's operation. `called`: the customer asked the first of the nodes that it is sent on to.
- * `answered`: by a node, in time. `given-up`: its deadline passed, or whoever it was sent on to could not be reached.
- * `taken`: a node took it up before, so nobody knows what it did; of one that waited at a node that never took it up,
- * nothing can have come.
+ * The invocation or completion of a client's operation.
+ *
+ * - `called`: the client contacted its first node. Redirects are part of the same invocation.
+ * - `answered`: a node replied before the deadline.
+ * - `given-up`: the deadline passed, or the target of a redirect was unreachable. If `taken` is true, a node had
+ *   accepted the request and its outcome is unknown. Otherwise it cannot have had any effect.
  */
 export type CallEvent = { kind: 'called'; asked: Asked } | CallEnd
 export type CallEnd =
   | { kind: 'answered'; asked: Asked; fact: FactOf<'replied'> }
   | { kind: 'given-up'; asked: Asked; fact: FactOf<'expired' | 'unreached'>; taken: boolean }
 
-/** Operations under way, in the order of their calls, and whether any node has taken them up. Plain JSON. */
+/** Pending operations in invocation order, and whether any node has accepted each. Plain JSON. */
 export interface OpenCalls {
   [request: RequestId]: { asked: Asked; taken: boolean }
 }
 
 /**
- * What `fact` tells of an operation, noted in `open`; null for no news. Constant time. A request that reached no node
- * at all is not told: no fact says what it would have asked for, and nothing can have come of it.
+ * Updates `open` with `fact` and returns the resulting invocation or completion, or null if there is none. O(1). A
+ * request that reached no node produces no event: no fact records its operation, and it cannot have had any effect.
  */
 export function seeCall(open: OpenCalls, fact: CallFact): CallEvent | null {
   const known = open[fact.request]
@@ -37,7 +39,7 @@ export function seeCall(open: OpenCalls, fact: CallFact): CallEvent | null {
         open[fact.request] = { asked: fact, taken: fact.kind === 'requested' }
         return { kind: 'called', asked: fact }
       }
-      // Sent on, or taken up after it was asked.
+      // The request was redirected, or a paused or slow node has now accepted it.
       if (fact.kind === 'requested') known.taken = true
       return null
     case 'replied':
@@ -51,7 +53,7 @@ export function seeCall(open: OpenCalls, fact: CallFact): CallEvent | null {
   }
 }
 
-/** How an operation ended, in the words of a history. */
+/** Returns an operation's status and result in the format of a history. */
 export function endOf<S extends Shape>(
   spec: HistorySpec<S>,
   end: CallEnd,

@@ -11,8 +11,8 @@ import { trials } from '../common/trials.ts'
 import { briefly, few, seconds } from '../common/words.ts'
 
 /**
- * A node's state, with the names of all updates that went into it, in any order. Of the state, only what nodes are to
- * agree on.
+ * A replica's state and the names of all updates that it reflects, in any order. `state` must contain only the part on
+ * which replicas should agree.
  */
 export interface Replica {
   node: NodeId
@@ -31,18 +31,18 @@ interface State {
   seen: Table<Seen>
 }
 
-/** Two hashes of a name, and in which set it was counted last. */
+/** Two hashes of an update's name, and the number of the set in which it was last counted. */
 interface Named {
   one: number
   other: number
   set: number
 }
-/** Names come again with every write: they are remembered. Memory is bounded and never changes a result. */
+/** Cache of hashes, because the same names recur with every write. It is bounded and never affects a result. */
 const known = new Map<string, Named>()
 const KNOWN_MAX = 4_096
 let sets = 0
 
-/** Two sums over the hashes of the names, so that order says nothing, and how many they are. */
+/** Returns an order-independent key for a set of updates: its size and two sums of the names' hashes. */
 function keyOf(updates: readonly string[]): string {
   const set = ++sets
   let size = 0
@@ -52,7 +52,7 @@ function keyOf(updates: readonly string[]): string {
   for (const name of updates) {
     let named = known.get(name)
     if (named === undefined) known.set(name, (named = { one: hashText(name), other: hashOf(name), set: 0 }))
-    // An update that came twice counts once.
+    // A duplicate update counts once.
     if (named.set === set) continue
     named.set = set
     size++
@@ -65,14 +65,14 @@ function keyOf(updates: readonly string[]): string {
 const digestOf = (state: Json): string => `${finish(mixValue(0, state))} ${hashOf(state)}`
 
 /**
- * Strong convergence: replicas into which the same updates went have the same state, in whatever order they came
- * (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data types", 2011). So has one replica at two
- * times: an update that arrives twice must not count twice.
+ * Checks strong convergence: replicas that have applied the same updates, in any order, have the same state (Shapiro,
+ * Preguiça, Baquero and Zawirski, "Conflict-free replicated data types", 2011). This includes one replica at two
+ * different times, so a duplicate update must not count twice.
  *
- * Every set of updates is compared with the first replica that had it, which is enough: all equal the first, or one
- * does not. Sets and states are told apart by 64 bits of hash: a wrong verdict takes a collision, by chance once in
- * 2^64 pairs. Reported once for each pair of nodes. Time is linear in what the fact itself carries; memory for one
- * entry a set.
+ * Each replica is compared only with the first one that had the same set of updates, which is sufficient because
+ * equality is transitive. Sets and states are compared by 64-bit hashes, so a wrong verdict requires a collision (about
+ * one in 2^64 pairs). Reports one violation per pair of nodes. Time is linear in the size of the fact; stores one entry
+ * per set.
  */
 export const strongConvergence = (replicas: Shows<Replica>, own: OwnWords = {}): Claim<State> => ({
   words: 'Nodes into which the same updates went have the same state.',
@@ -101,7 +101,7 @@ export const strongConvergence = (replicas: Shows<Replica>, own: OwnWords = {}):
       updates: few([...new Set(updates)].toSorted()),
     })
   }),
-  // A node has the updates that some node had before, itself at another time included: once for each node.
+  // Exercised when a node has a set of updates that was seen before, at any node. Counts once per set and node.
   trials: trials<{ seen: Table<NodeId[]> }>({
     init: () => ({ seen: {} }),
     folds: foldsOf(replicas, (state, { node, updates }) => {

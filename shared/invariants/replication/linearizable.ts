@@ -1,3 +1,8 @@
+// Linearizability as an invariant that is checked while the run proceeds. This module turns facts about clients into
+// invocations and responses for the online checker in `shared/consistency/online`. When the checker finds a violation,
+// the rest of the module reduces the history to a witness that is small enough to explain. The reduction has a step
+// budget, and prefers a witness that reproduces the violation from the object's initial state.
+
 import { capital } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Claim, Judge } from '../../sim/model/claim.ts'
@@ -28,50 +33,52 @@ import { readsTry } from './reads-try.ts'
 import type { OwnWords } from '../common/observed.ts'
 import { customerName } from '../common/words.ts'
 
-/** Plain JSON. Of an object that is not known any more, `online.objects[...].given` says why. */
+/** Plain JSON. If an object is no longer checked, `online.objects[...].given` holds the reason. */
 export interface LinearizableState {
   online: OnlineState
-  /** Operations under way. An operation's number is that of its first fact. */
+  /** Pending operations. An operation's id is the number of its first fact. */
   open: OpenCalls
 }
 
 /**
- * Steps of search for each question on the way to a small witness, and for all of them; beyond, the witness stays as
- * large as it is.
+ * Search budgets for minimizing a witness, in steps: per linearizability check, and for all checks together. When they
+ * run out, the witness is not reduced further.
  */
 const STEPS_QUESTION = 5_000
 const STEPS_QUESTIONS = 100_000
-/** How often a witness is told again until it stays the same. */
+/** Maximum number of times that a witness is rechecked and minimized again to reach a fixed point. */
 const RETELLINGS_MAX = 4
-/** A witness is looked for among so many of the latest answers first: most breaks are between neighbours. */
+/** Numbers of most recent responses to search for a witness first. Most violations involve nearby operations. */
 const LATEST: readonly number[] = [4, 8, 16, 32, 64, 128, 256]
-/** To tell a break among more operations than that takes too long: they are made fewer first. */
+/** Maximum number of operations to explain directly. A larger history takes too long, so it is reduced first. */
 const TOLD_MAX = 32
 /**
- * Where no witness can be told again: one from the start of the round is taken rather than a smaller one from states
- * that the object may have been in later, up to so many operations.
+ * Maximum size, in operations, of a fallback witness that holds from the initial state. Up to this size it is preferred
+ * to a smaller witness that starts from the object's possible later states.
  */
 const FROM_START_MAX = 6
 
-/** The shape of a breach of which only the answer can be told. */
+/** The `shape` of a violation for which only the offending response can be reported. */
 const TOO_FAR = 'too-far'
 
 const words: Words = { client: customerName }
 
 /**
- * Every customer's operation takes effect at one moment between its call, when the customer asks, and its answer
- * (Herlihy and Wing, "Linearizability", 1990). One that nobody answers, or that was sent on and found no node, may take
- * effect at any time after its call, or never; one that no node has taken up has none. `spec`: how the mission's
- * operations read as calls on an object. Throws `AssertionFailed` for a model that is not in the registry.
+ * Checks that every client operation takes effect atomically between its invocation and its response (Herlihy and Wing,
+ * "Linearizability", 1990). An operation that gets no response, or is redirected to an unreachable node, may take
+ * effect at any time after its invocation, or never. An operation that no node accepted has no effect. `spec` maps the
+ * mission's operations to calls on an object. Throws `AssertionFailed` if its model is not in the registry.
  *
- * A breach is told once for each answer that breaks its object, by its key and request. That answer is then taken as
- * never given, and what would have made it right may happen once, unseen, from then on: a write that is lost for good
- * is one breach, not one for each read after it; a value that comes back is another. Its witness are the calls and
- * answers that no order explains from the start of the round, and a fresh claim tells the same of them. Only where too
- * much came before, it is from the states that the object may have been in. An object that passes a limit of
- * `online/state.ts` is not judged any more: nothing is said of it, neither good nor bad.
+ * Reports one violation per offending response, keyed by object and request. The checker then discards that response
+ * and allows the change that would have explained it to happen once, unobserved. A permanently lost write is therefore
+ * one violation rather than one per later read, and a value that reappears is a second one.
  *
- * A fact costs a few microseconds, at most what the limits allow; a breach tens of milliseconds for its witness.
+ * The witness is a set of invocations and responses that has no linearization from the initial state, and for which a
+ * fresh checker reports the same violation. If the earlier history is too long, the witness starts from the object's
+ * possible states instead. An object that exceeds a limit in `online/state.ts` is no longer checked and gets no
+ * verdict.
+ *
+ * A fact typically costs a few microseconds, bounded by `limits`. Computing a witness costs tens of milliseconds.
  */
 export function linearizable<S extends Shape>(
   spec: HistorySpec<S>,
@@ -140,8 +147,8 @@ interface Small {
 }
 
 /**
- * Tells a breach with a small witness. Its key names the object, and by its first fact the request whose answer broke
- * it: the last one of the witness.
+ * Reports a violation with a minimized witness. The violation's key is the object and the id of the offending
+ * operation, which has the last response in the witness.
  */
 function report(judge: Judge, type: string, model: Model, evidence: Evidence, limits: OnlineLimits): void {
   const breaks = breaksOf(model)
@@ -168,7 +175,7 @@ function report(judge: Judge, type: string, model: Model, evidence: Evidence, li
   )
 }
 
-/** Whether some operations break the claim, within the steps of one witness. */
+/** Returns a test for whether operations violate linearizability. All calls to it share one step budget. */
 function breaksOf(model: Model): Breaks {
   const spend = spendOf({ steps: STEPS_QUESTIONS })
   return (some, from) => {
@@ -177,14 +184,14 @@ function breaksOf(model: Model): Breaks {
   }
 }
 
-/** The operation that was answered last. */
+/** Returns the operation with the latest response. */
 const lastOf = (operations: readonly Operation[]): Operation =>
   operations.reduce((latest, one) => ((one.ret ?? -1) > (latest.ret ?? -1) ? one : latest))
 
 /**
- * A witness that begins as the round did, and of which a fresh claim tells the same; null where there is none, as what
- * came first is forgotten or as each retelling leads to another. It is true of the round too: its answers have no order
- * either if all else that was asked may have happened or not.
+ * Returns a witness that starts from the initial state and for which a fresh checker reports the same witness. Returns
+ * null if the start of the history has been discarded, or if rechecking reaches no fixed point. The witness also holds
+ * for the whole run: its responses have no linearization even if each other operation may or may not have taken effect.
  */
 function retellable(
   type: string,
@@ -238,8 +245,8 @@ function retellable(
 }
 
 /**
- * The operations with as few of the latest answers as still break, by the sizes that are tried, and fewer where those
- * are many; all else may have happened or not.
+ * Keeps only the most recent responses, using the smallest size in `LATEST` that still gives a violation. Earlier
+ * operations are treated as having unknown outcomes. A result of more than `TOLD_MAX` operations is reduced further.
  */
 function narrowed(
   operations: readonly Operation[],
@@ -259,7 +266,7 @@ function narrowed(
   return found.length <= TOLD_MAX ? found : relax(found, breaks, rules, 1)
 }
 
-/** The last break that the claim finds in operations alone, or null. */
+/** Runs a fresh checker on `operations` alone, and returns the evidence for its last violation, or null. */
 function alone(model: Model, operations: readonly Operation[], limits: OnlineLimits): Evidence | null {
   const online = startOnline(limits)
   const events = operations
@@ -277,8 +284,8 @@ function alone(model: Model, operations: readonly Operation[], limits: OnlineLim
 }
 
 /**
- * A witness that breaks the claim alone, by its last answer, from the start of the round, if there is a small one; else
- * one from states that the object may have been in.
+ * Returns a small witness that violates linearizability from the initial state, and only with its last response, if
+ * there is one. Otherwise returns a witness that starts from the object's possible states.
  */
 function smallest(type: string, model: Model, { partition, operations, from }: Evidence, breaks: Breaks): Small {
   const start = [model.init]
@@ -292,7 +299,7 @@ function smallest(type: string, model: Model, { partition, operations, from }: E
     ) === false
   )
     return small
-  // What came before the operations that are kept may have left any of those states, so it has to break from them too.
+  // The discarded history may have left any state in `from`, so the violation must hold from those states too.
   const both = from.some(state => model.equal(state, model.init)) ? from : [...start, ...from]
   if (breaks(operations, both) !== true) return small
   const alone = relax(operations, some => breaks(some, both), rulesFor(type, model, inTime))

@@ -10,8 +10,8 @@ import { eachTries } from '../common/trials.ts'
 import { briefly } from '../common/words.ts'
 
 /**
- * A node merges a state that came (`right`) into its own (`left`), with the merge function of this name: the one that
- * its team picked.
+ * A node's merge of a received state (`right`) into its own (`left`). `by` names the merge function that its team
+ * chose.
  */
 export interface Merged {
   node: NodeId
@@ -20,10 +20,10 @@ export interface Merged {
   right: Json
 }
 
-/** Merges two states; changes neither. */
+/** Merges two states without mutating either. */
 export type Merge = (left: Json, right: Json) => Json
 
-/** States that came earlier, of which triples are made. */
+/** Maximum number of earlier states sampled for testing associativity. */
 const KEPT_MAX = 8
 
 interface Kept {
@@ -35,14 +35,14 @@ interface State {
 }
 
 type Law = 'commutative' | 'idempotent' | 'inflationary' | 'associative'
-/** What was computed, and what each of two ways gave. */
+/** A counterexample to a law: the input states, and the two results that should have been equal. */
 interface Broken {
   law: Law
   states: readonly Json[]
   gave: readonly [Json, Json]
 }
 
-/** The first broken law of two states, of each sort but the last. */
+/** Tests commutativity, idempotence and inflation on two states. Returns at most one counterexample per law. */
 function lawsOfTwo(merge: Merge, left: Json, right: Json): Broken[] {
   const whole = merge(left, right)
   const turned = merge(right, left)
@@ -51,7 +51,7 @@ function lawsOfTwo(merge: Merge, left: Json, right: Json): Broken[] {
     : [{ law: 'commutative', states: [left, right], gave: [whole, turned] }]
   const twice = [left, right, whole].find(one => !sameJson(merge(one, one), one))
   if (twice !== undefined) broken.push({ law: 'idempotent', states: [twice], gave: [merge(twice, twice), twice] })
-  // In a join semilattice a state is below another exactly if both merge to the other.
+  // In a join semilattice, a <= b if and only if merge(a, b) = b.
   const outside = [left, right].find(one => !sameJson(merge(one, whole), whole))
   if (outside !== undefined)
     broken.push({ law: 'inflationary', states: [left, right, outside], gave: [whole, merge(outside, whole)] })
@@ -59,7 +59,8 @@ function lawsOfTwo(merge: Merge, left: Json, right: Json): Broken[] {
 }
 
 /**
- * Where the law of three breaks, with the third state last or in the middle: with the law of two, that is every order.
+ * Tests associativity with `third` last and in the middle, which covers every order given commutativity. Returns a
+ * counterexample, or null.
  */
 function lawOfThree(merge: Merge, left: Json, right: Json, third: Json): Broken | null {
   for (const [a, b, c] of [
@@ -76,12 +77,14 @@ function lawOfThree(merge: Merge, left: Json, right: Json, third: Json): Broken 
 const said = (value: Json | undefined): string => (value === undefined ? '' : (briefly(value) ?? 'a long state'))
 
 /**
- * The laws of a merge function: commutative, associative, idempotent, and inflationary, which make it the join of a
- * semilattice, so that replicas converge (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data
- * types", 2011). They are tried on the states of this very round: the first three laws on both states of each merge,
- * the last on those and on up to eight states that came earlier, an even sample of all, chosen without chance. So a law
- * that breaks only on states that never met is not found; what is reported is broken. Each law is reported once for
- * each function. Time: a fixed number of merges for each merge shown, of states as large as those.
+ * Checks that a merge function is commutative, idempotent, inflationary and associative. These laws make it the join of
+ * a semilattice, so that replicas converge (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data
+ * types", 2011).
+ *
+ * The laws are tested on the states that occur in the run: the first three on the two inputs of each merge, and
+ * associativity on those plus a deterministic, uniform sample of up to eight earlier states. Every reported violation
+ * is real, but one that needs other combinations of states is missed. Reports each law once per function. Each observed
+ * merge costs a bounded number of additional merges of states of similar size.
  */
 export const mergeLaws = (
   shows: Shows<Merged>,
@@ -119,7 +122,7 @@ export const mergeLaws = (
       const broken = lawOfThree(merge, left, right, third)
       if (broken !== null) breach(broken, [earlier, fact.n])
     }
-    // Vitter's Algorithm R ("Random sampling with a reservoir", 1985), with draws that depend on the count alone.
+    // Vitter's Algorithm R ("Random sampling with a reservoir", 1985). The draws depend only on the count.
     const slot = sample.count < KEPT_MAX ? sample.count : drawBetween(0, 'merge laws', 0, sample.count, 0, sample.count)
     if (slot < KEPT_MAX) sample.kept[slot] = { state: right, fact: fact.n }
     sample.count++

@@ -10,15 +10,15 @@ import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
 import { inOrder } from '../common/witness.ts'
 
-/** A node answers a customer. `rests`: on which entry the answer rests, as `nameOf` names it; null if on none. */
+/** A node's reply to a client. `rests` is the entry that the reply depends on, as named by `nameOf`, or null. */
 export interface Answered {
   node: NodeId
   rests: string | null
 }
 
 /**
- * How a mission shows what lies on disks. `nameOf`: words that name an entry, the same on every disk and for no other,
- * e.g. `entry 3 of term 2`.
+ * A mission's description of its persisted entries. `nameOf` returns a readable name that identifies an entry uniquely
+ * and is the same on every node, such as `entry 3 of term 2`. `place` is 0-based.
  */
 export interface Stores<E extends Written> {
   disks: Shows<Disk<E>>
@@ -31,10 +31,10 @@ interface State {
 }
 
 /**
- * A customer is answered only after a majority of disks took what the answer rests on (Gifford, "Weighted voting for
- * replicated data", 1979; Ongaro and Ousterhout, 2014, section 5.3). A disk counts once its write was done, whatever
- * crashed since; a node's word does not count. `stores`: what lies on disks; `answers`: answers to customers. Constant
- * time for each entry that a disk takes, linear in the nodes an answer.
+ * Checks that a node replies to a client only after a majority has persisted the entry that the reply depends on
+ * (Gifford, "Weighted voting for replicated data", 1979; Ongaro and Ousterhout, 2014, section 5.3). A node counts once
+ * its write has completed, even if it crashes later; an acknowledgement alone does not count. O(1) per persisted entry,
+ * and linear in the number of nodes per reply.
  */
 export const quorumBeforeAck = <E extends Written>(
   { disks, nameOf }: Stores<E>,

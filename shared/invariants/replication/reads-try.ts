@@ -9,15 +9,16 @@ import { trials } from '../common/trials.ts'
 import { endOf, seeCall } from './calls.ts'
 import type { CallFact, OpenCalls } from './calls.ts'
 
-/** `changed`: somebody asked for a change of the object; `told`: the first answer about it since. */
+/** Per object: whether a mutating operation was invoked (`changed`), and the first success since then (`told`). */
 interface State {
   open: OpenCalls
   objects: Table<{ changed: boolean; told: FactNo | null }>
 }
 
 /**
- * An answer that says something of an object, such as the value read, where an earlier one binds it: of an object that
- * was never changed, or while all who ask wait at once, any order explains everything. Constant time a fact.
+ * Counts linearizability as exercised by each response that carries a result, such as a value read, and that an earlier
+ * response constrains. Objects that were never modified do not count, and neither do reads that overlap the first
+ * response, because they leave the order unconstrained. O(1) per fact.
  */
 export function readsTry<S extends Shape>(spec: HistorySpec<S>, model: Model): Trials {
   const see = (state: State & { tried: number }, fact: CallFact): void => {

@@ -1,19 +1,21 @@
+// The cross-object part of monotonic writes and writes-follow-reads (Terry et al., 1994): a write must not be visible
+// without what its session wrote, or read, before it. For example, Ana reads a question and writes an answer. If Ben
+// reads the answer, he must then find the question too. This module finds such chains of four operations among the most
+// recent ones.
+
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
 import { compareVersions } from './session-step.ts'
 import type { SessionStep } from './session-step.ts'
 
-/**
- * What monotonic writes and writes-follow-reads ask across objects (Terry and others, 1994): a write is seen nowhere
- * without what its session wrote, or read, before. Ana reads a question and writes an answer. Ben reads the answer, and
- * then must find the question.
- */
-
-/** Steps that are remembered. A chain that is spread over more of them is not found. */
+/** Number of recent operations retained. A chain that spans more is not detected. */
 const STEPS_KEPT = 64
 
 export type SeenStep = SessionStep & { fact: FactNo; atMs: SimMs }
 
-/** One session did `cause`, then `write` to another object. A second one read that write, then the first object. */
+/**
+ * One session performed `cause` and then `write` on another object. A second session read that write and then the first
+ * object.
+ */
 export interface Chain {
   cause: SeenStep
   write: SeenStep
@@ -22,8 +24,8 @@ export interface Chain {
 }
 
 /**
- * Adds a step to the `recent` ones, and returns the chains that it completes whose cause is of the kind `first`. The
- * write may come last: a version can be read before its writer is answered.
+ * Appends `step` to `recent`, and returns the chains that it completes whose cause has the kind `first`. The write may
+ * be the completing step, because a version can be read before its writer gets a reply.
  */
 export function chainsEndingWith(recent: SeenStep[], step: SeenStep, first: SessionStep['kind']): Chain[] {
   recent.push(step)

@@ -1,15 +1,17 @@
 /**
- * A version of an object: a number, or parts of which the first that differ decide. What was there before any write is
- * the least, e.g. 0 or the empty list.
+ * An object's version: a number, or a list that is compared lexicographically. The initial version must be the lowest,
+ * such as 0 or the empty list.
  */
 export type Version = number | readonly (number | string)[]
 
 /**
- * A session was answered: it read a version of an object, or its write made one. `session` is named as in a sentence,
- * e.g. `customer 3`. A session waits for one answer at a time, so its order is that of its answers; what was not
- * answered, or failed, shows nothing: a write that may have happened may be read or missed later. Where the store
- * begins anew with empty objects, such as after a change of its settings, `key` has to tell the old from the new, e.g.
- * `x of epoch 2`; else the first read of the new one would seem to go back.
+ * A completed operation of a session: a read of a version, or a write that created one. `session` is the display name,
+ * such as `customer 3`.
+ *
+ * A session has one pending operation at a time, so its order is the order of its replies. Failed and unanswered
+ * operations produce no step: a write with an unknown outcome may or may not be visible later. If the store is reset,
+ * for example after a change of settings, `key` must distinguish the old object from the new one (`x of epoch 2`).
+ * Otherwise the first read of the new object would appear stale.
  */
 export interface SessionStep {
   session: string
@@ -19,8 +21,8 @@ export interface SessionStep {
 }
 
 /**
- * Less than 0 if `a` is older than `b`, 0 if they are the same. Numbers are older than texts, texts are compared by
- * their code units, and a list is newer than its beginning.
+ * Returns a negative number if `a` is older than `b`, 0 if they are equal, and otherwise a positive number. Numbers
+ * sort before strings, strings are compared by code unit, and a list is newer than its prefixes.
  */
 export function compareVersions(a: Version, b: Version): number {
   const left = typeof a === 'number' ? [a] : a

@@ -1,3 +1,7 @@
+// The session guarantees of Terry et al. ("Session guarantees for weakly consistent replicated data", 1994). They apply
+// to missions whose replies carry the version that was read or written, with a total order of versions per object.
+// Anomalies that the versions do not reveal, such as a lost write, are left to the checkers of complete histories.
+
 import type { Claim, Judge } from '../../sim/model/claim.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
@@ -15,14 +19,14 @@ import type { Chain, SeenStep } from './session-chains.ts'
 const versionWords = (version: Json | undefined): string =>
   Array.isArray(version) ? (version.length === 0 ? 'none' : version.join('-')) : String(version)
 
-/** For each session and object the newest version of one kind of step, and the first fact that showed it. */
+/** Per session and object: the newest version in one kind of operation, and the first fact that reported it. */
 interface State {
   newest: Table<{ version: Version; fact: FactNo; atMs: SimMs }>
-  /** The last steps of all sessions, for the guarantees about writes. */
+  /** The most recent operations of all sessions, for the cross-object checks of writes. */
   recent: SeenStep[]
 }
 
-/** Reports the first chain whose reader found the write, and then did not find its cause. */
+/** Reports the first chain whose reader saw the write but then missed its cause. */
 function judgeChains(chains: readonly Chain[], judge: Judge): void {
   const broken = chains.find(({ cause, readOfCause }) => compareVersions(readOfCause.version, cause.version) < 0)
   if (broken === undefined) return
@@ -46,15 +50,16 @@ function judgeChains(chains: readonly Chain[], judge: Judge): void {
 interface Rule {
   words: string
   prevention: string
-  /** A step of this kind is kept in mind ... */
+  /** The kind of operation whose newest version is remembered. */
   first: SessionStep['kind']
-  /** ... and compared with each later one of this kind. */
+  /** The kind of later operation that is compared with that version. */
   then: SessionStep['kind']
 }
 
 /**
- * One guarantee: a later step never has an older version than an earlier one, nor the same if it made it. Those about
- * writes hold across objects too (`session-chains.ts`). Bounded time a fact; memory for each session and object.
+ * Builds the invariant for one session guarantee: a later operation never has an older version than an earlier one, and
+ * a later write never has the same version. The guarantees about writes also hold across objects (see
+ * `session-chains.ts`). Bounded time per fact; stores one entry per session and object.
  */
 const guarantee =
   ({ words, prevention, first, then }: Rule) =>
@@ -91,7 +96,8 @@ const guarantee =
           judge,
         )
     }),
-    // A step that must not fall behind one of before, of an object of which more than one version was seen.
+    // Exercised by an operation that an earlier one of its session constrains, if it is a write or its object has had
+    // several versions. A completed cross-object chain also counts.
     trials: trials<{ sessions: Table<true>; first: Table<Version>; changed: Table<true>; recent: SeenStep[] }>({
       init: () => ({ sessions: {}, first: {}, changed: {}, recent: [] }),
       folds: foldsOf(steps, (state, { session, key, kind, version }, fact) => {
@@ -128,11 +134,7 @@ const guarantee =
     },
   })
 
-/**
- * The session guarantees of Terry and others ("Session guarantees for weakly consistent replicated data", 1994), for
- * missions whose answers carry the version that was read or made, in one order for each object. What an answer does not
- * tell, such as that a write was lost, is for the check of whole histories.
- */
+/** Checks read-your-writes: a session never reads an older version than it has written. */
 export const readYourWrites = guarantee({
   words: 'A session never reads an older version than it has written.',
   first: 'wrote',
@@ -140,7 +142,7 @@ export const readYourWrites = guarantee({
   prevention: 'Remember the version of your last write, and read only from a copy that has it.',
 })
 
-/** See `readYourWrites`. */
+/** Checks monotonic reads: a session never reads an older version than it has already read. */
 export const monotonicReads = guarantee({
   words: 'A session never reads an older version than it has read.',
   first: 'read',
@@ -148,7 +150,7 @@ export const monotonicReads = guarantee({
   prevention: 'Remember the newest version that you read, and read only from a copy that has it.',
 })
 
-/** See `readYourWrites`. */
+/** Checks monotonic writes: every reader sees a session's writes in the order in which they were made. */
 export const monotonicWrites = guarantee({
   words: 'Each write of a session comes after its earlier writes, for every reader.',
   first: 'wrote',
@@ -156,7 +158,7 @@ export const monotonicWrites = guarantee({
   prevention: 'Let a copy take a write only when it has the earlier writes of that session.',
 })
 
-/** See `readYourWrites`. */
+/** Checks writes-follow-reads: every reader sees a session's write ordered after what the session had read. */
 export const writesFollowReads = guarantee({
   words: 'Each write of a session comes after what the session had read, for every reader.',
   first: 'read',

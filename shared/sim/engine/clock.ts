@@ -4,18 +4,16 @@ import type { ClockMs, SimMs } from '../model/types.ts'
 
 const MILLION = 1_000_000
 
+/** Returns a clock with a fixed offset and no drift. */
 export const trueClock = (offsetMs: number): Clock => ({ offsetMs, driftPpm: 0, sinceMs: 0 })
 
-/**
- * What the clock shows at a true time: never less than 0. One that was bent back further than that stands at 0 until
- * its time comes.
- */
+/** Returns the clock's reading at a true time. A clock that was set back below 0 reads 0 until it catches up. */
 export function clockAt(clock: Clock, trueMs: SimMs): ClockMs {
   const ms = trueMs + CLOCK_START_MS + offsetAt(clock, trueMs)
   return ms < 0 ? 0 : ms
 }
 
-/** How far the clock is ahead of true time, its start apart. */
+/** Returns the clock's offset from true time, including accumulated drift and excluding `CLOCK_START_MS`. */
 export function offsetAt(clock: Clock, trueMs: SimMs): number {
   return clock.driftPpm === 0
     ? clock.offsetMs
@@ -23,8 +21,8 @@ export function offsetAt(clock: Clock, trueMs: SimMs): number {
 }
 
 /**
- * The first true time at which the clock shows at least `clockMs`, as it runs now; may lie before the start of the
- * round. No clock shows less than 0.
+ * Returns the earliest true time at which the clock reads at least `clockMs`, at its current offset and drift. The
+ * result may precede the start of the round. For `clockMs <= 0`, which the clock has always reached, returns `sinceMs`.
  */
 export function trueAt(clock: Clock, clockMs: ClockMs): SimMs {
   if (clockMs <= 0) return clock.sinceMs
@@ -32,15 +30,15 @@ export function trueAt(clock: Clock, clockMs: ClockMs): SimMs {
   let at =
     clock.sinceMs +
     Math.ceil(((clockMs - CLOCK_START_MS - clock.offsetMs - clock.sinceMs) * MILLION) / (MILLION + clock.driftPpm))
-  // The clock shows whole milliseconds, rounded down: the first guess may be one off on either side.
+  // Readings are rounded down to whole milliseconds, so the estimate may be off in either direction.
   while (clockAt(clock, at) < clockMs) at++
   while (clockAt(clock, at - 1) >= clockMs) at--
   return at
 }
 
 /**
- * From `trueMs` on the clock is ahead by `byMs` more and gains `driftPpm`; what it has gained so far it keeps. A drift
- * that goes on is counted from where it began: rounding it down at every bend would lose it bit by bit.
+ * Shifts the clock by `byMs` and sets its drift from `trueMs` on, keeping the drift accumulated so far. An unchanged
+ * drift keeps its original start time, because rounding down at every call would gradually lose it.
  */
 export function bend(clock: Clock, trueMs: SimMs, byMs: number, driftPpm: number): void {
   if (driftPpm !== clock.driftPpm) {

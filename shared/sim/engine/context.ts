@@ -10,8 +10,8 @@ import type { FactNo, SimMs } from '../model/types.ts'
 import type { NodeWorld, ScheduledEvent } from '../model/world.ts'
 
 /**
- * Numbers a fact, stamps it, folds it into digest and claims, and hands it out. Returns its number. `told`: for a
- * `stored` one, the disk as the node's last one had it.
+ * Assigns a fact its number and time, then passes it to the digest, the sink and the invariants. Returns the number.
+ * For a `stored` fact, `told` is the disk as of the node's previous one.
  */
 export function emit(run: Run, fact: Fact, told?: Disk): FactNo {
   const world = run.world
@@ -26,14 +26,14 @@ export function emit(run: Run, fact: Fact, told?: Disk): FactNo {
   return n
 }
 
-/** `emit` for a fact of a node: it becomes the node's latest. */
+/** Like `emit`, and records the fact as the node's latest. */
 export function emitAt(run: Run, node: NodeWorld, fact: Fact, told?: Disk): FactNo {
   const n = emit(run, fact, told)
   node.lastFact = n
   return n
 }
 
-/** The happened-before causes of a node's next fact: its latest one, and `also` if that is another. */
+/** Returns the happened-before predecessors of a node's next fact: its latest fact and, if given, `also`. */
 export function since(node: NodeWorld, also = -1): FactNo[] {
   return also < 0 || also === node.lastFact
     ? node.lastFact < 0
@@ -44,19 +44,18 @@ export function since(node: NodeWorld, also = -1): FactNo[] {
       : [node.lastFact, also]
 }
 
-/** Puts an event into the queue. */
 export function schedule(run: Run, atMs: SimMs, event: ScheduledEvent): void {
   push(run.world.queue, { atMs, order: run.world.order++, event })
 }
 
-/** The node of a seat. */
+/** Returns the node at `seat`. Throws if there is none. */
 export function nodeAt(run: Run, seat: number): NodeWorld {
   const node = run.world.nodes[seat]
   if (node === undefined) fail(`no seat ${seat}`)
   return node
 }
 
-/** Reads the node's clock into `self`, before anything on the node looks at it. */
+/** Updates `self.clockMs`. Must be called before mission code runs on the node. */
 export function wind(run: Run, node: NodeWorld): void {
   node.self.clockMs = clockAt(node.clock, run.world.nowMs)
 }

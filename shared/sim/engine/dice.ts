@@ -3,12 +3,12 @@ import type { Seed } from '../model/types.ts'
 import { hashOnce, hashText } from './hash.ts'
 import type { Dice } from '../model/scenario.ts'
 
-/** Dice that always fall on the least: for what a rule or a state would be, whatever is drawn. */
+/** A generator that always returns the minimum, for evaluating a rule or an initial state without real draws. */
 export const LEAST: Dice = { between: (_purpose, _key, least) => least }
 
 /**
- * The dice of a node or a customer: its draws are keyed by its name, so that no two share one. Make it once: purposes
- * are hashed when they first come.
+ * Creates the random number generator of a node or a client. Draws are keyed by `name`, so generators are independent.
+ * Reuse the result, because it caches the hashes of purposes.
  */
 export function diceOf(seed: Seed, name: string): Dice {
   const purposes = new Map<string, number>()

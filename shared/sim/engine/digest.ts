@@ -1,9 +1,13 @@
+// A running hash of a run's facts, which a replay compares with the recorded value to detect divergence. The hash
+// ignores the order of object keys and survives a round trip through JSON. It runs on every fact, so common kinds of
+// facts have hand-written paths and key hashes are cached.
+
 import { diskChange } from './disk.ts'
 import type { Disk } from './disk.ts'
 import { finish, hashOnce, hashText, mix } from './hash.ts'
 import type { Fact } from '../model/facts.ts'
 
-/** What tells values of different types apart: added to the state before the value itself. */
+/** Type tags, added to the hash state before a value so that values of different types hash differently. */
 const WHOLE = 0x77686f6c
 const LARGE = 0x6c617267
 const BROKEN = 0x62726f6b
@@ -13,7 +17,7 @@ const NULL = 0x6e756c6c
 const LIST = 0x6c697374
 const OBJECT = 0x6f626a65
 
-/** Keys of an object with the hash of each, and what the key `kind` adds to the sum where it is known beforehand. */
+/** An object's keys with their hashes, and the precomputed contribution of its `kind`. */
 interface Form {
   keys: string[]
   hashes: number[]
@@ -21,8 +25,8 @@ interface Form {
 }
 type Forms = Map<string, Form>
 /**
- * The form in which each kind of message, of action and of fact first came: their keys need no look-up one by one.
- * Never changes a result.
+ * The keys first seen for each kind of message, action and fact, cached to avoid a hash lookup per key. The caches
+ * never affect a result.
  */
 const messageForms: Forms = new Map()
 const actionForms: Forms = new Map()
@@ -40,8 +44,8 @@ function formOf(forms: Forms, kind: string, value: object): Form {
 }
 
 /**
- * Folds an object into `h`. `form` is a guess at its keys. They are summed: a store may hand them back in another
- * order.
+ * Mixes an object into `h`. `form` predicts its keys. The hashes of the entries are summed, because a store may return
+ * the keys in another order.
  */
 function mixObject(h: number, value: object, form: Form): number {
   const { keys, hashes, kindPart } = form
@@ -52,7 +56,7 @@ function mixObject(h: number, value: object, form: Form): number {
     if (key === 'kind' && form !== NO_FORM) continue
     const hash = at < keys.length && keys[at] === key ? (hashes[at] as number) : hashText(key)
     const part = (value as { readonly [key: string]: unknown })[key]
-    // A key that holds undefined is not there at all once the world went through JSON.
+    // Skip undefined values, which disappear when the world is serialised as JSON.
     if (part !== undefined) sum = (sum + finish(mixValue(hash, part))) | 0
   }
   return mix(h + OBJECT, sum)
@@ -62,17 +66,17 @@ function mixForm(h: number, value: { readonly kind: string }, forms: Forms): num
   return mixObject(h, value, forms.get(value.kind) ?? formOf(forms, value.kind, value))
 }
 
-/** `mixValue` for a message, faster. */
+/** A faster `mixValue` for messages. */
 export function mixMessage(h: number, message: { readonly kind: string }): number {
   return mixForm(h, message, messageForms)
 }
 
-/** `mixValue` for an action, faster. */
+/** A faster `mixValue` for actions. */
 export function mixAction(h: number, action: { readonly kind: string }): number {
   return mixForm(h, action, actionForms)
 }
 
-/** Folds a value of plain JSON into `h`: its shape, its keys and its values. */
+/** Mixes a plain JSON value into `h`, including its structure, keys and values. */
 export function mixValue(h: number, value: unknown): number {
   switch (typeof value) {
     case 'number':
@@ -103,7 +107,7 @@ function mixNumbers(h: number, list: readonly number[]): number {
   return h
 }
 
-/** What every fact has. */
+/** Hashes the fields that all facts share. */
 function mixHead(
   kind: number,
   n: number,
@@ -124,8 +128,8 @@ const TIMER = hashText('timer')
 
 function mixFact(fact: Fact, told: Disk): number {
   switch (fact.kind) {
-    // The common kinds by hand: they are nine tenths of a round. Each reads its own fields, so that the engine knows
-    // where they are. A message's identity is spelt out once, where it is sent.
+    // The common kinds, nine tenths of a round, are hashed by hand. Each case reads its own fields, so that the
+    // JavaScript engine sees one object shape per access. A message id is hashed only once, when it is sent.
     case 'sent':
       return mixNumbers(
         mixMessage(
@@ -142,7 +146,7 @@ function mixFact(fact: Fact, told: Disk): number {
         ),
         fact.copy,
       )
-      // What a fault made of it was not in what was sent.
+      // The `sent` fact already covers the body, unless a fault changed it.
       return fact.because.length === 0 ? h : mixMessage(h, fact.body)
     }
     case 'acted':
@@ -153,8 +157,7 @@ function mixFact(fact: Fact, told: Disk): number {
         ),
         fact.action,
       )
-    // A disk is what the node's last such fact had, and what this write changed: a log that grows is not read anew each
-    // time.
+    // Hash only the change since the node's previous `stored` fact, so that a growing log is not rehashed each time.
     case 'stored':
       return mixValue(
         mixHead(STORED, fact.n, fact.atMs, fact.node, fact.before, fact.because),
@@ -171,9 +174,9 @@ function mixFact(fact: Fact, told: Disk): number {
 }
 
 /**
- * Folds a fact into a running digest of two words, in place. Two histories that differ in one fact have the same digest
- * with a chance of about one in 2^32: it finds divergence, it does not defend against forgery. `told`: for a `stored`
- * fact, the disk as the node's last one had it; empty before its first.
+ * Mixes a fact into a two-word running digest, in place. Two runs that differ in one fact collide with a probability of
+ * about 2^-32, which detects divergence but not forgery. For a `stored` fact, `told` is the disk as of the node's
+ * previous one, or empty for the first.
  */
 export function digestFact(digest: [number, number], fact: Fact, told: Disk = {}): void {
   const h = mixFact(fact, told)
@@ -181,17 +184,16 @@ export function digestFact(digest: [number, number], fact: Fact, told: Disk = {}
   digest[1] = finish(digest[1] ^ Math.imul(h, 0x9e3779b1)) >>> 0
 }
 
-/** A digest as sixteen hexadecimal digits. */
+/** Formats a digest as sixteen hexadecimal digits. */
 export function digestHex(digest: readonly [number, number]): string {
   return digest[0].toString(16).padStart(8, '0') + digest[1].toString(16).padStart(8, '0')
 }
 
-/** The running digest of a history of which only the facts are at hand. */
+/** Computes the running digest from a sequence of facts alone, without a simulation. */
 export class FactsDigest {
   readonly #digest: [number, number] = [0, 0]
   readonly #told = new Map<string, Disk>()
 
-  /** The next fact. */
   take(fact: Fact): void {
     digestFact(this.#digest, fact, fact.kind === 'stored' ? this.#told.get(fact.node) : undefined)
     if (fact.kind === 'stored') this.#told.set(fact.node, fact.disk as Disk)

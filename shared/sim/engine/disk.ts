@@ -1,19 +1,20 @@
 import { cloneJson } from '../model/json.ts'
 import type { Json } from '../model/types.ts'
 
-/** What a node has on disk: a few named parts. */
+/** The contents of a node's disk: a few named parts. */
 export type Disk = { readonly [part: string]: Json | undefined }
 
 /**
- * What a write changed. `set`: parts that are new as a whole. `lists`: in that list, from `at` on, `now` came in place
- * of `gone` entries: a log that grows is known by what was added. Parts that are not named stayed as they were.
+ * The difference between two disks. `set` holds the parts that were added or replaced. `lists` holds one splice per
+ * changed list: at index `at`, `now` replaces `gone` entries, so an append to a log records only the new entries. Parts
+ * that are not mentioned are unchanged.
  */
 export interface DiskChange {
   readonly set: { readonly [part: string]: Json }
   readonly lists: { readonly [part: string]: { at: number; gone: number; now: readonly Json[] } }
 }
 
-/** Whether two values are the same, as JSON has them. */
+/** Returns whether two values are deeply equal as JSON. */
 export function isSame(one: unknown, other: unknown): boolean {
   if (one === other) return true
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false
@@ -31,7 +32,7 @@ export function isSame(one: unknown, other: unknown): boolean {
   return true
 }
 
-/** Where two lists differ: so many entries are the same at the beginning, and so many at the end. */
+/** Returns the lengths of the common prefix and the common suffix of two lists. The two never overlap. */
 function ends(before: readonly unknown[], now: readonly unknown[]): { head: number; tail: number } {
   const least = Math.min(before.length, now.length)
   let head = 0
@@ -42,15 +43,15 @@ function ends(before: readonly unknown[], now: readonly unknown[]): { head: numb
 }
 
 /**
- * A copy of a list that holds the very same entries: the earlier one where it has them all. Neither may be changed
- * after.
+ * Returns a shallow copy of `list`, or `earlier` if that has identical entries. Neither `earlier` nor the result may be
+ * mutated afterwards.
  */
 export const copyList = <T>(list: readonly T[], earlier: T[] | undefined): T[] =>
   earlier?.length === list.length && earlier.every((entry, at) => entry === list[at]) ? earlier : [...list]
 
 /**
- * A copy of a disk that shares with an earlier copy what is the same in both. Neither may be changed after. `settled`:
- * lists whose entries never change, which the copy shares with the disk itself.
+ * Returns a snapshot of `disk` that shares unchanged values with the snapshot `earlier`. Neither snapshot may be
+ * mutated afterwards. `settled` names the lists with immutable entries, which the snapshot shares with `disk` itself.
  */
 export function copyDisk(disk: Disk, earlier: Disk, settled: readonly string[] = []): Disk {
   const copy: { [part: string]: Json | undefined } = {}
@@ -72,7 +73,7 @@ export function copyDisk(disk: Disk, earlier: Disk, settled: readonly string[] =
   return copy
 }
 
-/** What a write changed on a disk whose parts stay the same. `before` may lack parts: then those are new. */
+/** Returns the change from `before` to `now`. Parts may be added but not removed. */
 export function diskChange(before: Disk, now: Disk): DiskChange {
   const set: { [part: string]: Json } = {}
   const lists: { [part: string]: DiskChange['lists'][string] } = {}
@@ -90,7 +91,7 @@ export function diskChange(before: Disk, now: Disk): DiskChange {
   return { set, lists }
 }
 
-/** The disk after a write, from the one before it and what the write changed. What stayed is shared. */
+/** Returns the result of applying a change to `before`, sharing the unchanged values. */
 export function changedDisk(before: Disk, { set, lists }: DiskChange): Disk {
   const after: { [part: string]: Json | undefined } = { ...before, ...set }
   for (const [part, { at, gone, now }] of Object.entries(lists))

@@ -1,7 +1,6 @@
-/**
- * The event queue: a binary heap in a plain array, so that it clones through JSON as it is. Ordered by due time, then
- * by the number given at scheduling: events of one millisecond run in the order they were made.
- */
+// The event queue: a binary heap in a plain array, so that it can be cloned as JSON. It is ordered by due time and then
+// by sequence number, so events in the same millisecond run in the order in which they were scheduled.
+
 export interface Queued {
   atMs: number
   order: number
@@ -43,7 +42,7 @@ export function pop<T extends Queued>(heap: T[]): T | undefined {
   return first
 }
 
-/** Takes one item out, wherever it stands; log-linear time, for what happens seldom. */
+/** Removes an arbitrary item by rebuilding the heap, in O(n log n). Meant for rare use. */
 export function remove<T extends Queued>(heap: T[], item: T): void {
   const rest = heap.filter(one => one !== item)
   heap.length = 0

@@ -1,9 +1,7 @@
-/**
- * Hashes that are the same to the last bit in every engine: 32-bit integer steps only. They spread identities over
- * draws and sum facts into a digest. They are no defence against somebody who wants a collision.
- */
+// Non-cryptographic hashes for keying random draws and computing digests. They use only 32-bit integer operations, so
+// the results are identical in every JavaScript engine.
 
-/** One round of MurmurHash3's 32-bit mixing (Appleby, 2008): folds the word `k` into the state `h`. */
+/** Mixes the word `k` into the state `h` with one round of 32-bit MurmurHash3 (Appleby, 2008). */
 export function mix(h: number, k: number): number {
   k = Math.imul(k, 0xcc9e2d51)
   k = (k << 15) | (k >>> 17)
@@ -12,7 +10,7 @@ export function mix(h: number, k: number): number {
   return (Math.imul(h, 5) + 0xe6546b64) | 0
 }
 
-/** MurmurHash3's finaliser: every input bit reaches every output bit. Returns an unsigned 32-bit integer. */
+/** Applies MurmurHash3's finaliser, so that every input bit affects every output bit. Returns an unsigned integer. */
 export function finish(h: number): number {
   h ^= h >>> 16
   h = Math.imul(h, 0x85ebca6b)
@@ -32,7 +30,7 @@ function mixText(h: number, text: string): number {
   return h
 }
 
-/** Hash of a text as an unsigned 32-bit integer: for texts that do not come back, but perhaps at once. */
+/** Returns the unsigned 32-bit hash of a string that is unlikely to recur. Only the latest result is cached. */
 export function hashOnce(text: string): number {
   if (text.length === lastText.length && text === lastText) return lastHash
   lastHash = finish(mixText(text.length, text))
@@ -40,19 +38,19 @@ export function hashOnce(text: string): number {
   return lastHash
 }
 
-/** `hashOnce` of a text just joined from three parts: reading the parts spares the engine laying out the whole. */
+/**
+ * Computes `hashOnce(whole)` from the three parts that were just concatenated to form `whole`. Reading the parts spares
+ * the JavaScript engine from flattening the string.
+ */
 export function hashParts(whole: string, first: string, second: string, third: string): number {
   lastHash = finish(mixText(mixText(mixText(whole.length, first), second), third))
   lastText = whole
   return lastHash
 }
 
-/**
- * Hash of a text as an unsigned 32-bit integer. Short texts are remembered; memory is bounded and never changes a
- * result.
- */
+/** Returns the unsigned 32-bit hash of a string. Results for short strings are kept in a bounded cache. */
 export function hashText(text: string): number {
-  // A node's name.
+  // Fast path for node names.
   if (text.length === 1) return finish(mix(1, text.charCodeAt(0)))
   if (text.length > 32) return hashOnce(text)
   const known = remembered.get(text)
@@ -63,7 +61,7 @@ export function hashText(text: string): number {
   return value
 }
 
-/** Hash of a text as eight hexadecimal digits: the checksum of a line of a recording. */
+/** Returns a string's hash as eight hexadecimal digits. Used as the checksum of a line in a recording. */
 export function hexOfText(text: string): string {
   return hashOnce(text).toString(16).padStart(8, '0')
 }

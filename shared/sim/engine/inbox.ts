@@ -1,25 +1,26 @@
 import type { Letter } from '../model/types.ts'
 import type { NodeWorld, Origin } from '../model/world.ts'
 
-/** Where in the inbox letter `n` lies; -1 when it is gone. The one that is asked for is mostly the latest. */
+/** Returns the index of message `n` in the inbox, or -1. Searches backwards, since it is usually the latest. */
 export function placeOf(inbox: readonly Letter<unknown>[], n: number): number {
   let at = inbox.length - 1
   while (at >= 0 && inbox[at]?.n !== n) at--
   return at
 }
 
+/** Returns the global id of an inbox message. */
 export function idOf({ message, copy }: Origin): string {
-  // Each copy is a card of its own.
+  // Each duplicate is a separate inbox entry and needs its own id.
   return copy === 0 ? message : `${message} copy ${copy}`
 }
 
-/** The identity of letter `n` of a node, by which a recording names it; undefined when it is gone. */
+/** Returns the global id, as used in recordings, of a node's message `n`, or undefined if it has left the inbox. */
 export function letterIdOf(node: NodeWorld, n: number): string | undefined {
   const origin = node.origins[placeOf(node.self.inbox, n)]
   return origin === undefined ? undefined : idOf(origin)
 }
 
-/** The node's own number of the letter with this identity; undefined when it is gone. */
+/** Returns the node's local number of the message with this global id, or undefined if it is not in the inbox. */
 export function letterOfId(node: NodeWorld, id: string): number | undefined {
   return node.self.inbox[node.origins.findIndex(one => idOf(one) === id)]?.n
 }

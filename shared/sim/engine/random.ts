@@ -1,17 +1,16 @@
+// Counter-based random numbers. A draw depends only on (seed, purpose, key, n), so removing one event leaves all other
+// draws unchanged. The generator is Threefry-2x32 with 20 rounds (Salmon, Moraes, Dror and Shaw, "Parallel random
+// numbers: as easy as 1, 2, 3", 2011). It uses only addition, rotation and XOR of 32-bit words, so it is exact in every
+// JavaScript engine.
+
 import type { Seed } from '../model/types.ts'
 import { hashText } from './hash.ts'
-
-/**
- * Chance, by counter: a draw is a function of (seed, purpose, key, n) and of nothing else, so that removing one cause
- * leaves every other draw as it was. Threefry-2x32 with 20 rounds (Salmon, Moraes, Dror and Shaw, "Parallel random
- * numbers: as easy as 1, 2, 3", 2011): additions, rotations and exclusive ors of 32-bit words, exact in every engine.
- */
 
 const PARITY = 0x1bd11bda
 
 /**
- * First word of Threefry-2x32-20 under the key (k0, k1) at the counter (c0, c1), unsigned. `second` gives the other
- * word.
+ * Returns the first output word of Threefry-2x32-20, unsigned, for the key (k0, k1) and the counter (c0, c1). If
+ * `second` is set, returns the other word.
  */
 export function threefry(k0: number, k1: number, c0: number, c1: number, second = false): number {
   const k2 = PARITY ^ k0 ^ k1
@@ -45,25 +44,22 @@ export function threefry(k0: number, k1: number, c0: number, c1: number, second 
   return (second ? y : x) >>> 0
 }
 
-/** An unsigned 32-bit draw for (seed, purpose, key, n). `key` is a hash (`hashText`) or any 32-bit integer. */
+/** Returns an unsigned 32-bit draw. `key` is a hash (`hashText`) or any other 32-bit integer. */
 export function draw(seed: Seed, purpose: string, key: number, n: number): number {
   return drawHashed(seed, hashText(purpose), key, n)
 }
 
-/** `draw` for a purpose that was hashed before. */
+/** Like `draw`, with the purpose already hashed. */
 export function drawHashed(seed: Seed, purposeHash: number, key: number, n: number): number {
   return threefry(seed | 0, (Math.floor(seed / 4_294_967_296) ^ purposeHash) | 0, key | 0, n | 0)
 }
 
-/**
- * The 32-bit draw `bits` mapped onto the whole numbers from `least` to `most`, both included; `most - least` below
- * 2^21.
- */
+/** Maps the 32-bit draw `bits` to an integer from `least` to `most`, inclusive. Requires `most - least` < 2^21. */
 export function spread(bits: number, least: number, most: number): number {
   return least + Math.floor((bits * (most - least + 1)) / 4_294_967_296)
 }
 
-/** A whole number from `least` to `most`, both included, for (seed, purpose, key, n). */
+/** Draws an integer from `least` to `most`, inclusive. */
 export function drawBetween(seed: Seed, purpose: string, key: number, n: number, least: number, most: number): number {
   return spread(draw(seed, purpose, key, n), least, most)
 }

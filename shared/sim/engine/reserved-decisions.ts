@@ -1,10 +1,11 @@
+// In a fork, a bot can take over a seat whose student had already decided on some messages and requests. Those are
+// reserved for the recorded inputs that follow (`NodeWorld.leaves`), and the bot's rules treat them as handled.
+
 import { letterIdOf } from './inbox.ts'
 import type { NodeEvent, Self } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
 
-/** What a bot leaves to inputs to come, because a student decided it: its rules see it as done. */
-
-/** The same as sets, since rules ask again and again and a list may be long. Lists are never changed, only replaced. */
+/** A cache of the lists as sets, for fast repeated lookups. The lists are replaced but never mutated. */
 const asSets = new WeakMap<readonly string[], ReadonlySet<string>>()
 
 function setOf(leaves: readonly string[]): ReadonlySet<string> {
@@ -13,7 +14,7 @@ function setOf(leaves: readonly string[]): ReadonlySet<string> {
   return set
 }
 
-/** Whether an event is about such a thing. */
+/** Returns whether the event concerns a reserved message or request. */
 export function isLeft(node: NodeWorld, event: NodeEvent): boolean {
   const id =
     event.on === 'message'
@@ -25,8 +26,8 @@ export function isLeft(node: NodeWorld, event: NodeEvent): boolean {
 }
 
 /**
- * The node's `self` without what is left: such letters count as handled, such requests are not there. Itself where
- * nothing is left.
+ * Returns the node's `self` with reserved messages marked as handled and reserved requests removed. Returns `self`
+ * itself if the node has no reservations.
  */
 export function withoutLeft(node: NodeWorld): Self {
   const { self, leaves } = node

@@ -1,4 +1,4 @@
-/** Our own mistake: the simulation cannot go on. A player's mistake is a value, never this. */
+/** A programming error, after which the simulation cannot continue. A player's mistake is a refusal instead. */
 export class AssertionFailed extends Error {
   override name = 'AssertionFailed'
 }
@@ -8,15 +8,12 @@ export function assert(condition: unknown, what: string): asserts condition {
   if (!condition) throw new AssertionFailed(what)
 }
 
-/**
- * Throws `AssertionFailed`: for a check in a hot place, `if (...) fail(...)`, where `assert` would make its text each
- * time.
- */
+/** Throws `AssertionFailed`. Use `if (...) fail(...)` on hot paths, where `assert` would build its text every time. */
 export function fail(what: string): never {
   throw new AssertionFailed(what)
 }
 
-/** For the `default` of a switch over a closed union: the compiler proves that it is never reached. */
+/** Marks the `default` of an exhaustive switch, which the compiler then proves unreachable. */
 export function unreachable(value: never): never {
   throw new AssertionFailed(`unreachable: ${JSON.stringify(value)}`)
 }

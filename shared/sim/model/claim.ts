@@ -1,68 +1,68 @@
 import type { FactKind, FactOf, Severity } from './facts.ts'
 import type { FactNo, Json, NodeId, Roles, SimMs, Timings } from './types.ts'
 
-/** What a claim can say while it folds. */
+/** The interface through which an invariant reports violations and schedules checks. */
 export interface Judge {
   readonly nowMs: SimMs
   /**
-   * Reports a breach, once for each `key`. `witness`: the smallest set of facts found that still breaks the claim, in
-   * causal order. `values`: what its sentence is made of.
+   * Reports a violation, at most once per `key`. `witness` is the smallest set of facts found that still shows the
+   * violation, in causal order. `values` are the arguments of the invariant's `sentence`.
    */
   breach(key: string, witness: readonly FactNo[], values: { readonly [name: string]: Json }): void
-  /** Asks for `due(state, key)` at a time: what time alone can break needs a look when nothing happens. */
+  /** Schedules a call of `due(state, key)`. Needed when the mere passing of time can violate the invariant. */
   checkAt(atMs: SimMs, key: string): void
 }
 
-/** What a claim knows of its cluster from the start. */
+/** What an invariant knows about its cluster at the start of the round. */
 export interface ClusterInfo {
   nodes: readonly NodeId[]
   timings: Timings
   majority: number
-  /** Absent where all nodes are alike. */
+  /** Absent in a mission without roles. */
   roles?: Roles
 }
 
-/** One handler for each kind of fact that the claim looks at; constant or logarithmic time each. */
+/** One handler for each kind of fact that the invariant reads. Each must take constant or logarithmic time. */
 export type Folds<T> = {
   readonly [K in FactKind]?: (state: T, fact: FactOf<K>, judge: Judge, cluster: ClusterInfo) => void
 }
 
 /**
- * How often something could have broken a claim, so that one that nothing ever tried is told from one that was kept.
- * Folded beside the judge by whoever shows claims: the simulation never looks at it, and no fact or digest depends on
- * it. A trial is something that happened, and after which a wrong rule would break the claim; never time alone.
+ * Counts how often an invariant was exercised, to distinguish one that held from one that was never tested. It is
+ * exercised by an event after which a wrong rule would violate it, never by the mere passing of time. The code that
+ * displays invariants runs this fold. The simulation does not, so no fact or digest depends on it.
  */
 export interface Trials {
   init(cluster: ClusterInfo): Tried
-  /** As those of the claim, and as quick. Their judge knows the time, and hears nothing. */
+  /** Handlers with the same time bounds as the invariant's. Their `judge` supplies the time and ignores reports. */
   folds: Folds<Tried>
-  /** Trials that are not over yet, each by the time at which it will be; `Infinity` where that depends on more. */
+  /** Returns the completion time of each test still in progress, or `Infinity` if it depends on future events. */
   open?(state: Tried, cluster: ClusterInfo): readonly SimMs[]
 }
-/** What every such state has: how many trials are over. */
+/** The part of the state that all these folds share: the number of completed tests. */
 export interface Tried {
   tried: number
 }
 
-/** What a claim says: the part of it that another language has in its own words. */
+/** The translatable text of an invariant. */
 export interface ClaimWords {
-  /** What holds, in words for the class. */
+  /** The statement of the invariant, for the class. */
   words: string
-  /** The rule that would have prevented a breach. */
+  /** The rule that would have prevented a violation. */
   prevention: string
-  /** A sentence that explains the breach with this round's names and times; must be true of the witness alone. */
+  /** Explains a violation with this round's names and times. The text must follow from the witness alone. */
   sentence(values: { readonly [name: string]: Json }): string
 }
 
 /**
- * A claim about a round: an online fold over its facts. State is plain JSON, so that checkpoints and forks carry it.
- * `T` is the state's type; a registry holds claims of all sorts, hence the default.
+ * An invariant, checked online as a fold over the facts of a run. Its state `T` is plain JSON, so checkpoints and forks
+ * include it. The default for `T` lets one registry hold invariants with different state types.
  */
 export interface Claim<T = never> extends ClaimWords {
   severity: Severity
-  /** Which concept of the lesson it is about. */
+  /** The lesson concept that the invariant illustrates. */
   concept: string
-  /** State before the first fact. `judge` may be asked for a look at a later time. */
+  /** Returns the initial state. May schedule a check through `judge`. */
   init(cluster: ClusterInfo, judge: Judge): T
   folds: Folds<T>
   due?(state: T, key: string, judge: Judge, cluster: ClusterInfo): void

@@ -4,32 +4,33 @@ import type { FaultRefusal, Refusal } from './refusals.ts'
 import type { ParkReason } from './world.ts'
 
 /**
- * What happened, derived from the recording, numbered, with causes of two sorts. `before` is Lamport's happened-before
- * relation ("Time, clocks, and the ordering of events", 1978): the node's earlier fact, the message sent, the
- * customer's session. `because` explains (a fault, the workload, a witness) but carries no knowledge: one partition
- * does not order two nodes that never spoke.
+ * The fields common to all facts. A fact is a numbered event that the simulation derives from the recording, with two
+ * kinds of causes. `before` is Lamport's happened-before relation ("Time, clocks, and the ordering of events", 1978):
+ * the node's previous fact, the sending of a message, or the client's session. `because` explains the fact (a fault,
+ * the workload, a witness) but implies no flow of information: a partition does not order two nodes that never
+ * communicated.
  */
 interface Base {
   n: FactNo
   atMs: SimMs
-  /** The node at which it happened; null for facts of the world that no node lives through. */
+  /** The node at which the fact happened, or null if no node observes it. */
   node: NodeId | null
   before: readonly FactNo[]
   because: readonly FactNo[]
 }
 
 /**
- * `corrupted`: a checksum showed the damage. `rate`: dropped by a rate limit. `overflow`: too much waited at a node or
- * on a hold. `caught`: taken out of the air by hand.
+ * Why a message was lost. `corrupted`: a checksum detected corruption. `rate`: a rate limit dropped it. `overflow`: a
+ * node's backlog or a link's hold buffer was full. `caught`: it was dropped manually.
  */
 export type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'overflow' | 'caught'
-/** What stands in the place of a refusal in facts that were kept by simulation 5 and before. */
+/** Plain text, which facts stored by simulation version 5 and earlier have in place of a refusal value. */
 export type Sentence = string
 
 export type Fact =
   /**
-   * A customer asked a node that is paused or slow, and takes the request (`requested`) only later: for the customer it
-   * began here.
+   * A client sent a request to a paused or slow node. The node accepts it later (`requested`), but for the client the
+   * operation starts here.
    */
   | (Base & {
       kind: 'asked'
@@ -40,7 +41,7 @@ export type Fact =
       operation: Shape['operation']
       deadlineAtMs: SimMs
     })
-  /** A customer's request reached a node. `hop` counts how often it was sent on. */
+  /** A client's request reached a node. `hop` is the number of redirects so far. */
   | (Base & {
       kind: 'requested'
       node: NodeId
@@ -51,9 +52,11 @@ export type Fact =
       operation: Shape['operation']
       deadlineAtMs: SimMs
     })
-  /** A customer could not reach its node, which was crashed or had no room, or it was sent on too often. */
+  /** A request failed because the node was down or full, or because it was redirected too often. */
   | (Base & { kind: 'unreached'; node: null; request: RequestId; customer: number; to: NodeId })
-  /** `arrivals`: planned travel time in ms of every copy; empty if it is lost at once. Never shown to a node. */
+  /**
+   * `arrivals` is the planned latency of each copy in ms, or empty if the message is lost at once. Hidden from nodes.
+   */
   | (Base & {
       kind: 'sent'
       node: NodeId
@@ -62,7 +65,7 @@ export type Fact =
       body: Shape['message']
       arrivals: readonly number[]
     })
-  /** `letter`: its number in the receiver's inbox. `copy` 0 is the original. */
+  /** `letter` is the message's number in the receiver's inbox. `copy` is 0 for the original. */
   | (Base & {
       kind: 'delivered'
       node: NodeId
@@ -81,11 +84,11 @@ export type Fact =
       copy: number
       reason: LossReason
     })
-  /** A copy is kept back on its link: by a hold, by a rate limit, or to be overtaken. */
+  /** A message is held on its link by a hold fault, a rate limit or reordering. */
   | (Base & { kind: 'held'; node: null; message: MessageId; from: NodeId; to: NodeId; copy: number; why: ParkReason })
-  /** It goes on, and would arrive in `inMs`. */
+  /** A held message is released and is due to arrive in `inMs`. */
   | (Base & { kind: 'released'; node: null; message: MessageId; from: NodeId; to: NodeId; copy: number; inMs: number })
-  /** Somebody caught a copy by hand: it arrives in `inMs`, or of two the second does. */
+  /** A message was intercepted manually. It, or its new duplicate, is due to arrive in `inMs`. */
   | (Base & {
       kind: 'caught'
       node: null
@@ -96,7 +99,7 @@ export type Fact =
       how: CaughtHow
       inMs: number
     })
-  /** `letter`, `request`: what it answers, by identity. `rule`: which rule decided, null for a student. */
+  /** `message` and `request` identify what the action responds to. `rule` is the deciding rule, null for a student. */
   | (Base & {
       kind: 'acted'
       node: NodeId
@@ -105,10 +108,10 @@ export type Fact =
       message: MessageId | null
       request: RequestId | null
     })
-  /** `by` set numbers for the whole cluster, and this node goes by them from now on. */
+  /** Node `by` set cluster-wide parameters, which this node uses from now on. */
   | (Base & { kind: 'chosen'; node: NodeId; by: NodeId; values: { readonly [name: string]: number } })
   | (Base & { kind: 'refused'; node: NodeId; action: Json; reason: Refusal | Sentence })
-  /** What was written before is now on the disk. */
+  /** An fsync completed, and `disk` is now durable. */
   | (Base & { kind: 'stored'; node: NodeId; disk: Shape['disk'] })
   | (Base & { kind: 'timer'; node: NodeId; name: string; dueMs: number })
   | (Base & {
@@ -121,17 +124,14 @@ export type Fact =
       tookMs: number
     })
   | (Base & { kind: 'redirected'; node: NodeId; request: RequestId; customer: number; local: number; to: NodeId })
-  /** The deadline passed. `node` is where it waited, null if nowhere. */
+  /** A request timed out. `node` is the running node at which it was pending, or null. */
   | (Base & { kind: 'expired'; request: RequestId; customer: number; local: number | null })
-  /** `lostWrite`: what was not synced is gone too. */
+  /** `lostWrite` marks a power failure, which also loses unsynced writes. */
   | (Base & { kind: 'crashed'; node: NodeId; lostWrite: boolean })
   | (Base & { kind: 'restarted'; node: NodeId })
   | (Base & { kind: 'paused'; node: NodeId })
   | (Base & { kind: 'resumed'; node: NodeId; heldCount: number; pausedMs: number })
-  /**
-   * The node's clock jumped by `byMs`, or gains another share from now on. `offsetMs`: how far it is ahead of true time
-   * now.
-   */
+  /** The node's clock jumped by `byMs` or changed its drift. `offsetMs` is its new offset from true time. */
   | (Base & { kind: 'clock-bent'; node: NodeId; byMs: number; offsetMs: number; driftPpm: number })
   | (Base & {
       kind: 'fault-started'
@@ -144,7 +144,7 @@ export type Fact =
       links: readonly (readonly [NodeId, NodeId])[]
     })
   | (Base & { kind: 'fault-ended'; node: null; fault: string; type: string; healed: boolean })
-  /** A fault that comes and goes turned for the `phase`-th time; odd phases are the off ones. */
+  /** An intermittent fault toggled for the `phase`-th time. The fault is off in odd phases. */
   | (Base & {
       kind: 'fault-turned'
       node: null
@@ -155,11 +155,11 @@ export type Fact =
       nodes: readonly NodeId[]
       links: readonly (readonly [NodeId, NodeId])[]
     })
-  /** A fault was asked for that physics does not allow (unknown, out of limits, already there). */
+  /** A fault could not be started, e.g. because it is unknown, out of bounds or already active. */
   | (Base & { kind: 'fault-refused'; node: null; fault: string; reason: FaultRefusal | Sentence })
   | (Base & { kind: 'seat-changed'; node: NodeId; playedBy: PlayedBy; reason?: SeatReason })
   | (Base & { kind: 'level-changed'; node: NodeId; level: Level })
-  /** `because` is the witness in causal order; `values` are what the claim's sentence is made of. */
+  /** A violation. `because` is the witness in causal order; `values` are the arguments of the invariant's text. */
   | (Base & {
       kind: 'breached'
       claim: string
@@ -171,7 +171,7 @@ export type Fact =
 
 export type Severity = 'severe' | 'minor' | 'liveness'
 export type FactKind = Fact['kind']
-/** All kinds, for readers of facts that were kept. The compiler sees to it that none is left out. */
+/** All kinds of facts, for code that reads stored facts. The compiler checks that the list is complete. */
 export const FACT_KINDS: readonly FactKind[] = Object.keys({
   asked: 0,
   requested: 0,
@@ -205,5 +205,5 @@ export const FACT_KINDS: readonly FactKind[] = Object.keys({
   ended: 0,
 } satisfies { [K in FactKind]: 0 }) as FactKind[]
 export type FactOf<K extends FactKind> = Extract<Fact, { kind: K }>
-/** A fact before it has its number and its time. */
+/** A fact without its number and time. */
 export type Draft = Fact extends infer F ? (F extends Fact ? Omit<F, 'n' | 'atMs'> : never) : never

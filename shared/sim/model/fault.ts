@@ -2,42 +2,42 @@ import type { Field } from './fields.ts'
 import type { Json, LatencyShape, NodeId } from './types.ts'
 
 /**
- * What a fault does to one direction of one link while it is active. Effects of several faults on one link compose in
- * the order of these fields, whatever the order in which the faults began; of two with the same field, the one whose
- * name comes first goes first: on sending 1 cut, 2 loss, 3 copies, 4 corruption, 5 rate limit, 6 latency; on arrival 7
- * cut again, 8 hold, 9 overtaking.
+ * The effect of an active fault on one directed link. Effects compose in a fixed order, regardless of when the faults
+ * began. On sending: partition, loss, duplication, corruption, rate limit, latency. On arrival: partition again, hold,
+ * reordering. Effects of the same kind apply in the order of their fault ids.
  */
 export interface LinkEffect {
-  /** Nothing passes. A message under way when the cut begins is lost when it would arrive. */
+  /** Drops all messages. A message already in flight is lost if the partition is in place when it arrives. */
   cut?: boolean
-  /** Each message is lost with this share, in millionths, by a draw of its own for every fault. */
+  /** The probability of losing each message, in ppm. Each fault draws independently. */
   lossPpm?: number
-  /** Messages are lost in spells: a Gilbert-Elliott channel. */
+  /** Bursty loss, modelled as a Gilbert-Elliott channel. */
   burst?: Burst
-  /** Each message is sent once more with this share, in millionths; every copy travels by itself. */
+  /** The probability of duplicating each message, in ppm. The copies travel independently. */
   duplicatePpm?: number
   /**
-   * Each copy is damaged with this share, in millionths. `caught`: a checksum shows it on arrival, and it is thrown
-   * away.
+   * The probability of corrupting each copy, in ppm. If `caught`, a checksum detects the corruption on arrival and the
+   * copy is discarded.
    */
   corrupt?: { ppm: number; caught: boolean }
-  /** Copies leave one after the other; of two limits on a link the slower one holds. */
+  /** A rate limit. Of several on one link, the slowest applies. */
   rate?: Rate
-  /** Extra travel time, added to the base latency and to that of other faults. */
+  /** Extra latency, added to the base latency and to that of other faults. */
   latency?: LatencyShape
-  /** Share of the messages to which the extra latency applies, in millionths; all when absent. */
+  /** The share of messages that get the extra latency, in ppm. Default: all. */
   latencyPpm?: number
-  /** How likely the extra latency of one second is that of the second before, in millionths; none when absent. */
+  /** The probability that a second keeps the previous second's extra latency, in ppm. Default: uncorrelated. */
   correlationPpm?: number
-  /** What would arrive waits until no hold acts any more; then all of it arrives at once, in order. */
+  /** Holds arriving messages until no hold affects the link, then delivers them all at once, in order. */
   hold?: boolean
-  /** This share, in millionths, waits on arrival until `gap` messages sent after it have passed it. */
+  /** Reordering: with probability `ppm`, a message waits on arrival until `gap` later messages have overtaken it. */
   overtaken?: { ppm: number; gap: number }
 }
 
 /**
- * A channel with a good and a bad state (Gilbert, "Capacity of a burst-noise channel", 1960; Elliott, 1963; the letters
- * are those of `tc netem`). It moves once a second: from good to bad with the chance p, back with r. All in millionths.
+ * A channel with a good and a bad state (Gilbert, "Capacity of a burst-noise channel", 1960; Elliott, 1963), in the
+ * notation of `tc netem`. Once a second it moves from good to bad with probability p, or back with probability r. All
+ * values are in ppm.
  */
 export interface Burst {
   pPpm: number
@@ -45,35 +45,35 @@ export interface Burst {
   lossBadPpm: number
   lossGoodPpm: number
 }
-/** One copy each `intervalMs`; at most `queueMax` wait, then the newest or the oldest is dropped. */
+/** One message per `intervalMs`. At most `queueMax` are queued; beyond that, the newest or the oldest is dropped. */
 export interface Rate {
   intervalMs: number
   queueMax: number
   drop: 'newest' | 'oldest'
 }
 
-/** What a fault does to a node while it is active. */
+/** The effect of an active fault on a node. */
 export interface NodeEffect {
   /**
-   * `crash`: the process dies, the machine stays; `power-cut`: what was not synced is lost too. Either comes before a
-   * pause.
+   * `crash` kills the process but not the machine, so unsynced writes survive. `power-cut` loses them. Both take
+   * precedence over `pause`.
    */
   power?: 'crash' | 'power-cut' | 'pause'
-  /** Everything it handles takes so long, one thing at a time. Of several, the longest counts. */
+  /** The processing time per item, with items handled one at a time. Of several faults, the longest applies. */
   workMs?: number
 }
 
-/** What a fault does to a node's clock while it is active. */
+/** The effect of an active fault on a node's clock. */
 export interface ClockEffect {
-  /** Ahead by so much, negative for behind. */
+  /** The size of the jump. Negative sets the clock back. */
   shiftMs?: number
-  /** It gains so much, in millionths. Several add up, to `DRIFT_PPM_MAX` at most. */
+  /** The drift in ppm. The drifts of several faults add up, to at most `DRIFT_PPM_MAX`. */
   driftPpm?: number
-  /** Whether the shift is taken back when the fault ends; else the clock stays bent. */
+  /** Whether the shift is reverted however the fault ends. Otherwise only a `heal` input reverts it. */
   returns?: boolean
 }
 
-/** What a fault sees of its cluster: its nodes, and how often it turned since it began. */
+/** The context of a fault's effect: the cluster's nodes, and the number of times that the fault has toggled. */
 export interface Turn {
   ids: readonly NodeId[]
   phase: number
@@ -82,17 +82,17 @@ export interface Turn {
 type FaultFields = { readonly [name: string]: FaultField }
 export type FaultField =
   | Exclude<Field, { type: 'letter' | 'request' | 'peer' | 'stamp' | 'durable' }>
-  /** A set of nodes: at least one, and not all where `proper` is set. */
+  /** A non-empty set of nodes, which must be a proper subset of the cluster if `proper` is set. */
   | { type: 'nodes'; label: string; proper: boolean }
   | { type: 'node'; label: string }
 
-/** Parameters after parsing: names as in `fields`. */
+/** Validated parameters, keyed like the fault's `fields`. */
 export type FaultParams = { readonly [name: string]: Json }
 
 /**
- * A ready-made choice. Nodes may be words that `shared/chaos/targets.ts` resolves when it is started, such as `leader`
- * or `minority`. `unled`: its title in a mission where nobody leads, if `title` speaks of the leader; null where it has
- * no place there.
+ * A predefined set of parameters. Nodes may be selectors such as `leader` or `minority`, which
+ * `shared/chaos/targets.ts` resolves when the fault starts. If `title` mentions the leader, `unled` is the title for
+ * missions without one, or null to hide the preset there.
  */
 export interface Preset {
   title: string
@@ -102,33 +102,33 @@ export interface Preset {
 }
 
 /**
- * What the fields cannot say, e.g. that two nodes must differ. `check` names the sentence that says why not; null when
- * all is fine. No two faults name one alike.
+ * Validation that the fields cannot express, e.g. that two nodes must differ. `check` returns the key of an error text
+ * in `sentences`, or null if the parameters are valid. Keys must be unique across all faults.
  */
 export interface Invalid<Why extends string = string> {
   sentences: { readonly [W in Why]: string }
   check(params: FaultParams, ids: readonly NodeId[]): Why | null
 }
 
-/** One way to break the world: one file and one registry line. */
+/** A type of fault. Each is defined in its own file and listed in the registry. */
 export interface Fault {
   title: string
-  /** What the class is told. */
+  /** Returns the description shown to the class. */
   sentence(params: FaultParams): string
   fields: FaultFields
-  /** Ready-made choices for the palette. */
+  /** The presets for the fault palette. */
   presets: readonly Preset[]
-  /** Usual duration in ms. */
+  /** The default duration. */
   durationMsUsual: number
-  /** Longest duration in ms, and whether it may stay until healed. */
+  /** The maximum duration. If `untilHealed` is set, the fault may instead last until it is healed. */
   durationMsMax: number
   untilHealed: boolean
-  /** How it composes with the others, for the reader. */
+  /** Help text on how the fault combines with others. */
   composes: string
   invalid?: Invalid
-  /** What the mission must allow: messages that lie, clocks that are bent in mid-round, or writes that are lost. */
+  /** Returns what the mission must allow: undetected corruption (`lies`), clock faults, or loss of unsynced writes. */
   needs?(params: FaultParams): 'lies' | 'bent-clocks' | 'lost-writes' | null
-  /** A fault that comes and goes turns this often, in ms; null or absent: it does not. */
+  /** Returns the interval at which an intermittent fault toggles. Null or absent for a constant fault. */
   phaseMs?(params: FaultParams): number | null
   link?(params: FaultParams, from: NodeId, to: NodeId, turn: Turn): LinkEffect | null
   node?(params: FaultParams, node: NodeId, turn: Turn): NodeEffect | null

@@ -2,31 +2,32 @@ import type { ActionRefusal, Expected } from './refusals.ts'
 import type { Json, NodeId, Self } from './types.ts'
 
 /**
- * Typed fields of an action or a fault: one line gives the parser at the edge, the form on the screen and the sample
- * for a fuzz test. `letter` and `request` say what the action answers; on screen it then sits on that card.
+ * A typed field of an action or a fault. One declaration drives input validation, the form on the screen and fuzz test
+ * samples. A `letter` or `request` field names the message or request that the action responds to, and puts the button
+ * on that card.
  */
 export type Field =
   | { type: 'letter'; of: readonly string[] }
   | { type: 'request' }
   | { type: 'peer' }
   | { type: 'integer'; least: number; most: number; step: number; unit: string; label: string; usual: number }
-  /** `names`: what the options are called on screen, where that is not what they are. */
+  /** `names` gives display names for options whose values are not suitable for display. */
   | { type: 'choice'; options: readonly string[]; label: string; names?: { readonly [option: string]: string } }
-  /** A logical clock and a vector, one number for each node: `[clock, A, B, ...]`. */
+  /** A Lamport clock followed by a vector clock with one entry per node: `[clock, A, B, ...]`. */
   | { type: 'stamp'; label: string }
-  /** Whether a write must be on disk before anything leaves. Not shown; a student's actions are durable. */
+  /** Whether a write must be persisted before anything is sent. Not shown: a student's actions are durable. */
   | { type: 'durable' }
 export type Fields = { readonly [name: string]: Field }
 
-/** The action answers a letter of one of these kinds; without kinds, any letter. */
+/** Declares that the action responds to a message of one of these kinds, or of any kind if none is given. */
 export const letter = (...of: string[]): Field => ({ type: 'letter', of })
 export const request = (): Field => ({ type: 'request' })
 export const peer = (): Field => ({ type: 'peer' })
-/** A Lamport clock and a vector, typed in. */
+/** Declares a Lamport clock and a vector clock that the student types in. */
 export const stamp = (label: string): Field => ({ type: 'stamp', label })
 export const durable = (): Field => ({ type: 'durable' })
 export const choice = (label: string, options: readonly string[]): Field => ({ type: 'choice', options, label })
-/** A whole number from `least` to `most`. */
+/** Declares an integer from `least` to `most`, with the default `usual`. */
 export const integer = (
   label: string,
   unit: string,
@@ -36,18 +37,18 @@ export const integer = (
   step = 1,
 ): Extract<Field, { type: 'integer' }> => ({ type: 'integer', least, most, step, unit, label, usual })
 
-/** A stamp as it is written on screen, e.g. `4 [2 1 0]`. */
+/** Formats a timestamp for display, e.g. `4 [2 1 0]`. */
 export const stampText = ([clock, ...vector]: readonly number[]): string => `${clock} [${vector.join(' ')}]`
 
-/** As high as any number of a stamp may be. */
+/** Maximum value of any component of a timestamp. */
 const STAMP_MOST = 1_000_000_000
-/** Characters that a refusal keeps of a name that somebody made up. */
+/** Length to which a refusal truncates an untrusted name. */
 export const NAME_LENGTH_MAX = 40
 
-/** What `parseFields` says: the parsed values, or what is wrong with the first that is. */
+/** The parsed values, or the refusal for the first invalid field. */
 export type Parsed = { ok: true; value: { [name: string]: Json } } | { ok: false; refusal: ActionRefusal }
 
-/** Whether a value is a whole number that an integer field takes. */
+/** Returns whether `value` is an integer within the inclusive bounds. */
 export const isWhole = (value: Json | undefined, { least, most }: { least: number; most: number }): boolean =>
   typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most
 
@@ -81,8 +82,8 @@ function wrong(field: Field, name: string, value: Json | undefined, self: Self):
 }
 
 /**
- * Checks the values of `raw` against `fields`, as the node sees the world now. A missing `durable` is true. Fields that
- * are not declared are an error: an edge that ignores what it does not know hides mistakes.
+ * Validates `raw` against `fields` and the node's current state. A missing `durable` defaults to true. Undeclared
+ * fields are refused, because ignoring them would hide mistakes.
  */
 export function parseFields(fields: Fields, raw: { readonly [name: string]: Json | undefined }, self: Self): Parsed {
   const value: { [name: string]: Json } = {}

@@ -2,26 +2,26 @@ import type { ClusterInfo } from './claim.ts'
 import type { Fact } from './facts.ts'
 import type { NodeId } from './types.ts'
 
-/** Counts and times, added up since a round began. */
+/** Counts and durations accumulated since the start of the round. */
 export type Sums = { readonly [name: string]: number }
 
-/** A number made from facts, with its objective. */
+/** A metric: a number computed from the facts of one cluster, with its objective. */
 export interface Figure {
   title: string
   unit: 'ms' | 'count' | 'percent'
-  /** Plain state, folded over the facts of one cluster. */
+  /** Returns the initial state of the fold, as plain JSON. */
   init(cluster: ClusterInfo): object
   fold(state: object, fact: Fact): void
-  /** Null while there is nothing to say. */
+  /** Returns the current value, or null while there is no data. */
   value(state: object, nowMs: number): number | null
   /**
-   * What it adds up, and its value over a stretch in which the sums grew by so much. Absent where it tells of one
-   * event, such as the last heal.
+   * Support for time windows: `at` returns the running totals, and `value` computes the metric from their increase over
+   * a window. Absent for a metric about a single event, such as the last heal.
    */
   sums?: { at(state: object, nowMs: number): Sums; value(grown: Sums): number | null }
-  /** The same of one node alone, for a figure with which a mission pays. */
+  /** Returns the value for one node. Needed if the mission's score is based on this metric. */
   valueAt?(state: object, nowMs: number, node: NodeId): number | null
   objective: { atMost?: number; atLeast?: number } | null
-  /** What bots that play well reach over many rounds: at most this much in at least so many percent of them. */
+  /** Percentile bounds for correct bots: the value is at most `atMost` in at least `percent` percent of runs. */
   shares?: readonly { percent: number; atMost: number }[]
 }

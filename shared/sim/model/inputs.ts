@@ -2,26 +2,27 @@ import type { Json, Level, MessageId, PlayedBy, RequestId, SeatReason, Seed, Sim
 import type { PlanStep } from './plan.ts'
 
 /**
- * What came from outside, stamped in simulation time. A recording is a header and these, in order; nothing else is
- * truth. Letters and requests are named by identity, not by a node's own numbers, so that an input keeps its meaning in
- * a fork.
+ * An event from outside the simulation, timestamped in simulated time. A recording's header and its ordered inputs
+ * determine the whole run. Inputs refer to messages and requests by global id rather than by a node's local numbers, so
+ * they keep their meaning in a fork. The kinds from `plan` to `extend` produce no facts and are recorded so that a
+ * replay can show them.
  */
 export type Input =
   | { kind: 'act'; atMs: SimMs; seat: number; action: RecordedAction }
-  /** `id` names this one fault in its cluster; its draws are keyed by it. `durationMs` null: until healed. */
+  /** Starts a fault. `id` is unique in the cluster and keys its random draws. A null duration means until healed. */
   | { kind: 'fault'; atMs: SimMs; id: string; type: string; params: Json; durationMs: number | null }
   | { kind: 'heal'; atMs: SimMs; id: string }
   /**
-   * Ends all faults. `step`: the step of a plan that says so; absent when done by hand, which calls off every plan as
-   * well.
+   * Ends all faults. `step` is the fault plan step that requested it. It is absent for a manual halt, which also
+   * cancels all plans.
    */
   | { kind: 'halt'; atMs: SimMs; step?: string }
-  /** Sets every clock right: what faults did to it is taken back, but for those that still act. */
+  /** Resets all clocks, undoing the effects of faults that have ended. Active faults still apply. */
   | { kind: 'set-clocks'; atMs: SimMs }
   /**
-   * `belief`: the misconception that its rules hold from now on, null for none; absent: as before. `leaves`: messages
-   * and requests that a bot leaves to inputs to come, by identity, and with them the alarms that went off before: so a
-   * fork keeps what a student decided.
+   * Changes a seat's player. `belief` sets the misconception that its rules follow: null clears it, and absent leaves
+   * it unchanged. `leaves` lists the ids of messages and requests that the bot must leave to future inputs, along with
+   * the timers that have already fired. This is how a fork preserves a student's decisions.
    */
   | {
       kind: 'seat'
@@ -32,33 +33,31 @@ export type Input =
       belief?: string | null
       leaves?: readonly string[]
     }
-  /** One message on its way is caught by hand; nothing happens to one that has arrived. */
+  /** Manually intercepts a message in flight. Has no effect if the message has arrived. */
   | { kind: 'catch'; atMs: SimMs; message: MessageId; copy: number; how: CaughtHow }
   | { kind: 'level'; atMs: SimMs; seat: number; level: Level }
-  /**
-   * All draws from now on are of another seed: another future of the same past. What is under way arrives as it would
-   * have.
-   */
+  /** Switches to another seed, which gives the same past a different future. Messages in flight are unaffected. */
   | { kind: 'luck'; atMs: SimMs; seed: Seed }
-  /** Without effect on facts: they are kept because the replay shows them. */
-  /** A chaos plan begins. What it does follows as inputs of their own, whose names begin with `id`. */
-  /** `instead`: in place of all plans that were under way. */
+  /**
+   * Marks the start of a fault plan. Its steps follow as separate inputs, whose ids begin with `id`. If `instead` is
+   * set, it replaces all running plans.
+   */
   | { kind: 'plan'; atMs: SimMs; id: string; steps: readonly PlanStep[]; seed: Seed | null; instead?: true }
   | { kind: 'bookmark'; atMs: SimMs; text: string }
-  /** `n`: which question of the class it answers; a later answer replaces an earlier one. */
+  /** An answer to question number `n`. A later answer replaces an earlier one. */
   | { kind: 'prediction'; atMs: SimMs; seat: number; n: number; question: string; answer: string; confidence: number }
   | ({ kind: 'bet'; atMs: SimMs; seat: number } & PlacedBet)
   | { kind: 'speed'; atMs: SimMs; speed: number }
   | { kind: 'phase'; atMs: SimMs; phase: 'paused' | 'running' }
-  /** The round lasts until `toMs` from now on, which is longer than its settings say. */
+  /** Extends the round until `toMs`, beyond the duration in its settings. */
   | { kind: 'extend'; atMs: SimMs; toMs: SimMs }
   | { kind: 'end'; atMs: SimMs }
 
-/** What can be done to one message that is on its way. */
+/** The ways to intercept a message in flight: drop, delay, speed up or duplicate it. */
 export const CAUGHT_HOW = ['lose', 'hold', 'hurry', 'double'] as const
 export type CaughtHow = (typeof CAUGHT_HOW)[number]
 
-/** An action as recorded: `letter` and `request` hold identities instead of a node's own numbers. */
+/** An action as recorded: `letter` and `request` hold global ids instead of the node's local numbers. */
 export type RecordedAction = {
   kind: string
   letter?: MessageId
@@ -66,7 +65,10 @@ export type RecordedAction = {
   [field: string]: Json | undefined
 }
 
-/** A student's answer to one of the mission's `bets`, by its place. `agoMs`: how long ago the question last fitted. */
+/**
+ * A student's answer to one of the mission's `bets`. `answer` is an index into the bet's answers. `agoMs` is the time
+ * since the question last matched the node's state.
+ */
 export interface PlacedBet {
   bet: string
   values: readonly number[]

@@ -1,10 +1,7 @@
-/** Plain JSON: what world state, facts and recordings are made of. */
+/** Plain JSON, the format of world state, facts and recordings. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined }
 
-/**
- * A copy that shares nothing with the original. World state is plain JSON, so this is exact: what JSON's own text would
- * give back, several times faster.
- */
+/** Returns a deep copy of plain JSON. Equivalent to a round trip through JSON text, but several times faster. */
 export function cloneJson<T>(value: T): T {
   return copyOf(value as Json | undefined) as T
 }
@@ -18,7 +15,7 @@ function copyOf(value: Json | undefined): Json | undefined {
   for (const key of Object.keys(from)) {
     const part = copyOf(from[key])
     if (part === undefined) continue
-    // An assignment would change what the copy inherits.
+    // Assigning to this key would change the copy's prototype.
     if (key === '__proto__')
       Object.defineProperty(copy, key, { value: part, writable: true, enumerable: true, configurable: true })
     else copy[key] = part

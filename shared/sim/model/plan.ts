@@ -1,42 +1,40 @@
 import type { Json, SimMs } from './types.ts'
 
-/** What a chaos plan consists of: faults to come, at a time or when something holds. */
-
 /**
- * A step of a chaos plan: a fault, or the end of all faults. Its parameters may hold words instead of nodes, such as
- * `leader`, which are resolved when its time comes. With a condition, `atMs` is the earliest time.
+ * A step of a fault plan, which starts a fault or ends all faults. Its parameters may name nodes by selectors such as
+ * `leader`, which are resolved when the step runs. If it has a condition, `atMs` is the earliest time.
  */
 export type PlanStep = PlannedFault | { do: 'halt'; atMs: SimMs; when?: PlanCondition }
 
 export interface PlannedFault {
   do: 'fault'
-  /** Names the fault in the round, and for conditions of other steps; made from its place when absent. */
+  /** The fault's id in the round and in other steps' conditions. Default: derived from the step's index. */
   id?: string
   atMs: SimMs
   type: string
   params: { readonly [name: string]: Json }
-  /** Null: until healed. */
+  /** Null means until healed. */
   durationMs: number | null
   when?: PlanCondition
 }
 
-/** A step of a mission's own plan. It begins up to `lateMs` after `atMs`: each round draws how much. */
+/** A step of a mission's default plan. It starts after a random delay of up to `lateMs` from `atMs`. */
 export type MissionStep = PlanStep & { lateMs?: number }
 
 /**
- * What a step waits for, from its time on. It is looked for twice a second; a step that waits in vain until the round
- * ends is left out.
+ * A condition that a step waits for, from its `atMs` on. It is polled twice a second. If it does not hold before the
+ * round ends, the step is skipped.
  */
 export type PlanCondition =
-  /** Somebody has led, to the eye from above, for so long. */
+  /** In the global view, a node has been leader for `forMs`. */
   | { kind: 'leader'; forMs: number }
-  /** Nobody has led for so long. */
+  /** There has been no leader for `forMs`. */
   | { kind: 'no-leader'; forMs: number }
-  /** The holder of the lock has read, and not yet written. */
+  /** The lock holder has read but not yet written. */
   | { kind: 'holder-at-work' }
-  /** So long ago the fault of another step ended. */
+  /** `ms` have passed since the fault of another step ended. */
   | { kind: 'after'; fault: string; ms: number }
-  /** A claim broke: this one, or with null any. */
+  /** The given invariant was violated, or any invariant if `claim` is null. */
   | { kind: 'breach'; claim: string | null }
-  /** The cluster is at a milestone of its start position. In a round without that position it never is. */
+  /** The cluster is at a milestone of its start position. Never true in a round without that position. */
   | { kind: 'reached'; milestone: string }

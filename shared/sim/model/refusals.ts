@@ -1,31 +1,29 @@
+// Reasons why an action or a fault is refused. Each is a code with the values that its text needs. Facts and digests
+// contain no text, so a round is the same in every language and the wording can change freely. The texts are in
+// `shared/describe/refusals.ts` and, for a mission's own refusals, in that mission's catalogue.
+
 import type { NodeId, Shape } from './types.ts'
 
-/**
- * Why something cannot be done, as a value: a code, and beside it what its sentence is made of. Facts and digests hold
- * no sentence, so a round is the same whatever language it was played in, and words may change. The sentences stand in
- * `shared/describe/refusals.ts` and, for what a mission refuses itself, in the mission's own words.
- */
-
-/** What a value that was given must be. */
+/** The constraint that a supplied value failed to meet. */
 export type Expected =
   | { code: 'whole'; least: number; most: number; unit: string }
   | { code: 'one-of'; options: readonly string[] }
-  /** A letter of one of these kinds. */
+  /** An inbox message of one of these kinds. */
   | { code: 'letter'; kinds: readonly string[] }
   | { code: 'boolean' }
-  /** A logical clock and a vector: so many numbers up to `most`. */
+  /** A Lamport clock and a vector clock: `numbers` integers, each at most `most`. */
   | { code: 'stamp'; numbers: number; most: number }
-  /** Some of these nodes; `proper`: not all. */
+  /** A non-empty subset of `nodes`, which must be a proper subset if `proper` is set. */
   | { code: 'nodes'; nodes: readonly NodeId[]; proper: boolean }
 
-/** A field or a parameter, by its name, that is not what it must be. */
+/** An invalid value of the field or parameter `name`. */
 interface WrongValue {
   code: 'must-be'
   name: string
   expected: Expected
 }
 
-/** Why a click cannot be done in any mission. */
+/** The reasons for refusing an action that all missions share. */
 export type ActionRefusal =
   | { code: 'crashed' }
   | { code: 'letter-gone' }
@@ -34,10 +32,10 @@ export type ActionRefusal =
   | { code: 'unknown-field'; name: string }
   | WrongValue
 
-/** Why a click cannot be done: what holds in every mission, or what this one has against it. */
+/** A reason for refusing an action, either shared or specific to the mission. */
 export type Refusal = ActionRefusal | Shape['refusal']
 
-/** What a mission allows no fault to do. */
+/** A fault capability that the mission does not allow. `lies` is undetected message corruption. */
 export type Forbidden = { code: 'lies' } | { code: 'bent-clocks' } | { code: 'lost-writes' }
 
 /** Why a fault cannot be started. */
@@ -48,15 +46,15 @@ export type FaultRefusal =
   | { code: 'no-parameters' }
   | { code: 'unknown-parameter'; name: string }
   | WrongValue
-  /** What the fault itself has against its parameters, by the key of the sentence that stands beside it. */
+  /** The fault's own validation failed. `why` is a key of its `invalid.sentences`. */
   | { code: 'invalid'; why: string }
   | { code: 'endless'; mostMs: number }
   | { code: 'lasts'; mostMs: number }
   | Forbidden
 
-/** Written as a method, as all else that a mission says is, so that a mission is one whatever its own types are. */
+/** Declared as a method to make the parameter bivariant, so that any mission is assignable to the general type. */
 type Saying<R> = { say(refusal: R): string }['say']
-/** A sentence for each code of a union, made of the values that go with it. */
+/** For each code of a union, a function that formats the refusal as text. */
 export type Sentences<R extends { readonly code: string }> = {
   readonly [C in R['code']]: Saying<Extract<R, { code: C }>>
 }

@@ -5,11 +5,9 @@ import type { Claim, Judge, ClusterInfo } from './claim.ts'
 import type { Burst, Rate, FaultRegistry } from './fault.ts'
 import type { Seed, SimMs, FactNo, LatencyShape, NodeId, Shape } from './types.ts'
 
-/** A world while it runs, with all that is derived from it and is no state. */
-
 /**
- * Where the channel comes from: the round's seed, a purpose that names the fault, the link, and since when the fault
- * acts.
+ * The inputs of a link's per-second random process: the run's seed, a hashed purpose that identifies the fault, the
+ * link's index, and the fault's start time.
  */
 export interface Channel {
   seed: Seed
@@ -18,7 +16,10 @@ export interface Channel {
   sinceMs: SimMs
 }
 
-/** What acts on one direction of one link now, in the documented order. Draw purposes are hashed once, here. */
+/**
+ * The effects of the active faults on one directed link, in the order that `LinkEffect` documents. Each `purpose` is
+ * hashed in advance for the random draws.
+ */
 export interface Link {
   cut: FactNo | null
   losses: { ppm: number; purpose: number; fact: FactNo }[]
@@ -38,32 +39,26 @@ export interface Link {
   overtakings: { ppm: number; gap: number; purpose: number; fault: string; fact: FactNo }[]
 }
 
-/** Links by `from * nodes + to`; null for a link that nothing acts on. */
+/** Links indexed by `from * nodes + to`. Null for a link without faults. */
 export type LinkTable = readonly (Link | null)[]
 
-/**
- * How the identities of all messages of one kind from one node to another begin: as text, and as a hash that tells it
- * from others.
- */
+/** The common prefix of the ids of all messages of one kind on one directed link, with its hash. */
 export interface Opening {
   text: string
   hash: number
 }
 
-/**
- * Openings by kind of message, for each link at `from * nodes + to`. They fill up as messages are sent, and are no
- * state.
- */
+/** A cache of message id prefixes by message kind, for each link at `from * nodes + to`. Not part of the state. */
 export type Openings = Map<string, Opening>[]
 
-/** One claim with what it needs at hand. */
+/** An invariant with its id and the interface through which it reports violations. */
 export interface Seated {
   id: string
   claim: Claim
   judge: Judge
 }
 
-/** A claim's handler of one kind of fact, with the state that it folds into. */
+/** An invariant's handler for one kind of fact, with the state that it updates. */
 export interface Folding {
   fold(state: unknown, fact: Fact, judge: Judge, cluster: ClusterInfo): void
   state: unknown
@@ -72,7 +67,7 @@ export interface Folding {
 
 type Ruled = readonly { id: string; rule: Rule<never> }[]
 
-/** The rules of one node by what triggers them. */
+/** The active rules of one node, indexed by trigger. */
 export interface RuleBook {
   message: ReadonlyMap<string, Ruled>
   alarm: ReadonlyMap<string, Ruled>
@@ -81,8 +76,8 @@ export interface RuleBook {
 }
 
 /**
- * A world and what is derived from it. Nothing here but `world` is state: all the rest is rebuilt from it, so a run
- * made from a cloned world goes on exactly as the original does.
+ * A world and the data derived from it. Only `world` is state. Everything else can be rebuilt from it, so a run made
+ * from a cloned world continues exactly like the original.
  */
 export interface Run {
   readonly world: World
@@ -92,16 +87,16 @@ export interface Run {
   readonly seatOf: ReadonlyMap<NodeId, number>
   readonly sink: (fact: Fact) => void
   readonly isDigested: boolean
-  /** Handlers of all claims by the kind of fact they fold. */
+  /** The handlers of all invariants, by kind of fact. */
   readonly folds: ReadonlyMap<string, readonly Folding[]>
   readonly cluster: ClusterInfo
   readonly claims: ReadonlyMap<string, Seated>
-  /** Effects of the active faults on each link, or null while none acts. */
+  /** The effects of the active faults on each link, or null while no fault is active. */
   links: LinkTable | null
-  /** True time at which each node's next alarm goes off; Infinity for none. */
+  /** The true time at which each node's next timer fires, or Infinity if none is running. */
   readonly alarmAtMs: number[]
   readonly rules: (RuleBook | null)[]
-  /** What each seat acts through, and its dice. */
+  /** Each seat's output interface. */
   readonly outs: Out<Shape>[]
   readonly dice: Dice[]
   readonly customerDice: Dice[]

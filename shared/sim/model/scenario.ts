@@ -1,3 +1,8 @@
+// The interface between a mission and the simulation. A mission supplies node state, messages, actions, rules,
+// invariants, a client workload and the text and views for the screens; the engine knows no protocol. Actions say what
+// a node can do and rules say when to do it, so students and bots use the same actions. See
+// docs/contributors/writing-a-mission.md.
+
 import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told, ToldRequest } from './shown/screen.ts'
 import type { MissionStep } from './plan.ts'
 import type { Position } from './shown/position.ts'
@@ -24,149 +29,164 @@ import type {
 import type { Fact, FactOf } from './facts.ts'
 import type { ActionRefusal, Sentences } from './refusals.ts'
 
-/** A node's own dice. Counter-based: the same purpose and key give the same draw again. */
+/**
+ * A counter-based random number generator of one node or client: the same purpose and key always give the same draw.
+ */
 export interface Dice {
-  /** A whole number from `least` to `most`. `key` says what it is about, e.g. `term 3`. */
+  /** Returns an integer from `least` to `most`, inclusive. `key` identifies the occasion, e.g. `term 3`. */
   between(purpose: string, key: string, least: number, most: number): number
 }
 
-/** The only way in which an action reaches the world. */
+/** The only interface through which an action has effects outside its node. */
 export interface Out<S extends Shape> {
-  /** Sends one message. After `sync()` it leaves only when the disk has the write. */
+  /** Sends a message. After `sync()`, the message is held until the write is durable. */
   send(to: NodeId, message: S['message']): void
-  /** Answers a customer; like a message, it waits for a `sync()` before it. */
+  /** Replies to a client. After `sync()`, the reply is held until the write is durable. */
   reply(request: OpenRequest<S['operation']>, reply: S['reply']): void
-  /** Sends the customer on to another node. */
+  /** Redirects the client to another node. */
   redirect(request: OpenRequest<S['operation']>, to: NodeId): void
   /**
-   * Sets numbers that the whole cluster shares, at every node at once and without a message: it is the people who agree
-   * on them. They stand among the timings, with an `epoch` that counts the changes.
+   * Sets cluster-wide parameters on all nodes at once, without a message, because the students agree on them aloud. The
+   * values are stored in the timings, together with an `epoch` that counts the changes.
    */
   choose(values: { readonly [name: string]: number }): void
   /**
-   * Makes what was written to `self.disk` so far survive the loss of power, and holds back what is sent from now on
-   * until it does.
+   * Starts an fsync of `self.disk`, so that the writes so far survive a power failure. Messages, replies and redirects
+   * issued after this call are held until it completes.
    */
   sync(): void
 }
 
+/** One kind of action: its parameters, its button and its effect. */
 export interface ActionSpec<S extends Shape, A extends S['action']> {
   /**
-   * Its number key, 1 to 9, for the whole mission; answers that stand in a row take the numbers after it too. Only
-   * verbs that are never on the screen together may share one, or one of the dock with one of a card, to which it
-   * gives way. Left out where no student is offered the action.
+   * The keyboard shortcut, 1 to 9, fixed for the whole mission. A row of options also takes the following numbers. Two
+   * actions may share a shortcut only if they are never offered together, or if one is in the dock and the other on a
+   * card; the card's action then takes precedence. Absent if students are never offered the action.
    */
   key?: number
-  /** The one role that has it; absent: all. */
+  /** The only role that has this action. Default: all roles. */
   role?: string
   fields: Fields
-  /** On a button: a verb with its object. */
+  /** Returns the button's label: a verb and its object. */
   label(self: Self<S>): string
   /**
-   * Small text below the label: what it does, e.g. `to A` or `starts term 3`. `to`: the peer that it would go to, where
-   * that is clear.
+   * Returns the small text below the label, which describes the effect, e.g. `to A` or `starts term 3`. `to` is the
+   * target peer, if known.
    */
   consequence?(
     self: Self<S>,
     letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null,
     to?: NodeId | null,
   ): string
-  /** Values that the machine fills in by itself from L1 on; at L0 they are asked for. */
+  /** Returns the field values that are filled in automatically from L1 on. At L0 the student enters them. */
   fill?(
     self: Self<S>,
     letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null,
   ): { readonly [field: string]: Json }
-  /** The values that its number fields have now, for a form or a slider. Absent: the usual ones, and no slider. */
+  /**
+   * Returns the current values of the numeric fields, for a form or a slider. If absent, the form shows the defaults
+   * and there is no slider.
+   */
   now?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
-  /** Below its slider: what it costs to move it, e.g. `sooner: more asks`. Of several sliders: by field. */
+  /** The trade-off shown below the slider, e.g. `sooner: more asks`. Keyed by field if there are several sliders. */
   price?: string | { readonly [field: string]: string }
   /**
-   * For numbers that a rule sets as well: what hands them back to it, nothing while it has them. What was set by hand
-   * stays until then. Absent: no rule sets them.
+   * For values that a rule also sets: returns the actions that give control back to the rule, or none if the rule
+   * already has it. A value set by hand stays until then. Absent if no rule sets the values.
    */
   handBack?(self: Self<S>, to: NodeId | null): readonly S['action'][]
   /**
-   * For an action that asks for one word of few: what the key of each says. Absent: the word's own name, and the
-   * consequence.
+   * For an action with a few options: returns the button text of the option `word`. Default: the option's name and the
+   * action's `consequence`.
    */
   option?(self: Self<S>, word: string): { label: string; consequence: string }
   /**
-   * For an action that asks for a peer, a whole number or one word of many: those that have a key now, in a row from
-   * `key` on. Null leaves a number free. Absent: a word of few has its key always, and a peer is picked on the stage.
+   * For an action that takes a peer, an integer or one of many options: returns the values that currently have a
+   * shortcut, numbered from `key` upwards. Null skips a number. If absent, each of a few options always has a shortcut,
+   * and a peer is selected on the stage.
    */
   row?(self: Self<S>): readonly (string | null)[]
-  /** Whether the button is on the screen now. Keeps a screen at six; never a check. */
+  /** Returns whether the button is shown now. Limits a screen to six buttons; it is not a permission check. */
   offered(self: Self<S>, letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null): boolean
-  /** Physics only; null when it can be done. `refusals` of the mission has a sentence for each code. */
+  /**
+   * Returns why the action is impossible, or null. An action that only violates the protocol must not be refused. The
+   * mission's `refusals` has the text for each code.
+   */
   refusal?(self: Self<S>, action: A): S['refusal'] | null
-  /** A slip that breaks the protocol: shown at L1 and above, a second press does it all the same. */
+  /** Returns a warning if the action would violate the protocol. Shown from L1 on; a second press overrides it. */
   warning?(self: Self<S>, action: A): string | null
   /**
-   * What its fact tells besides its fields, from the state just before it is performed, e.g. the term of the entry that
-   * is committed. Claims read facts alone, and a witness of a few facts must be enough for them.
+   * Returns extra fields for the `acted` fact, computed from the state just before the action, e.g. the term of the
+   * committed entry. Invariants read only facts, and a witness of a few facts must suffice to show a violation.
    */
   noted?(self: Self<S>, action: A): { readonly [name: string]: Json }
   perform(self: Self<S>, action: A, out: Out<S>): void
 }
 
-/** When to act. Rules are asked in the order of the registry; each sees what the ones before it did. */
+/**
+ * A condition and the actions to take when it holds. Rules run in listed order; each sees the earlier ones' effects.
+ */
 export interface Rule<S extends Shape> {
   on: readonly Trigger[]
   sort: 'chore' | 'handler' | 'judgement'
-  /** The one role that is told of it; absent: all. */
+  /** The only role whose players are shown the rule. Default: all roles. The engine does not filter by it. */
   role?: string
-  /** Shown to students as a hint, and among what is left to them. */
+  /** The rule as text, shown to students as a hint and in the list of rules that they apply by hand. */
   sentence: Timed
   when(self: Self<S>, event: NodeEvent<S>): boolean
   act(self: Self<S>, event: NodeEvent<S>, dice: Dice): readonly S['action'][]
 }
 
+/** A plausible but wrong version of the protocol, defined as changes to its rules. */
 export interface Misconception<S extends Shape> {
-  /** The wrong idea, as somebody who holds it would say it. */
+  /** The misconception, phrased as a student who holds it would state it. */
   idea: string
-  /** Rules replaced, added or (null) taken away. */
+  /** Rules to replace or add, by id. Null removes the rule. */
   replaces: { readonly [rule: string]: Rule<S> | null }
-  /** Claims that it breaks, or the one figure whose objective it misses. */
+  /** The invariants that it violates. Alternatively, `misses` names the metric whose objective it misses. */
   breaks: readonly string[]
   misses?: string
   heldBy: 'one' | 'all'
-  /** One peer that holds it leaves clues in its diary, though it takes all of them to break a claim. */
+  /**
+   * Set if a single node that holds it leaves clues in its bot log, although a violation needs all nodes to hold it.
+   */
   showsInOne?: true
-  /** The start position from which it shows, where a night that begins at the beginning hardly ever gets there. */
+  /** The start position that exposes it, if a run from the initial state hardly ever does. */
   position?: string
 }
 
-/** What a kind of message looks like, and what it is about. */
+/** The appearance and identity of one kind of message. */
 export interface MessageSpec<M> {
-  /** On the packet. Never one of A to G. */
+  /** The letter drawn on the packet. Never A to G, which are node names. */
   letter: string
   family: 'beat' | 'ask' | 'answer' | 'order'
-  /** In mono on the card, e.g. `REQUEST_VOTE`. */
+  /** The name on the inbox card, in monospace, e.g. `REQUEST_VOTE`. */
   name: string
-  /** Part of its identity: what this message is about, the same for a repetition of it. */
+  /** Returns the subject of the message, which is part of its id. Must be the same for a retransmission. */
   about(message: M): string
   hollow?(message: M): boolean
 }
 
-/** Simulated customers. All numbers in ms. */
+/** The simulated clients of a mission. All durations are in ms. */
 export interface Workload<S extends Shape> {
-  /** `level`: that of the round. A student who does more by hand has time for fewer customers. */
+  /** Returns the number of clients at the round's help level. Students who do more by hand can serve fewer. */
   customers(nodes: number, level: Level): number
-  /** Pause between the end of a request and the next one. */
+  /** Returns the range of the think time between the end of one request and the start of the next. */
   gapMs(level: Level): readonly [least: number, most: number]
-  /** By when a customer comes for the first time, 1,000 at least; absent or null: within the longest pause. */
+  /** Returns the latest time of a client's first request, at least 1,000. Absent or null: the longest think time. */
   firstByMs?(customer: number): number | null
   deadlineMs: number
-  /** Whom customers ask, by role; absent: all nodes in turn. */
+  /** Returns the nodes that clients contact, given the roles. Default: all nodes in turn. */
   seats?(roles: Roles): readonly NodeId[]
-  /** Time that a redirected request takes to reach the other node. Default: 500. */
+  /** The time that a redirected request takes to reach the other node. Default: 500. */
   redirectMs?: number
-  /** Chance that a client which has tried every node returns to the last one that answered it. Default: 0. */
+  /** The chance that a client that has tried every node returns to the last one that answered. Default: 0. */
   stickyPercent?: number
   /**
-   * The n-th operation of a customer. `carried`: what it brings along of its last answer that gave it anything.
-   * `round`: the numbers that hold for the whole cluster now. `roles`: empty where all nodes are alike.
-   * `crowd`: dice that fall alike for all customers.
+   * Returns a client's `n`-th operation. `carried` is the latest non-null result of `carries`. `round` holds the
+   * current cluster-wide parameters. `roles` is empty in a mission without roles. `crowd` is a generator that gives all
+   * clients the same draws.
    */
   operation(
     customer: number,
@@ -178,123 +198,129 @@ export interface Workload<S extends Shape> {
     crowd: Dice,
   ): S['operation']
   /**
-   * What a customer keeps of an answer and brings along with its next request; null for nothing new. Absent: customers
-   * bring nothing.
+   * Returns the state that a client retains from a reply for its later requests, or null to leave that state unchanged.
+   * Absent if clients are stateless.
    */
   carries?(reply: S['reply']): Json | null
 }
 
 /**
- * What an answer was worth to its customer. An error is no answer (Gilbert and Lynch, 2002); `unknown`: one that says
- * that it failed, though it may have been done.
+ * The outcome of a request for its client. An error does not count as a response (Gilbert and Lynch, 2002). `unknown`
+ * means that the reply reports a failure although the operation may have taken effect.
  */
 type Outcome = 'served' | 'refused' | 'unknown'
 
 /**
- * What random plans may do in a mission: the faults that are keys, each with how long and with which parameters; what
- * is not narrowed is as the fault allows.
+ * The faults that random plans may use in a mission, by fault type, with bounds on their durations and parameters.
+ * Where no bound is given, the fault's own limits apply.
  */
 export interface ChaosLimits {
   readonly [fault: string]: {
     durationMs?: readonly [least: number, most: number]
-    /** For whole numbers a range, for choices the options. */
+    /** A range for an integer parameter, or the allowed options for a choice. */
     params?: { readonly [name: string]: readonly [least: number, most: number] | readonly string[] }
   }
 }
 
 /**
- * How customers' operations read as calls on an object that a history check knows, for claims about histories and for
- * the export.
+ * Maps client operations to calls on an object that the consistency checkers model. Used by invariants over histories
+ * and by the export.
  */
 export interface HistorySpec<S extends Shape> {
-  /** A model of `shared/consistency/models`, and the object's state at the start. */
+  /** The name of a model in `shared/consistency/models`. `init` is the object's initial state. */
   model: string
   init: Json
   call(operation: S['operation']): { f: string; key: string | null; arg: Json }
-  /** `fail`: the reply says that it certainly had no effect; `info`: that nobody knows. `result` undefined: any. */
+  /**
+   * Maps a reply to a response. `fail` means that the operation certainly had no effect, `info` that its outcome is
+   * unknown. An undefined `result` matches any value.
+   */
   answer(operation: S['operation'], reply: S['reply']): { status: 'ok' | 'fail' | 'info'; result: Json | undefined }
 }
 
-/** What a request needs to be served: that the node asked reaches a majority, nobody else, or certain others. */
+/** What the contacted node must reach to serve a request: a majority, no other node, or specific nodes. */
 export type Need = 'majority' | 'itself' | { nodes: readonly NodeId[] }
 
 /**
- * Who leads, as far as facts can say: a fold over them. A node leads until it lays the role down or crashes; whoever is
- * cut off or paused may still. Ask by `watchLeaders` of `shared/chaos/leaders.ts`.
+ * A fold over the facts that tracks which nodes act as leader. A node leads until it steps down or crashes, so a
+ * partitioned or paused node may still count. Use it through `watchLeaders` in `shared/chaos/leaders.ts`.
  */
 export interface Leading {
-  /** Plain state, before the first fact. */
+  /** Returns the initial state, as plain JSON. */
   init(): object
   fold(state: object, fact: Fact): void
-  /** In a round that is played well somebody leads again within so long, mostly. */
+  /** Returns the time within which a correctly played cluster usually has a leader again. */
   soonMs(timings: Timings): number
-  /** All who lead. The first is the one whom "the leader" means: that of the highest term, where there are terms. */
+  /** Returns all current leaders. The first is "the leader": the one with the highest term, if there are terms. */
   leaders(state: object): readonly NodeId[]
   /**
-   * The mission's own figure for the time without a leader: reports then tell its sum `withoutMs`, and no other.
-   * Absent: they count the time in which nobody led that ran.
+   * The id of the mission's own metric for the time without a leader. Reports then use its sum `withoutMs`. If absent,
+   * they count the time during which no running node was leader.
    */
   timeWithout?: string
 }
 
-/** Who holds a lock, as far as facts can say: a fold over them, for plans that aim at the holder. */
+/** A fold over the facts that tracks the lock holder, for fault plans that target it. */
 export interface Locking {
-  /** Plain state, before the first fact. */
+  /** Returns the initial state, as plain JSON. */
   init(): object
   fold(state: object, fact: Fact): void
-  /** Who took the lock last; null before anybody did. */
+  /** Returns the node that acquired the lock last, or null if none has yet. */
   holder(state: object): NodeId | null
-  /** Whether the holder is between its read and its write, where a fault teaches most. */
+  /** Returns whether the holder is between its read and its write, where a fault is most instructive. */
   isAtWork(state: object): boolean
 }
 
-/** A number that the whole cluster shares. It is chosen before the round. */
+/** A cluster-wide parameter that is chosen before the round. */
 export interface Choice {
-  /** What is chosen, in a few words. */
   label: string
   least: number
   most(nodes: number): number
   usual(nodes: number): number
 }
 
-/** A mission's sentence for each of its codes. One that is the world's cannot be its own. */
+/** The text for each of a mission's refusal codes. A mission cannot reuse a code of `ActionRefusal`. */
 export type OwnSentences<R extends { readonly code: string }> = {
   readonly [C in R['code']]: C extends ActionRefusal['code'] ? never : Sentences<R>[C]
 }
 
+/** A mission: a playable protocol with its invariants, metrics, faults and lesson. */
 export interface Scenario<S extends Shape = Shape> {
   id: string
   title: string
   version: number
   lesson: Lesson
   nodes: { min: number; usual: number; max: number }
-  /** Tells who leads. Absent where nobody ever does: then no screen speaks of a leader. */
+  /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
   leading?: Leading
-  /** Tells who holds the lock. Absent where there is none. */
+  /** Lock holder tracking. Absent in a mission without a lock. */
   locking?: Locking
-  /** Named durations. One has a meaning for the world too: no clock begins more than `clockErrorMs` off. */
+  /** Returns the named durations. The engine itself reads only `clockErrorMs`, the bound on initial clock offsets. */
   timings(level: Level): Timings
-  /** Where a round begins with numbers that students are to improve: those with which bots play for par. */
+  /**
+   * Returns the tuned timings with which bots play the reference score, in a mission where students have to improve the
+   * initial ones.
+   */
   parTimings?(level: Level): Timings
   /**
-   * Deals the roles of a cluster, of which `lesson.roles` tells. `turn`: the seat whose turn it is to play the role
-   * that only one node has. Absent where all nodes are alike.
+   * Assigns the roles that `lesson.roles` describes. `turn` is the seat that gets the role that only one node has.
+   * Absent in a mission without roles.
    */
   cast?(nodes: readonly NodeId[], turn: number): Roles
-  /** Where a round may begin other than at its beginning. */
+  /** Start positions, by id. */
   positions?: { readonly [id: string]: Position<S> }
-  /** The help level at which it is mostly played; absent: L2. */
+  /** The default help level. L2 if absent. */
   usualLevel?: Level
-  /** The seat with most to decide, at which one practises alone; absent: the first. */
+  /** The seat with the most decisions, which a student plays in solo practice. Default: the first. */
   practiceSeat?: number
-  /** Numbers that the whole cluster shares, by the names that they have among the timings. */
+  /** Cluster-wide parameters, by their names in the timings. */
   choices?: { readonly [name: string]: Choice }
-  /** Whether good rules keep the claims with the numbers that were chosen; absent where they do with any. */
+  /** Returns whether correct rules satisfy the invariants with the chosen parameters. Absent if they always do. */
   isSafeWith?(cluster: ClusterInfo): boolean
-  /** Simulation speed at the start of a round of this level. */
+  /** Returns the simulation speed at the start of a round. */
   speed(level: Level): number
   latency: LatencyShape
-  /** Fresh state. `restarted`: memory after a crash, when the disk is kept and this disk is thrown away. */
+  /** Returns a node's initial state. After a crash (`restarted`), only `memory` is used: the node keeps its disk. */
   state(
     id: NodeId,
     peers: readonly NodeId[],
@@ -304,41 +330,41 @@ export interface Scenario<S extends Shape = Shape> {
     dice: Dice,
   ): { disk: S['disk']; memory: S['memory'] }
   /**
-   * Parts of the disk that are lists whose entries never change once they are there, such as a log: writing them then
-   * costs what is new alone.
+   * The keys of `disk` that hold lists of immutable entries, such as a log. Snapshots share those entries, so a write
+   * need not copy them.
    */
   settled?: readonly string[]
   messages: { readonly [K in S['message']['kind']]: MessageSpec<Extract<S['message'], { kind: K }>> }
   /**
-   * A message as a lying wire hands it on, where the mission allows lies; absent: damaged messages are always thrown
-   * away.
+   * Returns a corrupted version of a message, for corruption that no checksum detects. If absent, the mission allows no
+   * such fault, and corrupted messages are always discarded.
    */
   garble?(message: S['message'], dice: Dice): S['message']
-  /** Whether clocks may be bent in mid-round. Where a mission's safety rests on clocks that run true, they may not. */
+  /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */
   bentClocks: boolean
-  /** What cannot be overlooked on arrival, nothing more. */
+  /** Runs on each delivery, before any rule. Bookkeeping only: decisions belong in rules. */
   arrive(self: Self<S>, from: NodeId, message: S['message']): void
   actions: { readonly [K in S['action']['kind']]: ActionSpec<S, Extract<S['action'], { kind: K }>> }
-  /** Why physics refuses an action, in words. */
+  /** The text for each reason why an action can be refused. */
   refusals: OwnSentences<S['refusal']>
-  /** When each is due on the own clock, from state alone; null for not running. */
+  /** Returns each timer's due time on the node's clock, or null if it is not running. Depends only on `self`. */
   alarms(self: Self<S>): { readonly [name: string]: ClockMs | null }
-  /**
-   * What a running alarm is called on the node's own screen, e.g. `next heartbeat`; one without a name is not drawn.
-   */
+  /** The label of each timer on the student's screen, e.g. `next heartbeat`. A timer without one is not drawn. */
   alarmNames?: { readonly [name: string]: string }
   rules: { readonly [id: string]: Rule<S> }
-  /** The rules that run by themselves at a level. A bot runs all. */
+  /** The rules that run automatically at each help level. A bot runs all rules. */
   levels: { readonly [L in Level]: readonly string[] }
   misconceptions: { readonly [id: string]: Misconception<S> }
   workload: Workload<S>
   /**
-   * What playing well is paid with: customers served. `wrongCosts`: so many of them for each wrong answer, found by
-   * measuring (`npm run bench -- par`). `figure`: what is paid instead where nobody asks for anything.
-   * `payer`: the node that pays for a breach; absent: the one that gave the wrong answer, or else the cluster alone.
-   * `partners`: roles that customers never ask, and that have a part in every answer: they earn each of them too.
-   * `cascadeMs`: breaches so soon after one that was paid for are taken for its consequences, and are not paid again.
-   * `priceOf`: what it costs to give a customer less than it came for, or (null) to let it leave; absent: nothing.
+   * The scoring. Each correctly served request earns one point.
+   * - `wrongCosts`: the penalty for each wrong answer, calibrated with `npm run bench -- par`.
+   * - `cascadeMs`: violations within this time of a penalised one count as its consequences and are not penalised.
+   * - `figure`: the metric that earns the points instead, in a mission without clients.
+   * - `payer`: the node charged for a violation. Default: the node that gave the wrong answer, or else only the
+   *   cluster.
+   * - `partners`: roles that clients never contact but that contribute to every answer. They earn each point too.
+   * - `priceOf`: the penalty for a degraded reply, or (null) for a request that timed out. Default: none.
    */
   pay: {
     wrongCosts: number
@@ -348,27 +374,36 @@ export interface Scenario<S extends Shape = Shape> {
     partners?: readonly string[]
     priceOf?(reply: S['reply'] | null, round: Timings): number
   }
-  /** What a request needs of the cluster; absent where each needs a majority. Who could not be served is excused. */
+  /**
+   * Returns what an operation needs to be served. Default: a majority. A node is not blamed for a request that it could
+   * not have served.
+   */
   needs?(operation: S['operation']): Need
-  /** What an answer was worth; absent where every one serves. */
+  /** Classifies a reply. If absent, every reply counts as served. */
   outcome?(reply: S['reply']): Outcome
   /**
-   * What tells how far a replica is behind the others: counted on its disk, in `unit`s, e.g. terms or entries. Absent
-   * where nothing is replicated.
+   * A measure of replication progress, read from a replica's disk in `unit`s such as terms or entries. Used to show how
+   * far a replica lags. Absent if nothing is replicated.
    */
   behind?: { unit: string; of(disk: S['disk']): number }
-  /** Absent where customers' operations are on no object that a check knows. */
+  /** Absent if no consistency checker models the clients' operations. */
   history?: HistorySpec<S>
   claims: { readonly [id: string]: Claim }
   figures: { readonly [id: string]: Figure }
-  /** Questions for quiet minutes, the most telling first. One of them can be asked at any time. */
+  /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
   bets?: { readonly [id: string]: Bet<S> }
   hindsight?: Hindsight<S>
   counterfactual?: Counterfactual<Scenario>
-  /** For the search for a wrong idea: a bot's note on what it is about to do, or (null) on what it leaves undone. */
+  /**
+   * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read
+   * the log to identify a misconception.
+   */
   diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
   view(self: Self<S>): StudentView
-  /** A picture of what the node believes, in the place of the plate. `request`, `letter`: those in hand. */
+  /**
+   * Returns a diagram of the node's beliefs, shown instead of the state panel. `request` and `letter` are the request
+   * and the message that the student is handling.
+   */
   drawing?(
     self: Self<S>,
     canvas: Canvas,
@@ -379,17 +414,20 @@ export interface Scenario<S extends Shape = Shape> {
   tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
   tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): ToldRequest
   tellReply(reply: S['reply']): string
-  /** What a customer wants, in a few words, for who sees the whole cluster; absent: the operation's own fields. */
+  /** Describes an operation briefly, for views of the whole cluster. Default: the operation's fields. */
   tellOperation?(operation: S['operation']): string
-  /** A fact in words, from above; null where `shared/describe/facts.ts` does. `breach`: whose witness it is in. */
+  /**
+   * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. `breach` is the violation
+   * whose witness contains the fact.
+   */
   tellFact?(fact: Fact, breach?: FactOf<'breached'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
   /**
-   * The default plan of a round, and what a random plan may do. Where that leaves power cuts out, nobody can cut the
-   * power.
+   * The default fault plan. `chaosLimits` bounds random plans; if it omits `power-cut`, power failures are not allowed
+   * in this mission at all.
    */
   chaos: readonly MissionStep[]
   chaosLimits: ChaosLimits
-  /** Choices a well-playing node could have made at `event`; `nothing` is to let it pass. */
+  /** Returns whether a correct node could have responded to `event` with `action`. `nothing` means ignoring it. */
   allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean
 }

@@ -1,33 +1,31 @@
 import type { Json } from './json.ts'
 
-/** A node's name: one letter, in the order of its seat. Packet letters (H R Y N K ...) never are node names. */
+/** A node's name: one letter, in seat order. The letters on packets (H, R, Y, N, K, ...) are a separate namespace. */
 export type NodeId = string
-/** Names by seat. Eight and nine nodes skip H and I, which would read as a heartbeat and a one. */
+/** Node names by seat. H and I are skipped, because they would be read as a heartbeat and the digit 1. */
 export const NODE_IDS: readonly NodeId[] = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'J', 'K']
 
-/** Simulated true time in whole milliseconds since the start of the round. No node ever sees it. */
+/** Simulated true time, in integer ms since the start of the round. Never visible to a node. */
 export type SimMs = number
-/** What a node's own clock shows, in whole milliseconds. */
+/** A reading of a node's own clock, in integer ms. */
 export type ClockMs = number
-/** Position of a fact in its cluster's history, from 0. */
+/** The index of a fact in its cluster's run, from 0. */
 export type FactNo = number
-/** Who sent what about what, and which attempt: stable across forks. E.g. `A>C ask-vote 3 #1`. */
+/** A message id that is stable across forks: sender, receiver, kind, subject and attempt, e.g. `A>C ask-vote 3 #1`. */
 export type MessageId = string
-/** A customer's request: `c0/4` is the fourth of customer 0 (counted from 0). */
+/** The id of a client request: `c0/4` is the fourth request of client 0. */
 export type RequestId = string
 
+/** A help level: how much of a student's node is automated, from nothing (L0) to everything (L3). */
 export type Level = 'L0' | 'L1' | 'L2' | 'L3'
 export const LEVELS: readonly Level[] = ['L0', 'L1', 'L2', 'L3']
-/** Who decides at a seat. `away`: its student is gone, and the bot plays until they return. */
+/** The kind of player at a seat. */
 export type PlayedBy = 'student' | 'bot'
-/** Why a seat changes hands, where scores have to know: its student is idle or gone, or another student takes it. */
+/** Reasons for a change of player that affect scoring: the student is idle or absent, or another student takes over. */
 export const SEAT_REASONS = ['idle', 'absent', 'latecomer'] as const
 export type SeatReason = (typeof SEAT_REASONS)[number]
 
-/**
- * What a mission fills in: the types of its state, messages, actions, operations and replies, and of what it refuses an
- * action with. All plain JSON.
- */
+/** The types that a mission defines: state, messages, actions, operations, replies and refusals. All plain JSON. */
 export interface Shape {
   disk: object
   memory: object
@@ -35,22 +33,22 @@ export interface Shape {
   action: { kind: string; letter?: number; request?: number; durable?: boolean }
   operation: { kind: string }
   reply: { kind: string }
-  /** `never` for a mission that refuses nothing by itself. */
+  /** `never` for a mission without refusals of its own. */
   refusal: { readonly code: string }
 }
 
-/** A message in the inbox. `n` counts this node's arrivals: it says nothing about anybody else. */
+/** A message in a node's inbox. `n` numbers the arrivals at this node only, so it reveals nothing about other nodes. */
 export interface Letter<M = Shape['message']> {
   n: number
   from: NodeId
   message: M
-  /** When it arrived, on the node's own clock. */
+  /** The arrival time, on the node's clock. */
   atMs: ClockMs
-  /** An action has answered it. */
+  /** Whether an action has responded to the message. */
   handled: boolean
 }
 
-/** A customer's request that waits at a node. `n` counts this node's requests. */
+/** A client request that is pending at a node. `n` numbers the requests at this node only. */
 export interface OpenRequest<O = Shape['operation']> {
   n: number
   operation: O
@@ -59,45 +57,44 @@ export interface OpenRequest<O = Shape['operation']> {
 }
 
 /**
- * All that a node may know, and all that a rule, an action or a screen may read of it. It leaves the server as it is:
- * no true time, no draws, no other node's state may ever be put here.
+ * Everything that a node may know, and all that a rule, an action or a screen may read. It is sent to the browser
+ * unfiltered, so it must never contain true time, random draws or another node's state.
  */
 export interface Self<S extends Shape = Shape> {
   id: NodeId
   peers: NodeId[]
-  /** The node's own clock. */
+  /** The current reading of the node's clock. */
   clockMs: ClockMs
   disk: S['disk']
   memory: S['memory']
   inbox: Letter<S['message']>[]
   requests: OpenRequest<S['operation']>[]
-  /** The mission's timings for this round: public, the same for all. */
+  /** The mission's timings for this round, which are public and the same on all nodes. */
   timings: Timings
-  /** What it is in this round, e.g. `lock`; absent where all nodes are alike. */
+  /** The node's role in this round, e.g. `lock`. Absent in a mission without roles. */
   role?: string
-  /** What all nodes are: roles are told before the round. */
+  /** The roles of all nodes, which are announced before the round. */
   roles?: Roles
 }
-/** Which node has which role. */
 export type Roles = { readonly [node: NodeId]: string }
 
 /**
- * Named numbers of a mission that hold for all nodes of a round: durations in ms, e.g. `leaseMs`, and what the whole
- * cluster chose (`Scenario.choices`).
+ * Named values that apply to all nodes in a round: durations in ms, such as `leaseMs`, and the cluster-wide parameters
+ * (`Scenario.choices`).
  */
 export type Timings = { readonly [name: string]: number }
 
-/** What a node is told, one at a time; rules name these with a trigger. */
+/** An event that a node's rules can react to. A rule selects events with a `Trigger`. */
 export type NodeEvent<S extends Shape = Shape> =
   | { on: 'message'; letter: Letter<S['message']> }
   | { on: 'request'; request: OpenRequest<S['operation']> }
   | { on: 'alarm'; name: string; dueMs: ClockMs }
   | { on: 'start'; restarted: boolean }
 
-/** `message ask-vote`, `alarm beat`, `request` or `start`. */
+/** An event selector, e.g. `message ask-vote`, `alarm beat`, `request` or `start`. */
 export type Trigger = `message ${string}` | `alarm ${string}` | 'request' | 'start'
 
-/** What a rule says it acts on, of an event: `message beat`, `alarm stand`, `request`, `start`. */
+/** Returns the trigger that matches an event. */
 export const triggerOf = (event: NodeEvent): Trigger =>
   event.on === 'message'
     ? `message ${event.letter.message.kind}`
@@ -105,51 +102,51 @@ export const triggerOf = (event: NodeEvent): Trigger =>
       ? `alarm ${event.name}`
       : event.on
 
-/** How a latency is distributed; one way, in whole ms. */
+/** A distribution of one-way latency, in integer ms. */
 export type LatencyShape =
   | { shape: 'constant'; ms: number }
   | { shape: 'uniform'; leastMs: number; mostMs: number }
-  /** Log-normal (sigma 0.4) round a median, cut off at both ends: most are quick, a few are late. */
+  /** Log-normal with sigma 0.4, clamped at both ends: most messages are fast and a few are slow. */
   | { shape: 'log-normal'; medianMs: number; leastMs: number; mostMs: number }
   /**
-   * A tail by its median and its spread: 84% take at most `medianMs + spreadMs`. Never below 0, never above two
-   * minutes.
+   * A distribution given by median and spread: 84% of samples are at most `medianMs + spreadMs`. Clamped to between 0
+   * and two minutes.
    */
   | { shape: 'tail'; of: TailShape; medianMs: number; spreadMs: number }
 
 export type TailShape = 'normal' | 'exponential' | 'log-normal' | 'pareto'
 
-/** How a round is set up; part of the header of its recording, and enough with the seed to start it. */
+/** The configuration of a round, stored in its recording's header. With the seed, it suffices to start the round. */
 export interface Settings {
   nodes: number
   level: Level
-  /** Start offset of each node's clock in ms, by seat. */
+  /** The initial offset of each node's clock, by seat. */
   clockOffsetsMs: readonly number[]
-  /** One-way latency of every link while no fault acts. */
+  /** The one-way latency of every link in the absence of faults. */
   latency: LatencyShape
-  /** How long a disk takes to make a write durable, in ms. */
+  /** The duration of an fsync. */
   syncMs: number
-  /** Misconception held by a seat whose rules run, by seat number. */
+  /** The misconception that each seat's rules follow, by seat number. */
   beliefs: { readonly [seat: string]: string }
-  /** Who plays each seat at the start. */
+  /** The initial player of each seat. */
   playedBy: readonly PlayedBy[]
-  /** Whether simulated customers come. */
+  /** Whether simulated clients send requests. */
   customers: boolean
   durationMs: number
-  /** The start position of the mission; absent: the beginning. */
+  /** The id of the start position. If absent, the round begins in the mission's initial state. */
   position?: string
-  /** What the whole cluster has chosen before the round; a number that is not named is as usual. */
+  /** The cluster-wide parameters chosen before the round. Omitted ones take their defaults. */
   chosen?: { readonly [name: string]: number }
-  /** In a mission with roles: the seat whose turn it is to play the rare one. Absent: it is drawn from the seed. */
+  /** In a mission with roles, the seat that gets the role that only one node has. Default: drawn from the seed. */
   turn?: number
 }
 
 export type { Json }
 
-/** A seed is a whole number from 0 to 2^53 - 1. */
+/** An integer from 0 to 2^53 - 1. */
 export type Seed = number
 
-/** What decides how a cluster begins its round. The header of a recording is one. */
+/** The values that determine a cluster's initial roles and timings. A recording's header satisfies this type. */
 export interface RoundStart {
   seed: Seed
   settings: Pick<Settings, 'nodes' | 'level' | 'chosen' | 'turn'>

@@ -14,80 +14,81 @@ import type {
 import type { FaultParams } from './fault.ts'
 import type { RecordedAction } from './inputs.ts'
 
-/** The whole state of one simulated cluster as plain JSON: cloning it is a checkpoint, and a fork. */
+/** The complete state of one simulated cluster, as plain JSON. A clone serves as a checkpoint or a fork. */
 export interface World {
   scenario: string
   seed: Seed
   settings: Settings
   nowMs: SimMs
-  /** Next number for the event queue. */
+  /** The next sequence number for the event queue. */
   order: number
   facts: FactNo
-  /** Running digest over all facts so far: two unsigned 32-bit words. */
+  /** The running digest of all facts so far: two unsigned 32-bit words. */
   digest: [number, number]
   nodes: NodeWorld[]
   queue: Scheduled[]
   faults: ActiveFault[]
-  /** Copies that faults keep back on links, in the order in which they were kept back. */
+  /** Messages that faults are holding on links, in the order in which they were held. */
   parked: Parked[]
-  /** Directions of links that a rate limit has used, by `from>to` seat numbers. */
+  /** The state of each rate-limited directed link, keyed by `from>to` seat numbers. */
   lanes: { [link: string]: Lane }
   customers: Customer[]
-  /** State of each claim's fold, by claim. */
+  /** The state of each invariant, by id. */
   claims: { [claim: string]: Json }
-  /** Keys of the breaches reported, by claim. */
+  /** The keys of the reported violations, by invariant id. */
   broken: { [claim: string]: string[] }
   ended: boolean
 }
 
+/** The complete state of one node, including what the node itself cannot observe. */
 export interface NodeWorld {
-  /** What the node may know; everything else here is outside its horizon. */
+  /** What the node may know. All other fields are hidden from it. */
   self: Self
   clock: Clock
   playedBy: PlayedBy
   level: Level
-  /** Name of the misconception that its rules hold, or null. */
+  /** The id of the misconception that its rules follow, or null. */
   belief: string | null
-  /** What its bot leaves to inputs to come, by identity; absent for nothing. */
+  /** The ids of the messages and requests that its bot must leave to future inputs. Absent if there are none. */
   leaves?: readonly string[]
   up: boolean
-  /** The fault that crashed it, while it is down. */
+  /** The fact of the fault that crashed the node, while the node is down. */
   crashedBy: FactNo | null
-  /** Since when it is paused, or null. Its `self.clockMs` then is what its clock showed. */
+  /** The start of the current pause, or null. During a pause, `self.clockMs` keeps its reading from that time. */
   pausedAtMs: SimMs | null
-  /** Since when it runs: its last start, or its last waking. */
+  /** The time of the node's last start or resume. */
   runsSinceMs: SimMs
-  /** What survives the loss of power. A process that dies leaves all that it wrote. */
+  /** The disk contents that survive a power failure. A process crash also preserves unsynced writes. */
   syncedDisk: Shape['disk']
   /**
-   * The disk as its last `stored` fact told it, where that is not `syncedDisk`: empty before the first, and after a
-   * crash in which more was kept.
+   * The disk as of the node's last `stored` fact, if that differs from `syncedDisk`. It is empty before the first such
+   * fact, and is also set after a crash that preserved unsynced writes.
    */
   toldDisk?: object
-  /** Writes on their way to the disk, oldest first, each with what may leave only after it. */
+  /** Pending fsyncs, oldest first, each with the output that is held until it completes. */
   barriers: Barrier[]
-  /** How long it takes to handle each thing, while something slows it down; 0 for at once. */
+  /** The processing time per item while the node is slow. Otherwise 0. */
   workMs: number
-  /** When it will have handled the first of what waits; null when it is not at work. */
+  /** The time at which a slow node finishes the first item of its backlog, or null if it is not processing. */
   workAtMs: SimMs | null
-  /** What queued while paused or slow, in the order it came. */
+  /** The backlog of a paused or slow node, in arrival order. */
   held: Held[]
-  /** Rules that were switched on while it was paused, to be offered what waits when it wakes up. */
+  /** The rules enabled during the current pause. On resume, they are run on the pending events. */
   fresh: string[]
   /**
-   * The due times at which each alarm went off, ascending: a pair goes off once, until the clock is bent back before
-   * it.
+   * The due times for which each timer has fired, ascending. A timer fires once per due time, unless the clock is set
+   * back to before that time.
    */
   fired: { [alarm: string]: number[] }
   lastFact: FactNo
-  /** How often each thing was said: the attempt in a message's identity. */
+  /** Send counts per message subject, which supply the attempt number in a message id. */
   attempts: Attempts
   letters: number
   requests: number
-  /** Where each letter in the inbox came from, in the order of the inbox. */
+  /** The origin of each inbox message, in inbox order. */
   origins: Origin[]
   requestIds: { [n: string]: RequestId }
-  /** Counts restarts: a disk write begun before a crash must not complete after it. */
+  /** The number of restarts. Prevents an fsync that began before a crash from completing after it. */
   boots: number
 }
 
@@ -100,6 +101,7 @@ export type Outgoing =
   | { kind: 'reply'; local: number; request: RequestId; reply: Shape['reply'] }
   | { kind: 'redirect'; local: number; request: RequestId; to: number }
 
+/** An item in the backlog of a paused or slow node. */
 export type Held =
   | { kind: 'deliver'; flight: Flight }
   | { kind: 'act'; action: RecordedAction }
@@ -107,23 +109,24 @@ export type Held =
   | { kind: 'synced'; boot: number }
   | { kind: 'start'; restarted: boolean }
 
+/** One copy of a message in transit. `from` and `to` are seats, and `copy` is 0 for the original. */
 export interface Flight {
   message: MessageId
   from: number
   to: number
-  /** As it arrives; another one than was sent when a lie was let through. */
+  /** The body as it will arrive. It differs from the one sent after undetected corruption. */
   body: Shape['message']
   sent: FactNo
   copy: number
-  /** The fact that damaged it, and whether a checksum shows it on arrival; absent when whole. */
+  /** Set if the copy is corrupted: whether a checksum detects that on arrival, and the fault's fact. */
   corrupted?: { caught: boolean; because: FactNo }
-  /** Somebody made a second one of it by hand. */
+  /** Set if the copy was duplicated manually. */
   isDoubled?: true
-  /** It is to be overtaken; absent when not, or when it was. */
+  /** Set if the copy is to be reordered. Removed once that takes effect. */
   late?: Late
 }
 
-/** That a copy waits on arrival until `gap` messages sent later have passed it, by which fault. */
+/** A reordering by `fault`: on arrival, the copy waits until `gap` messages sent after it have overtaken it. */
 export interface Late {
   fault: string
   gap: number
@@ -131,8 +134,8 @@ export interface Late {
 }
 
 /**
- * A copy that is kept back. `hold`: until no hold acts on its link; `rate`: until its turn comes; `overtaken`: until
- * `gap` messages passed it, which are named by their sending.
+ * A message that is held on a link, and why. `hold` lasts while a hold fault affects the link, `rate` until the rate
+ * limit admits the message, and `overtaken` until `gap` messages have passed it. `passedBy` lists their `sent` facts.
  */
 export type Parked = { flight: Flight } & (
   | { why: 'hold' }
@@ -141,16 +144,17 @@ export type Parked = { flight: Flight } & (
 )
 export type ParkReason = Parked['why']
 
-/** One direction of a link under a rate limit. */
+/** The state of one rate-limited directed link. */
 export interface Lane {
-  /** When a copy left last; null for never. */
+  /** The time of the last departure, or null if there was none. */
   leftAtMs: SimMs | null
-  /** When the first of those that wait leaves; null when none waits. */
+  /** The time of the next departure, or null if the queue is empty. */
   departAtMs: SimMs | null
 }
 
 /**
- * An event in the queue. `atMs`, then `order`: when it runs. All have one shape, so that the queue compares them fast.
+ * An entry of the event queue, ordered by `atMs` and then `order`. The event is nested so that all entries have the
+ * same object shape, which keeps comparisons fast.
  */
 export interface Scheduled {
   atMs: SimMs
@@ -164,13 +168,13 @@ export type ScheduledEvent =
   | { kind: 'ask'; customer: number }
   | { kind: 'arrive'; customer: number; n: number; seat: number }
   | { kind: 'expire'; customer: number; n: number }
-  /** Faults end or turn. */
+  /** Faults are due to end or toggle. */
   | { kind: 'faults' }
-  /** A slow node has handled the next thing. */
+  /** A slow node finishes the next item of its backlog. */
   | { kind: 'work'; seat: number }
-  /** The next copy leaves a rate limit's queue. */
+  /** The next message leaves a rate limit's queue. */
   | { kind: 'depart'; from: number; to: number }
-  /** A copy that was to be overtaken has waited long enough. */
+  /** A message that waits to be overtaken times out. */
   | { kind: 'overdue'; message: MessageId; copy: number }
   | { kind: 'check'; claim: string; key: string }
 
@@ -181,25 +185,26 @@ export interface ActiveFault {
   startedMs: SimMs
   endsAtMs: SimMs | null
   fact: FactNo
-  /** How often it turned, for one that comes and goes. */
+  /** The number of times that an intermittent fault has toggled. */
   phase: number
-  /** By how much it has shifted clocks, by seat, in ms. */
+  /** The clock shift that this fault has applied, in ms, by seat. */
   bends: { [seat: string]: number }
 }
 
+/** The state of a simulated client. `open` is its outstanding request. */
 export interface Customer {
-  /** Requests made so far. */
+  /** The number of requests so far. */
   n: number
-  /** Last fact of its session, which its next request happens after; -1 for none. */
+  /** The last fact of its session, which happens before its next request, or -1 if there is none. */
   lastFact: FactNo
-  /** The seat that it may go back to, from its last answer or redirection; null: none. */
+  /** The seat that it may return to, from its last reply or redirect, or null. */
   knows: number | null
   /**
-   * Whose turn it is when it does not go back, counted on from its first seat: the remainder by the number of nodes is
-   * the seat.
+   * The round-robin counter. Modulo the number of nodes that clients contact, it selects the next node, unless the
+   * client returns to `knows`.
    */
   turn: number
-  /** What it brings along; only where the mission has customers carry anything. */
+  /** State retained from earlier replies. Only present if the workload defines `carries`. */
   carried?: Json
   open: null | {
     n: number
@@ -214,29 +219,22 @@ export interface Customer {
   }
 }
 
-/**
- * A node's physical clock: true time, shifted, and perhaps too fast or too slow since a certain time. The node sees
- * only what it shows.
- */
+/** A node's physical clock: true time plus an offset and a drift. The node sees only the resulting reading. */
 export interface Clock {
   offsetMs: number
-  /** How much it gains, in millionths of true time; negative when it loses. */
+  /** The drift in ppm of true time. Negative for a slow clock. */
   driftPpm: number
-  /** True time since when it drifts so. */
+  /** The true time at which the current drift began. */
   sinceMs: SimMs
 }
 
 /**
- * How often a node said each thing, by the thing's hash: buckets of pairs (hash, count), in the order in which they
- * were first said. Plain arrays of numbers, since a text as a key of the world would have to be made unique by the
- * engine each time.
+ * Send counts by hash of the message's link, kind and subject: buckets of flattened (hash, count) pairs, in order of
+ * first use. Arrays of numbers avoid string keys, which the JavaScript engine would have to intern on every send.
  */
 export type Attempts = number[][]
 
-/**
- * Where a letter came from: the message, and which copy of it. The node's world keeps one for each letter in the inbox,
- * in the same order.
- */
+/** The message id and copy number of an inbox message. */
 export interface Origin {
   message: MessageId
   copy: number

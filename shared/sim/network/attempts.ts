@@ -10,13 +10,10 @@ export function noAttempts(): Attempts {
   return attempts
 }
 
-/**
- * Counts one more attempt at what `hash` stands for, a 32-bit integer, and returns how many it makes. A full bucket
- * forgets its older half.
- */
+/** Increments and returns the attempt count for the 32-bit `hash`. A full bucket evicts its older half. */
 export function countAttempt(attempts: Attempts, hash: number): number {
   const bucket = attempts[hash & (BUCKETS - 1)] as number[]
-  // What is said again was said not long ago.
+  // Search backwards, because a retransmission usually repeats a recent message.
   for (let at = bucket.length - 2; at >= 0; at -= 2) {
     if (bucket[at] !== hash) continue
     const count = (bucket[at + 1] as number) + 1

@@ -1,3 +1,5 @@
+// Manual interception of a single message in flight, which can be dropped, delayed, sped up or duplicated.
+
 import { emit, schedule } from '../engine/context.ts'
 import { remove } from '../engine/event-queue.ts'
 import { CAUGHT_MS, COPIES_MAX } from '../model/limits.ts'
@@ -7,15 +9,13 @@ import type { MessageId, NodeId } from '../model/types.ts'
 import type { Flight, Scheduled, World } from '../model/world.ts'
 import { lose } from './held-messages.ts'
 
-/** One message that a hand takes out of the air: it is lost, held, hurried on, or there twice. */
-
-/** How long a message that was hurried on, and the second one of two, still take, in ms. */
+/** The longest remaining latency of a message that was sped up, and the delay of a duplicate after its original. */
 const HURRIED_MS = 300
 const SECOND_MS = 2_000
 
 type Arriving = Scheduled & { event: { kind: 'deliver'; flight: Flight } }
 
-/** The copy of a message that is on its way now; undefined once it has arrived, is lost, or waits on a link. */
+/** Returns the scheduled delivery of a message copy, or undefined if it has arrived, was lost or is held on a link. */
 export function inTheAir({ queue }: Pick<World, 'queue'>, message: MessageId, copy: number): Arriving | undefined {
   return queue.find(
     (one): one is Arriving =>
@@ -23,11 +23,11 @@ export function inTheAir({ queue }: Pick<World, 'queue'>, message: MessageId, co
   )
 }
 
-/** Whether there can be a second one of it: one that was made by hand has none. */
+/** Returns whether a copy can be duplicated manually: only once, and not if it is itself a manual duplicate. */
 export const canDouble = ({ flight }: Arriving['event']): boolean =>
   flight.copy < COPIES_MAX && flight.isDoubled !== true
 
-/** Does it. Nothing happens to a copy that is not on its way any more, or cannot be doubled. */
+/** Intercepts a message copy. Does nothing if it is no longer in flight, or cannot be duplicated as requested. */
 export function catchMessage(run: Run, message: MessageId, copy: number, how: CaughtHow): void {
   const { world } = run
   const found = inTheAir(world, message, copy)

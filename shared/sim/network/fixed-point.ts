@@ -1,11 +1,11 @@
-/**
- * Logarithms, powers and normal quantiles in whole numbers only, for latency shapes with a tail: `Math.log` and
- * `Math.exp` differ between engines in the last bit. Tables with linear interpolation, as Linux's `tc netem` keeps its
- * distributions. A value "in `ONE`s" is a fixed-point number with 20 binary places.
- */
+// Logarithms, powers and normal quantiles in integer arithmetic, for latency distributions with a tail. `Math.log` and
+// `Math.exp` differ in the last bit between JavaScript engines, which would break determinism. These functions use
+// tables with linear interpolation instead, as Linux's `tc netem` does for its distributions.
+
+/** The value 1 in fixed point, with 20 fractional bits. */
 export const ONE = 1_048_576
 
-/** log2(1 + i/256), i = 0 to 256, in `ONE`s. */
+/** log2(1 + i/256) for i = 0 to 256, in fixed point. */
 const LOG2: readonly number[] = [
   0, 5898, 11773, 17625, 23454, 29262, 35047, 40810, 46551, 52270, 57968, 63644, 69300, 74934, 80547, 86140, 91711,
   97263, 102794, 108305, 113796, 119267, 124719, 130151, 135563, 140956, 146330, 151685, 157021, 162339, 167637, 172917,
@@ -28,7 +28,7 @@ const LOG2: readonly number[] = [
   1045618, 1048576,
 ]
 
-/** 2^(i/256), i = 0 to 256, in `ONE`s. */
+/** 2^(i/256) for i = 0 to 256, in fixed point. */
 const EXP2: readonly number[] = [
   1048576, 1051419, 1054270, 1057128, 1059994, 1062868, 1065750, 1068639, 1071537, 1074442, 1077355, 1080276, 1083205,
   1086142, 1089087, 1092040, 1095000, 1097969, 1100946, 1103931, 1106924, 1109925, 1112935, 1115952, 1118978, 1122012,
@@ -52,12 +52,12 @@ const EXP2: readonly number[] = [
   2046665, 2052214, 2057778, 2063358, 2068952, 2074562, 2080186, 2085826, 2091481, 2097152,
 ]
 
-/** How many halvings of the tail the normal table covers, and how many steps each has. */
+/** The number of halvings of the tail probability that the normal table covers, and the entries per halving. */
 const OCTAVES = 24
 const STEPS = 16
 /**
- * What a standard normal value exceeds with the chance 2^-(k+2) (1 + c/16), for k = 0 to 23 and c = 0 to 15, in
- * 1/65536.
+ * The value that a standard normal variable exceeds with probability 2^-(k+2) (1 + c/16), for k = 0 to 23 and c = 0 to
+ * 15, in units of 1/65536.
  */
 const NORMAL: readonly number[] = [
   44203, 41032, 37954, 34958, 32032, 29170, 26362, 23601, 20882, 18199, 15545, 12917, 10310, 7718, 5139, 2567, 75389,
@@ -89,12 +89,12 @@ const NORMAL: readonly number[] = [
   353185, 352581, 352004, 351454, 350928, 350423, 349939, 349472, 349023, 348590, 348171, 347766, 347374,
 ]
 
-/** The powers of two from 2^0 to 2^32, exact. */
+/** The exact powers of two from 2^0 to 2^32. */
 const POWERS: readonly number[] = Array.from({ length: 33 }, (_, n) =>
   Array.from({ length: n }).reduce((value: number) => value * 2, 1),
 )
 
-/** log2(value) in `ONE`s, for a whole number from 1 to 2^32 - 1. Right to 2^-18. */
+/** Returns log2(value) in fixed point, for an integer from 1 to 2^32 - 1. Accurate to 2^-18. */
 export function log2Of(value: number): number {
   const whole = 31 - Math.clz32(value)
   const normed = (value << (31 - whole)) >>> 0
@@ -105,8 +105,8 @@ export function log2Of(value: number): number {
 }
 
 /**
- * `scale` times 2^(power / ONE), rounded down; `scale` below 2^20 and the result at most 2^52. A power above 32 counts
- * as 32, one below -32 gives 0.
+ * Returns `scale` * 2^(power / ONE), rounded down. `scale` must be below 2^20, so the result is at most 2^52. An
+ * exponent above 32 counts as 32, and one below -32 gives 0.
  */
 export function timesExp2(scale: number, power: number): number {
   const whole = Math.floor(power / ONE)
@@ -121,10 +121,13 @@ export function timesExp2(scale: number, power: number): number {
     : Math.floor(product / (ONE * (POWERS[-whole] as number)))
 }
 
-/** The standard normal quantile of an unsigned 32-bit draw, in 1/65536. Tails end at a chance of 2^-25. */
+/**
+ * Returns the standard normal quantile of an unsigned 32-bit draw, in units of 1/65536. The tails are clamped at a
+ * probability of 2^-25.
+ */
 export function normalOf(bits: number): number {
   const upper = bits >= 2_147_483_648
-  // The tail's chance in 2^-33, never 0: the middle of the draw's cell.
+  // The tail probability in units of 2^-33. Taking the midpoint of the draw's interval keeps it above 0.
   const tail = (upper ? 4_294_967_295 - bits : bits) * 2 + 1
   const octave = Math.clz32(tail)
   const normed = (tail << octave) >>> 0
@@ -137,14 +140,15 @@ export function normalOf(bits: number): number {
 
 function between(at: number, octave: number, step: number, within: number): number {
   const low = NORMAL[at] as number
-  // The end of an octave is the beginning of the one before it; the first one ends at the median.
+  // An octave ends where the previous one in the table begins. The first ends at the median.
   const high =
     step < STEPS - 1 ? (NORMAL[at + 1] as number) : octave === 0 ? 0 : (NORMAL[(octave - 1) * STEPS] as number)
   return low + Math.floor(((high - low) * within) / 65_536)
 }
 
 /**
- * How many halvings of chance lie above an unsigned 32-bit draw, -log2(1 - u), in `ONE`s: exponential, with median 1.
+ * Returns -log2(1 - u) in fixed point, where u is an unsigned 32-bit draw scaled to [0, 1). The result is exponentially
+ * distributed with median 1.
  */
 export function halvingsOf(bits: number): number {
   const above = 4_294_967_295 - bits

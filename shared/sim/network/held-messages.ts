@@ -1,3 +1,6 @@
+// The receiving end of a link. A message that is due is dropped, held on the link, or passed to its node. Held messages
+// are released when their fault ends or, if they are being reordered, when enough later ones have passed.
+
 import { HELD_MAX, OVERTAKEN_MS_MAX, PARKED_MAX } from '../model/limits.ts'
 import { linkAt } from './links.ts'
 import { emit, nodeAt, schedule } from '../engine/context.ts'
@@ -6,9 +9,7 @@ import type { Fact } from '../model/facts.ts'
 import type { FactNo, NodeId } from '../model/types.ts'
 import type { Flight, Parked } from '../model/world.ts'
 
-/** What becomes of copies that arrive: lost, kept back on the link for a while, or at their node. */
-
-/** Records that a copy will never arrive. */
+/** Emits the fact that a message copy was lost. */
 export function lose(
   run: Run,
   flight: Flight,
@@ -30,7 +31,7 @@ export function lose(
   })
 }
 
-/** Keeps a copy back. */
+/** Holds a message on its link and emits `held`. */
 export function park(run: Run, one: Parked, because: FactNo): void {
   const { flight, why } = one
   run.world.parked.push(one)
@@ -49,7 +50,7 @@ export function park(run: Run, one: Parked, because: FactNo): void {
   })
 }
 
-/** Lets a copy that was kept back go on; it would arrive in `inMs`. */
+/** Releases a held message and schedules its arrival in `inMs`. */
 export function letGo(run: Run, one: Parked, inMs: number): void {
   run.world.parked = run.world.parked.filter(other => other !== one)
   goOn(run, one, inMs)
@@ -69,15 +70,14 @@ function goOn(run: Run, { flight }: Parked, inMs: number): void {
     before: [flight.sent],
     because: [],
   })
-  // Through the queue even when it arrives at once: then all of one moment arrive in the order in which they were let
-  // go.
+  // Use the event queue even without a delay, so that messages released together arrive in the order of release.
   schedule(run, run.world.nowMs + inMs, { kind: 'deliver', flight })
 }
 
 const parkedOn = (run: Run, { from, to }: Flight): number =>
   run.world.parked.filter(({ flight }) => flight.from === from && flight.to === to).length
 
-/** Whether the link keeps a copy back that is due, in the documented order: hold, then overtaking. */
+/** Applies a hold, or else reordering, to a message that is due. Returns true if it was held, or lost to overflow. */
 function keptBack(run: Run, flight: Flight): boolean {
   const link = linkAt(run.links, run.ids.length, flight.from, flight.to)
   if (link !== null && link.hold !== null) {
@@ -88,7 +88,7 @@ function keptBack(run: Run, flight: Flight): boolean {
   const { late } = flight
   if (late === undefined) return false
   delete flight.late
-  // The fault may be over by now, or others may not be able to overtake for want of room.
+  // Skip the reordering if its fault has ended or the link's buffer is full.
   if (
     !run.world.faults.some(one => one.id === late.fault && one.fact === late.because) ||
     parkedOn(run, flight) >= PARKED_MAX
@@ -100,8 +100,8 @@ function keptBack(run: Run, flight: Flight): boolean {
 }
 
 /**
- * Copies that wait to be overtaken count the messages that pass them, each once whatever its copies; one that was
- * passed often enough follows at once.
+ * Counts `passing` for each earlier message on its link that waits to be overtaken. Duplicates count once. A message
+ * that has been overtaken `gap` times is released at once.
  */
 function passes(run: Run, passing: Flight): void {
   for (const one of run.world.parked) {
@@ -118,7 +118,7 @@ function passes(run: Run, passing: Flight): void {
   }
 }
 
-/** A copy has waited long enough to be overtaken: nobody comes. */
+/** Releases a message that has waited too long to be overtaken. */
 export function overdue(run: Run, message: string, copy: number): void {
   const found = run.world.parked.find(
     one => one.why === 'overtaken' && one.flight.message === message && one.flight.copy === copy,
@@ -126,7 +126,7 @@ export function overdue(run: Run, message: string, copy: number): void {
   if (found !== undefined) letGo(run, found, 0)
 }
 
-/** What happens to a copy that is due: it may be handled now, or it was lost or kept back. */
+/** Applies the arrival-time faults to a message. Returns `handle` if it reaches the node, or `gone` if lost or held. */
 export function arrival(run: Run, flight: Flight): 'handle' | 'gone' {
   const cut = linkAt(run.links, run.ids.length, flight.from, flight.to)?.cut ?? null
   if (cut !== null) {
@@ -152,7 +152,7 @@ export function arrival(run: Run, flight: Flight): 'handle' | 'gone' {
   return 'handle'
 }
 
-/** Whether nothing keeps a copy back any more. */
+/** Returns whether the fault that held a message no longer applies. */
 function isFree(run: Run, one: Parked): boolean {
   const link = linkAt(run.links, run.ids.length, one.flight.from, one.flight.to)
   switch (one.why) {
@@ -165,12 +165,12 @@ function isFree(run: Run, one: Parked): boolean {
   }
 }
 
-/** After faults ended or turned: what nothing keeps back any more goes on, in the order in which it was kept back. */
+/** Releases the messages that no fault holds any more, in the order in which they were held. */
 export function releaseParked(run: Run): void {
   const staying: Parked[] = []
   const free: Parked[] = []
   for (const one of run.world.parked) (isFree(run, one) ? free : staying).push(one)
-  // All of them at once: a hold of minutes lets go of thousands, and taken out one by one they keep the server for a
+  // Remove them in one batch. A long hold releases thousands, and removing them one by one blocks the server for a
   // second.
   if (free.length > 0) run.world.parked = staying
   for (const one of free) goOn(run, one, one.why === 'rate' ? one.travelMs : 0)

@@ -1,3 +1,7 @@
+// Samples latency distributions without transcendental functions, whose last bit differs between JavaScript engines.
+// The inverse distribution functions are integer tables with integer interpolation, as in Linux's `tc netem`
+// (Hemminger, "Network emulation with NetEm", 2005).
+
 import { spread } from '../engine/random.ts'
 import { unreachable } from '../model/assert.ts'
 import { TRAVEL_MS_MAX } from '../model/limits.ts'
@@ -5,14 +9,8 @@ import { halvingsOf, log2Of, normalOf, ONE, timesExp2 } from './fixed-point.ts'
 import type { LatencyShape, TailShape } from '../model/types.ts'
 
 /**
- * Latency shapes without transcendental functions, whose last bit differs between engines: inverse distribution
- * functions as integer tables with integer interpolation, as Linux's `tc netem` keeps them (Hemminger, "Network
- * emulation with NetEm", 2005).
- */
-
-/**
- * Quantiles of a log-normal distribution with median 1 and sigma 0.4, in 1/4096, at the shares 0, 1/256, ... 1 (ends:
- * 1/4096 and 4095/4096).
+ * Quantiles of a log-normal distribution with median 1 and sigma 0.4, in units of 1/4096, at the probabilities 0,
+ * 1/256, ..., 1. The two end entries use 1/4096 and 4095/4096 instead.
  */
 export const LOG_NORMAL_QUANTILES: readonly number[] = [
   1015, 1413, 1557, 1655, 1731, 1794, 1850, 1899, 1944, 1986, 2025, 2061, 2095, 2128, 2159, 2189, 2217, 2245, 2272,
@@ -31,9 +29,7 @@ export const LOG_NORMAL_QUANTILES: readonly number[] = [
   8448, 8629, 8833, 9070, 9350, 9695, 10140, 10773, 11870, 16525,
 ]
 
-/**
- * The value of `table` at the share `bits` / 2^32, interpolated, times `scale` and divided by 4096; whole numbers only.
- */
+/** Interpolates `table` at the probability `bits` / 2^32 and multiplies by `scale` / 4096, in integer arithmetic. */
 function quantile(table: readonly number[], bits: number, scale: number): number {
   const cell = bits >>> 24
   const within = (bits >>> 8) & 0xffff
@@ -43,7 +39,7 @@ function quantile(table: readonly number[], bits: number, scale: number): number
   return Math.floor((times65536 * scale) / 268_435_456)
 }
 
-/** A travel time in whole ms, one way, for an unsigned 32-bit draw. */
+/** Returns the one-way latency, in integer ms, for an unsigned 32-bit draw. */
 export function latencyMs(shape: LatencyShape, bits: number): number {
   switch (shape.shape) {
     case 'constant':
@@ -64,14 +60,15 @@ export function latencyMs(shape: LatencyShape, bits: number): number {
 }
 
 /**
- * Halvings of chance between the median and the 84th percentile (one standard deviation of a normal), in `ONE`s:
- * log2(0.5 / 0.158655).
+ * The number of times that the tail probability halves between the median and the 84th percentile (one standard
+ * deviation of a normal distribution): log2(0.5 / 0.158655), in fixed point.
  */
 const SPREAD_HALVINGS = 1_736_476
 
 /**
- * With e halvings above the median (counted in those of the spread) and z standard deviations: normal m + s z,
- * exponential m + s e; log-normal m (1 + s/m)^z, Pareto m (1 + s/m)^e. So median and spread mean the same for all four.
+ * Samples a distribution with median m and spread s, which mean the same for all four shapes. Let z be the draw's
+ * standard normal quantile, and e its number of halvings above the median, in units of `SPREAD_HALVINGS`. Then normal
+ * is m + s z, exponential m + s e, log-normal m (1 + s/m)^z, and Pareto m (1 + s/m)^e.
  */
 function tailMs(of: TailShape, medianMs: number, spreadMs: number, bits: number): number {
   switch (of) {
@@ -88,7 +85,7 @@ function tailMs(of: TailShape, medianMs: number, spreadMs: number, bits: number)
   }
 }
 
-/** log2(1 + spread/median) in `ONE`s. */
+/** Returns log2(1 + spread/median) in fixed point. */
 function growth(medianMs: number, spreadMs: number): number {
   return medianMs === 0 ? 0 : log2Of(medianMs + spreadMs) - log2Of(medianMs)
 }

@@ -1,3 +1,7 @@
+// Combines the active faults into a table of effects per directed link, and decides what happens to a message when it
+// is sent. Random draws are keyed by message id and fault id, so adding or removing one message or fault does not
+// change the draws of the others.
+
 import { drawHashed } from '../engine/random.ts'
 import type { FaultRegistry, LinkEffect } from '../model/fault.ts'
 import { hashOnce, hashText } from '../engine/hash.ts'
@@ -74,10 +78,10 @@ function build(
   return link
 }
 
-/** The table for the active faults, or null when none acts on any link. All faults of a link change in one step. */
+/** Builds the link table from the active faults. Returns null if no fault is active. */
 export function linkTable(world: World, registry: FaultRegistry, ids: readonly NodeId[]): LinkTable | null {
   if (world.faults.length === 0) return null
-  // By name, not by age: where the first of two counts, it is the same one in whatever order they began.
+  // Sort by id, so that the precedence among faults does not depend on which began first.
   const faults = world.faults.toSorted((a, b) => (a.id < b.id ? -1 : 1))
   const table: (Link | null)[] = []
   for (let from = 0; from < ids.length; from++)
@@ -86,14 +90,14 @@ export function linkTable(world: World, registry: FaultRegistry, ids: readonly N
   return table
 }
 
-/** What acts on a direction, or null. */
+/** Returns the fault effects on a directed link, or null if there are none. */
 export function linkAt(table: LinkTable | null, nodes: number, from: number, to: number): Link | null {
   return table === null ? null : (table[from * nodes + to] ?? null)
 }
 
 /**
- * A copy's planned travel, and what is to happen to it on the way; `key`: what keys its draws, 0 for the original;
- * `corrupted`: the fact that damaged it.
+ * The outcome drawn for one copy of a message: its latency, corruption and reordering. `key` distinguishes the copy's
+ * random draws, and is 0 for the original.
  */
 export interface CopyFate {
   key: number
@@ -101,10 +105,12 @@ export interface CopyFate {
   corrupted: { caught: boolean; because: FactNo } | null
   late: Late | null
 }
-/** What becomes of a message at sending: the fact that lost it, or the fate of each copy. */
+/**
+ * The outcome of sending a message: either its loss, with the responsible fault's fact, or the outcome of each copy.
+ */
 export type Fate = { lost: 'cut' | 'loss'; because: FactNo } | { copies: CopyFate[]; because: FactNo[] }
 
-/** What loses a message at sending, or null. */
+/** Returns the loss if a partition or a lossy link drops the message on sending, otherwise null. */
 function lossOf(world: World, link: Link, key: number): Fate | null {
   if (link.cut !== null) return { lost: 'cut', because: link.cut }
   for (const loss of link.losses) {
@@ -148,16 +154,13 @@ function copyOf(world: World, link: Link, key: number, copy: number): CopyFate {
   }
 }
 
-/**
- * Decides a message's fate on sending, in the order that `LinkEffect` documents. Every draw is keyed by the message's
- * identity, and by the fault's own name where a fault draws.
- */
+/** Decides what happens to a message on sending, in the order that `LinkEffect` documents. */
 export function fateOf(world: World, link: Link, message: string): Fate {
   const key = hashOnce(message)
   const lost = lossOf(world, link, key)
   if (lost !== null) return lost
   const because: FactNo[] = []
-  // The draws of a copy are keyed by the fault that made it: another fault less moves no copy of this one.
+  // A duplicate's draws are keyed by the fault that created it, so removing another fault does not change them.
   const keys = [0]
   for (const duplicate of link.duplicates) {
     if (keys.length < COPIES_MAX && below(drawHashed(world.seed, duplicate.purpose, key, 0), duplicate.ppm)) {
@@ -168,7 +171,7 @@ export function fateOf(world: World, link: Link, message: string): Fate {
   return { copies: keys.map(copy => copyOf(world, link, key, copy)), because }
 }
 
-/** Travel time in ms over a link on which nothing acts. */
+/** Returns the message's latency on a link without faults. */
 export function plainMs(world: World, message: string): number {
   return baseMs(world, hashOnce(message), 0)
 }

@@ -3,6 +3,7 @@ import { assert } from '../model/assert.ts'
 import { hashOnce, hashParts, hashText, mix } from '../engine/hash.ts'
 import type { MessageId, NodeId } from '../model/types.ts'
 
+/** Returns the cached id prefix for messages of this kind from seat `from` to seat `to`. */
 export function openingOf(openings: Openings, ids: readonly NodeId[], from: number, to: number, kind: string): Opening {
   const ofLink = openings[from * ids.length + to]
   assert(ofLink !== undefined, 'both are seats')
@@ -14,14 +15,14 @@ export function openingOf(openings: Openings, ids: readonly NodeId[], from: numb
   return opening
 }
 
-/** The hash under which attempts at saying this are counted. */
+/** Returns the hash under which attempts to send this message are counted. */
 export function hashOfWhat(opening: Opening, about: string): number {
   return mix(opening.hash, hashOnce(about))
 }
 
 const FIRST = ' #1'
 
-/** The identity of a message. Its hash is at hand for whoever asks `hashOnce` for it next. */
+/** Builds a message id, and primes the cache so that an immediate `hashOnce` of the id is free. */
 export function identity(opening: Opening, about: string, attempt: number): MessageId {
   const end = attempt === 1 ? FIRST : ` #${attempt}`
   const message = opening.text + about + end

@@ -1,3 +1,5 @@
+// Rate limits. Messages leave a directed link at a minimum interval and wait in a bounded FIFO queue until their turn.
+
 import { assert } from '../model/assert.ts'
 import type { Rate } from '../model/fault.ts'
 import { PARKED_MAX } from '../model/limits.ts'
@@ -8,16 +10,12 @@ import type { Run } from '../model/run.ts'
 import type { FactNo, SimMs } from '../model/types.ts'
 import type { Flight, Lane, Parked } from '../model/world.ts'
 
-/**
- * Rate limits: copies leave a direction of a link one after the other, and those that may not leave yet wait in line.
- */
-
 type Waiting = Extract<Parked, { why: 'rate' }>
 
 const laneOf = (run: Run, from: number, to: number): Lane =>
   (run.world.lanes[`${from}>${to}`] ??= { leftAtMs: null, departAtMs: null })
 
-/** From when on the next copy may leave. Which limit holds may have changed since the last one left. */
+/** Returns the earliest time of the next departure under the current limit, which may have changed since the last. */
 const freeAtMs = (run: Run, { leftAtMs }: Lane, { intervalMs }: Rate): SimMs =>
   leftAtMs === null ? run.world.nowMs : Math.max(run.world.nowMs, leftAtMs + intervalMs)
 
@@ -26,7 +24,7 @@ const lineOf = (run: Run, from: number, to: number): Waiting[] =>
     (one): one is Waiting => one.why === 'rate' && one.flight.from === from && one.flight.to === to,
   )
 
-/** A copy wants to leave over a link with a limit: at once, in its turn, or never. */
+/** Sends a message over a rate-limited link at once, or queues it. A full queue drops its newest or oldest message. */
 export function queueUp(run: Run, flight: Flight, rate: Rate & { fact: FactNo }, travelMs: number): void {
   const { from, to } = flight
   const lane = laneOf(run, from, to)
@@ -52,10 +50,7 @@ function departLater(run: Run, lane: Lane, from: number, to: number, rate: Rate)
   schedule(run, lane.departAtMs, { kind: 'depart', from, to })
 }
 
-/**
- * The first of those that wait leaves. An event of a line that was let go meanwhile finds another time or none, and
- * does nothing.
- */
+/** Sends the first queued message. Ignores a stale event, whose queue has since been released or rescheduled. */
 export function departNext(run: Run, from: number, to: number): void {
   const lane = run.world.lanes[`${from}>${to}`]
   if (lane === undefined || lane.departAtMs !== run.world.nowMs) return
@@ -69,8 +64,8 @@ export function departNext(run: Run, from: number, to: number): void {
 }
 
 /**
- * After faults began, turned or ended: lanes without a limit are as if there had never been one, and where another
- * limit holds now, the first of those that wait leaves when that one lets it.
+ * Updates the queues after faults began, toggled or ended. Discards the state of links that are no longer limited, and
+ * reschedules the next departure where the limit changed.
  */
 export function rerateLanes(run: Run): void {
   for (const [name, lane] of Object.entries(run.world.lanes)) {

@@ -21,7 +21,7 @@ interface Sending {
   body: Shape['message']
 }
 
-/** Lets a message leave its node: fixes its identity and its fate. */
+/** Sends a message: assigns its id, applies the link's faults, and schedules the delivery of each copy. */
 export function transmit(run: Run, seat: number, to: number, body: Shape['message']): void {
   const node = nodeAt(run, seat)
   const target = run.ids[to] as NodeId
@@ -71,7 +71,7 @@ function noteSent({ run, node, target, message, body }: Sending, arrivals: numbe
   })
 }
 
-/** A copy on its way, with what was decided about it. */
+/** Builds one in-flight copy of a message, with the corruption and reordering that were drawn for it. */
 function flightOf(
   { run, seat, to, message, body }: Sending,
   sent: FactNo,

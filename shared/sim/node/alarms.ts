@@ -1,3 +1,6 @@
+// Node timers. A mission never sets or cancels a timer: it derives the due times from the node's state, and they are
+// recomputed after every step. Each (name, due time) pair fires once.
+
 import { trueAt } from '../engine/clock.ts'
 import { nodeAt } from '../engine/context.ts'
 import { withoutLeft } from '../engine/reserved-decisions.ts'
@@ -5,20 +8,20 @@ import { FIRED_MAX } from '../model/limits.ts'
 import type { Run } from '../model/run.ts'
 import type { NodeWorld } from '../model/world.ts'
 
-/** When a node's alarms go off: once for each name and due time, found anew after every step of the node. */
-
-/** Whether an alarm went off for this due time since the node started, as far as it is remembered. */
+/**
+ * Returns whether the timer has fired for this due time since the node started, within the last `FIRED_MAX` entries.
+ */
 export function hasFired(node: NodeWorld, name: string, dueMs: number): boolean {
   const times = node.fired[name]
   if (times === undefined) return false
-  // They ascend, and what is asked for is mostly later than all.
+  // The times are ascending, and `dueMs` is usually later than all of them.
   let at = times.length - 1
   while (at >= 0 && (times[at] as number) > dueMs) at--
   return at >= 0 && times[at] === dueMs
 }
 
 /**
- * Remembers that an alarm went off. Of too many times the earliest is forgotten; the latest, if this one is the
+ * Records that a timer fired. If the list is full, evicts the earliest time, or the latest if the new one is the
  * earliest.
  */
 export function noteFired(node: NodeWorld, name: string, dueMs: number): void {
@@ -32,18 +35,18 @@ export function noteFired(node: NodeWorld, name: string, dueMs: number): void {
   else times.pop()
 }
 
-/** Finds when the node's next alarm goes off. Called after every step of the node. */
+/** Recomputes when the node's next timer fires. Must be called after every step of the node. */
 export function refreshAlarms(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   let earliest = Infinity
-  // One that restarts slowly has not begun yet.
+  // A slow node runs no timers until it has processed its start event.
   const starting = node.workMs > 0 && node.held[0]?.kind === 'start'
   if (node.up && node.pausedAtMs === null && !starting) {
     const alarms = run.scenario.alarms(withoutLeft(node))
     for (const name in alarms) {
       const due = alarms[name]
       if (due === null || due === undefined) continue
-      // A slow node is late for its alarms too; for those that it missed, from its waking.
+      // A slow node's timers fire `workMs` late. For timers that it missed, the delay counts from when it resumed.
       const dueAtMs = trueAt(node.clock, due)
       const at = node.workMs === 0 ? dueAtMs : Math.max(dueAtMs, node.runsSinceMs) + node.workMs
       if (at < earliest && !hasFired(node, name, due)) earliest = at

@@ -5,15 +5,13 @@ import type { Customer, Outgoing } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
 import type { RequestId, NodeId } from '../model/types.ts'
 
-/** What a node says to a customer, and what the customer makes of it. */
-
 const DEFAULT_REDIRECT_MS = 500
 
 export const requestIdOf = (customer: number, n: number): RequestId => `c${customer}/${n}`
 
 const customerOf = (request: RequestId): number => Number(request.slice(1, request.indexOf('/')))
 
-/** What the customer of a request still waits for an answer to; null when it has gone on. */
+/** Returns the client's outstanding request if it has this id, or null if the client no longer waits for it. */
 export function openOf(run: Run, request: RequestId): Customer['open'] {
   const customer = customerOf(request)
   const { open } = run.world.customers[customer] as Customer
@@ -22,7 +20,7 @@ export function openOf(run: Run, request: RequestId): Customer['open'] {
 
 export const diceAt = (run: Run, customer: number): Dice => run.customerDice[customer] as Dice
 
-/** Schedules the customer's next request after a rest. */
+/** Closes the client's request and schedules its next one after a random think time. */
 export function rest(run: Run, customer: number): void {
   const state = run.world.customers[customer] as Customer
   state.open = null
@@ -33,7 +31,7 @@ export function rest(run: Run, customer: number): void {
   })
 }
 
-/** A reply or a redirection leaves its node. One that comes after the deadline reaches nobody. */
+/** Passes a reply or a redirect to the client. Does nothing if the request has timed out. */
 export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 'send' }>): void {
   const open = openOf(run, out.request)
   if (open === null) return
@@ -69,7 +67,7 @@ export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 's
   open.local = null
   open.hop++
   if (open.hop > HOPS_MAX) {
-    // Sent from one to the other and back: nobody goes on for ever.
+    // The client gives up on a redirect loop.
     emit(run, {
       n: 0,
       atMs: 0,

@@ -1,3 +1,8 @@
+// Simulated clients. Each sends one request at a time, follows redirects, waits for the reply until its deadline, and
+// pauses before the next request. A client first tries every node once. After that it returns to the node that last
+// answered with probability `stickyPercent`, and otherwise continues round-robin. Fully sticky clients would never
+// notice a stale leader, and a random choice would leave some nodes without a request for minutes.
+
 import { rest, diceAt, requestIdOf, openOf } from './client-replies.ts'
 import { clockAt } from '../engine/clock.ts'
 import { diceOf } from '../engine/dice.ts'
@@ -11,14 +16,7 @@ import type { NodeId } from '../model/types.ts'
 import type { Customer } from '../model/world.ts'
 import { positionOf } from '../model/shown/position.ts'
 
-/**
- * Simulated customers: each asks one thing at a time, waits for the answer until its deadline, follows redirections,
- * rests, and asks again: first each node once, then often the node that answered, otherwise the next in turn. If all
- * were faithful, nobody would notice a stale leader; if they drew a node each time, some would wait minutes for their
- * first customer.
- */
-
-/** The seats that customers ask, in their order. */
+/** Returns the seats that clients contact, in round-robin order. */
 function askedSeats({ ids, scenario, cluster, seatOf }: Run): readonly number[] {
   const { seats } = scenario.workload
   return seats === undefined
@@ -26,7 +24,7 @@ function askedSeats({ ids, scenario, cluster, seatOf }: Run): readonly number[] 
     : seats(cluster.roles ?? {}).flatMap(id => seatOf.get(id) ?? [])
 }
 
-/** The customer asks: the node it knows, or the next in turn. */
+/** Starts a client's next request, at the node that last answered or at the next in turn. */
 export function ask(run: Run, customer: number): void {
   const state = run.world.customers[customer] as Customer
   const dice = diceAt(run, customer)
@@ -34,7 +32,7 @@ export function ask(run: Run, customer: number): void {
   const asked = askedSeats(run)
   const { stickyPercent = 0 } = run.scenario.workload
   const isFaithful = n > asked.length && dice.between('sticky', String(n), 1, 100) <= stickyPercent
-  // Whose turn it is depends on the draws alone: in another history the customer goes the same round.
+  // The round-robin position depends only on the random draws, so it advances identically in a fork.
   const turn = isFaithful ? state.turn : state.turn++
   const next = asked[turn % asked.length] ?? 0
   const staged = n === 1 ? positionOf(run.scenario, run.world.settings.position)?.firstRequests?.[customer] : undefined
@@ -69,8 +67,8 @@ export function ask(run: Run, customer: number): void {
 }
 
 /**
- * A request reaches a node, or finds it crashed or full: then the customer gives up and looks elsewhere next time.
- * `waited`: it did already.
+ * Delivers a request to a node. If the node is down or full, the client gives up and tries another node next time.
+ * `waited` is set if the request comes from the node's backlog.
  */
 export function arriveRequest(run: Run, customer: number, n: number, seat: number, waited = false): void {
   const state = run.world.customers[customer] as Customer
@@ -101,7 +99,7 @@ export function arriveRequest(run: Run, customer: number, n: number, seat: numbe
   }
   if (!waited && waits(node)) {
     open.seat = seat
-    // Who was sent on has asked already.
+    // A redirected request already has a fact that marks its start.
     if (open.hop === 0) {
       open.asked = emit(run, {
         n: 0,
@@ -145,7 +143,7 @@ export function arriveRequest(run: Run, customer: number, n: number, seat: numbe
   tell(run, seat, { on: 'request', request })
 }
 
-/** The deadline passes. A paused node learns of it only on waking; a crashed one never. */
+/** Times out a request. A paused node notices only when it resumes, and a crashed node never does. */
 export function expire(run: Run, customer: number, n: number): void {
   const state = run.world.customers[customer] as Customer
   const open = state.open
@@ -185,7 +183,7 @@ export function expire(run: Run, customer: number, n: number): void {
   rest(run, customer)
 }
 
-/** Takes a request off a node's list. */
+/** Removes a pending request from a node. */
 function forget(run: Run, seat: number, local: number): void {
   const node = nodeAt(run, seat)
   node.self.requests = node.self.requests.filter(one => one.n !== local)
@@ -193,8 +191,8 @@ function forget(run: Run, seat: number, local: number): void {
 }
 
 /**
- * On waking: drops the requests whose deadline passed meanwhile. They are the customers' deadlines: the node's clock
- * may have been bent.
+ * Drops the requests that timed out during a pause. Uses the clients' deadlines in true time, because the node's clock
+ * may have jumped.
  */
 export function dropExpired(run: Run, seat: number): void {
   const node = nodeAt(run, seat)

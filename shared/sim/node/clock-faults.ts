@@ -7,8 +7,6 @@ import type { Run } from '../model/run.ts'
 import type { FactNo } from '../model/types.ts'
 import type { ActiveFault, NodeWorld } from '../model/world.ts'
 
-/** Faults that bend clocks. */
-
 function effectOn(run: Run, fault: ActiveFault, seat: number): ClockEffect | null {
   return (
     run.faults[fault.type]?.clock?.(fault.params, nodeAt(run, seat).self.id, { ids: run.ids, phase: fault.phase }) ??
@@ -16,16 +14,13 @@ function effectOn(run: Run, fault: ActiveFault, seat: number): ClockEffect | nul
   )
 }
 
-/** What the active faults add up to; limited after the sum, so that it does not matter which began first. */
+/** Returns the total drift of the active faults. The sum is clamped once, so their start order is irrelevant. */
 function driftPpmAt(run: Run, seat: number): number {
   const sum = run.world.faults.reduce((ppm, fault) => ppm + (effectOn(run, fault, seat)?.driftPpm ?? 0), 0)
   return Math.max(-DRIFT_PPM_MAX, Math.min(DRIFT_PPM_MAX, sum))
 }
 
-/**
- * Shifts a clock and sets its drift; nothing happens when that changes nothing. Its node's alarms are due at other
- * times from now on.
- */
+/** Shifts a clock, sets its drift and reschedules the node's timers. Does nothing if the clock would not change. */
 function bendClock(run: Run, seat: number, byMs: number, driftPpm: number, because: readonly FactNo[]): void {
   const node = nodeAt(run, seat)
   const { nowMs } = run.world
@@ -50,8 +45,8 @@ function bendClock(run: Run, seat: number, byMs: number, driftPpm: number, becau
 }
 
 /**
- * A clock that was bent back comes to times of day a second time, and alarms that are set for one of them then are
- * others. One that went off and still waits for somebody to act on it stays remembered.
+ * Forgets the timer firings that lie in the future after a clock was set back, so that new timers for those times can
+ * fire. A timer that has fired and is still waiting for an action stays marked as fired.
  */
 function forgetAhead(run: Run, node: NodeWorld): void {
   const clockMs = clockAt(node.clock, run.world.nowMs)
@@ -60,7 +55,7 @@ function forgetAhead(run: Run, node: NodeWorld): void {
     node.fired[name] = times.filter(dueMs => dueMs <= clockMs || dueMs === alarms[name])
 }
 
-/** Brings every clock into line with the active faults, after one began or turned. */
+/** Applies the active faults to every clock, after a fault began or toggled. */
 export function bendClocks(run: Run, because: FactNo): void {
   for (let seat = 0; seat < run.ids.length; seat++) {
     let byMs = 0
@@ -76,8 +71,8 @@ export function bendClocks(run: Run, because: FactNo): void {
 }
 
 /**
- * Faults that bend clocks have ended. One that was undone takes its shift back; so does a strobe, however it ends. Else
- * the clock stays as it is: `setClocks` sets it right. What a clock gained by drift it keeps.
+ * Updates the clocks after faults have ended. A shift is reverted if the fault was healed (`undone`) or its effect sets
+ * `returns`, as a strobe does. Other shifts and accumulated drift remain until `setClocks`.
  */
 export function unbendClocks(run: Run, ended: readonly ActiveFault[], undone: boolean, because: FactNo): void {
   for (let seat = 0; seat < run.ids.length; seat++) {
@@ -90,7 +85,7 @@ export function unbendClocks(run: Run, ended: readonly ActiveFault[], undone: bo
   }
 }
 
-/** Sets every clock to its offset of the start of the round, and to what the faults that still act would make of it. */
+/** Resets every clock to its initial offset plus the shifts of the faults that are still active. */
 export function setClocks(run: Run): void {
   for (let seat = 0; seat < run.ids.length; seat++) {
     const { clock } = nodeAt(run, seat)

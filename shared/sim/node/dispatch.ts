@@ -1,3 +1,6 @@
+// Dispatches work to a node that is up. A healthy node handles each item at once. A paused or slow node queues it in a
+// backlog and handles it in order.
+
 import { waits, putOff, workLater } from './backlog.ts'
 import { arriveRequest } from './clients.ts'
 import { HELD_MAX } from '../model/limits.ts'
@@ -8,11 +11,9 @@ import { refreshAlarms } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { Held } from '../model/world.ts'
 
-/** What reaches a node that is up: handled at once, or in its turn by a node that is paused or slow. */
-
 /**
- * Hands a thing to a node that is up. A click vanishes where the queue is full; a write that completes never does, and
- * messages and requests were counted before.
+ * Handles an item now, or queues it if the node is paused or slow. A student's action is silently dropped if the
+ * backlog is full. An fsync completion is never dropped, and the callers check the limit for messages and requests.
  */
 export function handOver(run: Run, seat: number, one: Held): void {
   const node = nodeAt(run, seat)
@@ -21,10 +22,9 @@ export function handOver(run: Run, seat: number, one: Held): void {
   putOff(run, seat, node, one)
 }
 
-/** Handles one thing now. */
 function handle(run: Run, seat: number, one: Held): void {
   switch (one.kind) {
-    // It reached the machine before or during the wait: a cut that began since does not call it back.
+    // The message has already reached the machine, so a partition that began since then does not affect it.
     case 'deliver':
       return deliver(run, one.flight)
     case 'act':
@@ -38,10 +38,7 @@ function handle(run: Run, seat: number, one: Held): void {
   }
 }
 
-/**
- * A slow node has handled the first of what waits. An event of work that was broken off finds another time, and does
- * nothing.
- */
+/** Handles the first backlog item of a slow node. Ignores a stale event whose time no longer matches `workAtMs`. */
 export function workNext(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   if (node.workAtMs !== run.world.nowMs) return
@@ -52,7 +49,7 @@ export function workNext(run: Run, seat: number): void {
   if (node.held.length > 0) workLater(run, seat, node)
 }
 
-/** A running node takes so long for each thing from now on; 0: it is as quick as ever, and catches up at once. */
+/** Sets a node's processing time per item. At 0, a node that is not paused handles its whole backlog at once. */
 export function slowDown(run: Run, seat: number, workMs: number): void {
   const node = nodeAt(run, seat)
   if (node.workMs === workMs) return
@@ -64,7 +61,7 @@ export function slowDown(run: Run, seat: number, workMs: number): void {
   refreshAlarms(run, seat)
 }
 
-/** Handles all that waits, in order; a slow node goes on with it one by one. */
+/** Handles the backlog in order: all at once, or item by item if the node is slow. */
 export function drain(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   if (node.workMs > 0) {

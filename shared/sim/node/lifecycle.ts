@@ -10,8 +10,8 @@ import type { FactNo, Json } from '../model/types.ts'
 import { drain, handOver } from './dispatch.ts'
 
 /**
- * Crash: memory, inbox and all that waited are gone. Customers who waited here will run out of time. What was written
- * but not yet synced survives a process that dies, since the machine has it, and is lost with the power (`lostWrite`).
+ * Crashes a node, erasing its memory, inbox and backlog. Its pending requests will time out. Unsynced writes survive a
+ * process crash, because the operating system has them, but not a power failure (`lostWrite`).
  */
 export function crash(run: Run, seat: number, because: FactNo, lostWrite: boolean): void {
   const node = nodeAt(run, seat)
@@ -53,7 +53,7 @@ export function crash(run: Run, seat: number, because: FactNo, lostWrite: boolea
   refreshAlarms(run, seat)
 }
 
-/** Restart with the disk as the crash left it and fresh memory; into a pause if one acts. */
+/** Restarts a node with its surviving disk and fresh memory. If `paused`, it starts in a pause. */
 export function restart(run: Run, seat: number, because: FactNo, paused: boolean): void {
   const node = nodeAt(run, seat)
   node.up = true
@@ -73,7 +73,7 @@ export function restart(run: Run, seat: number, because: FactNo, paused: boolean
   handOver(run, seat, { kind: 'start', restarted: true })
 }
 
-/** Pause: nothing is handled until `resume`; what comes queues up. */
+/** Pauses a node. Everything that arrives is queued until `resume`. */
 export function pause(run: Run, seat: number, because: FactNo): void {
   const node = nodeAt(run, seat)
   wind(run, node)
@@ -84,8 +84,8 @@ export function pause(run: Run, seat: number, because: FactNo): void {
 }
 
 /**
- * Resume: everything that queued is handled at once, in the order it came, clicks made meanwhile included; alarms come
- * after. A node that is slow as well takes its time for each.
+ * Resumes a node. It handles its backlog in arrival order, including the student's actions, and then its timers. This
+ * happens at once unless the node is also slow.
  */
 export function resume(run: Run, seat: number, because: FactNo): void {
   const node = nodeAt(run, seat)
@@ -106,7 +106,7 @@ export function resume(run: Run, seat: number, because: FactNo): void {
   })
   const fresh = new Set(node.fresh)
   node.fresh = []
-  // What waited since before the pause comes before what came during it; alarms come last.
+  // Events pending from before the pause come first, then those that arrived during it, then timers.
   offerWaiting(run, seat, fresh)
   drain(run, seat)
   offerAlarms(run, seat, fresh)

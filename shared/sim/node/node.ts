@@ -1,3 +1,6 @@
+// The steps of a running node: receiving a message, firing a timer, completing an fsync, and running the rules that
+// these events trigger. Actions of rules and of students both go through `perform`.
+
 import { assert, fail } from '../model/assert.ts'
 import { INBOX_MAX } from '../model/limits.ts'
 import type { Disk } from '../engine/disk.ts'
@@ -15,7 +18,7 @@ import type { Flight, NodeWorld } from '../model/world.ts'
 
 export type Specs = { readonly [kind: string]: ActionSpec<Shape, Shape['action']> }
 
-/** Why physics refuses an action; null when it does not. `letter`: the one that it names, as far as it is there. */
+/** Returns why an action is impossible, or null. `letter` is the message that it names, if still in the inbox. */
 export function refusalAt(
   self: Self,
   spec: ActionSpec<Shape, Shape['action']>,
@@ -27,7 +30,7 @@ export function refusalAt(
   return waits ? (spec.refusal?.(self, action) ?? null) : { code: 'request-gone' }
 }
 
-/** Performs an action that physics allows; a refusal is a fact, not an error. Returns whether it was done. */
+/** Performs an action and returns true, or emits `refused` and returns false. `rule` is null for a student's action. */
 export function perform(run: Run, seat: number, action: Shape['action'], rule: string | null): boolean {
   const node = nodeAt(run, seat)
   const self = node.self
@@ -57,7 +60,7 @@ export function perform(run: Run, seat: number, action: Shape['action'], rule: s
   return true
 }
 
-/** Records that a click could not be done. */
+/** Emits the fact that an action was refused. */
 export function refuse(run: Run, node: NodeWorld, action: Json, reason: Refusal): void {
   emitAt(run, node, {
     n: 0,
@@ -71,7 +74,7 @@ export function refuse(run: Run, node: NodeWorld, action: Json, reason: Refusal)
   })
 }
 
-/** Offers an event to the rules in force, each after what the ones before it did. `only`: just these. */
+/** Runs the active rules that an event triggers, in order. If `only` is given, runs just those rules. */
 function offer(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<string>): void {
   const rules = triggeredBy(rulesAt(run, seat), event)
   if (rules === undefined) return
@@ -89,14 +92,14 @@ function offer(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<stri
   }
 }
 
-/** Tells a running node something. */
+/** Runs a node's rules on an event, then reschedules its timers. */
 export function tell(run: Run, seat: number, event: NodeEvent): void {
   wind(run, nodeAt(run, seat))
   offer(run, seat, event)
   refreshAlarms(run, seat)
 }
 
-/** A message arrives at a node that is up and running. */
+/** Puts a message in a running node's inbox and runs the node's rules. */
 export function deliver(run: Run, flight: Flight): void {
   const node = nodeAt(run, flight.to)
   const self = node.self
@@ -126,7 +129,7 @@ export function deliver(run: Run, flight: Flight): void {
   tell(run, flight.to, { on: 'message', letter })
 }
 
-/** A write has reached the disk: it survives from now on, and what waited for it leaves. */
+/** Completes the oldest pending fsync and sends the output that was waiting for it. */
 export function synced(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   const barrier = node.barriers.shift()
@@ -145,7 +148,7 @@ export function synced(run: Run, seat: number): void {
   refreshAlarms(run, seat)
 }
 
-/** Sets off the alarms of a node that are due; each (name, due) pair once, earliest first. */
+/** Fires the node's earliest due timer that has not yet fired for its due time. Throws if there is none. */
 export function ring(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   wind(run, node)
@@ -167,8 +170,8 @@ export function ring(run: Run, seat: number): void {
 }
 
 /**
- * A seat changes hands or level. Rules that are switched on by it are offered what lies unanswered: letters, requests,
- * and alarms that went off with nobody to act on them. A paused node notices only when it wakes up.
+ * Applies a change of player or help level. Newly enabled rules are run on what is still pending: unhandled messages,
+ * requests, and timers that fired without effect. A paused node does this when it resumes.
  */
 export function reoffer(run: Run, seat: number, change: (node: NodeWorld) => void): void {
   const node = nodeAt(run, seat)
@@ -186,7 +189,7 @@ export function reoffer(run: Run, seat: number, change: (node: NodeWorld) => voi
   offerAlarms(run, seat, new Set(fresh))
 }
 
-/** Offers unanswered letters and requests to rules that were not there when they came. */
+/** Runs the newly enabled rules `fresh` on unhandled messages and pending requests. */
 export function offerWaiting(run: Run, seat: number, fresh: ReadonlySet<string>): void {
   if (fresh.size === 0) return
   const node = nodeAt(run, seat)
@@ -199,8 +202,8 @@ export function offerWaiting(run: Run, seat: number, fresh: ReadonlySet<string>)
 }
 
 /**
- * Offers alarms that went off, and are still due, to rules that were not there then; but for a bot that leaves what was
- * before to others.
+ * Runs the newly enabled rules `fresh` on timers that have fired and are still due. Skipped for a bot that leaves
+ * earlier decisions to recorded inputs.
  */
 export function offerAlarms(run: Run, seat: number, fresh: ReadonlySet<string>): void {
   const node = nodeAt(run, seat)

@@ -9,18 +9,18 @@ import type { Outgoing } from '../model/world.ts'
 import { transmit } from '../network/send.ts'
 import { depart } from './client-replies.ts'
 
-/** Lets an outgoing thing leave now, or after the write that is under way. */
+/** Sends a message, reply or redirect now. The caller must have waited for any preceding fsync. */
 export function release(run: Run, seat: number, out: Outgoing): void {
   if (out.kind === 'send') transmit(run, seat, out.to, out.body)
   else depart(run, seat, out)
 }
 
-/** A seat sets numbers for the whole cluster. Nodes that are down or stand still find them when they are back. */
+/** Sets cluster-wide parameters on all nodes. Crashed and paused nodes get the values too, but no `chosen` fact. */
 function choose(run: Run, seat: number, values: { readonly [name: string]: number }): void {
   const { world } = run
   const before = nodeAt(run, seat).self.timings
   if (Object.entries(values).every(([name, value]) => before[name] === value)) return
-  // Before anybody has asked for anything there is nothing to be set apart from.
+  // Before the first client request, there is no history that a new epoch would have to separate.
   const epoch = (before['epoch'] ?? 1) + (world.customers.some(({ n }) => n > 0) ? 1 : 0)
   const timings = { ...before, ...values, epoch }
   const by = run.ids[seat] as string
@@ -41,12 +41,12 @@ function choose(run: Run, seat: number, values: { readonly [name: string]: numbe
   }
 }
 
-/** What a seat's actions reach the world through; made once for each seat. */
+/** Creates the interface through which a seat's actions send, reply and sync. Called once per seat. */
 export function outOf(run: Run, seat: number): Out<Shape> {
   const node = nodeAt(run, seat)
   const leave = (out: Outgoing): void => {
     const { barriers } = node
-    // Asking an empty list for its last item is slow.
+    // Check the length first, because reading index -1 of an empty array is slow.
     if (barriers.length === 0) release(run, seat, out)
     else barriers[barriers.length - 1]?.out.push(out)
   }

@@ -5,7 +5,7 @@ import type { Rule, Scenario } from '../model/scenario.ts'
 import type { NodeEvent } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
 
-/** Names of the rules that run by themselves at this node now. */
+/** Returns the ids of the rules that run automatically at this node, given its player, help level and misconception. */
 export function rulesInForce(run: Run, node: NodeWorld): readonly string[] {
   const { rules, levels, misconceptions } = run.scenario
   const belief = node.belief === null ? null : misconceptions[node.belief]
@@ -43,7 +43,7 @@ function bookOf(run: Run, node: NodeWorld): RuleBook {
   return book
 }
 
-/** Books of each mission by what they depend on: who searches through thousands of rounds makes them once. */
+/** A cache of rule indexes by mission, player or level, and misconception. It speeds up searches over many runs. */
 const books = new WeakMap<Scenario, Map<string, RuleBook>>()
 
 function knownBookOf(run: Run, node: NodeWorld): RuleBook {
@@ -55,7 +55,7 @@ function knownBookOf(run: Run, node: NodeWorld): RuleBook {
   return book
 }
 
-/** The rules of a seat by trigger, looked up once for each change of level, belief or player. */
+/** Returns a seat's rules by trigger. Cached until the seat's level, misconception or player changes. */
 export function rulesAt(run: Run, seat: number): RuleBook {
   return (run.rules[seat] ??= knownBookOf(run, nodeAt(run, seat)))
 }

@@ -12,11 +12,11 @@ import type { Refusal } from '../model/refusals.ts'
 import type { Json, Shape } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
 
-/** A student's clicks, as a recording has them. */
-
 type Local = { [name: string]: Json | undefined }
 
-/** The local numbers behind the identities in a recorded action, or what is gone. */
+/**
+ * Converts the global ids in a recorded action to the node's local numbers. Refuses if the message or request is gone.
+ */
 export function localise(
   node: NodeWorld,
   action: RecordedAction,
@@ -35,9 +35,9 @@ export function localise(
 }
 
 /**
- * What the machine fills in for a student's click that leaves it open, from L1 on. It does so when the node comes to
- * the click and not when the key is pressed: of two clicks in a row, the second was made on a screen that the first has
- * not reached yet.
+ * Returns the field values that are filled in automatically from L1 on. They are computed when the node processes the
+ * action, not when the student presses the button: the second of two quick clicks was made on a screen that did not yet
+ * show the first.
  */
 export function machineFills(
   node: NodeWorld,
@@ -51,7 +51,7 @@ export function machineFills(
   )
 }
 
-/** A student's click on a node that is up and running. */
+/** Performs a student's action on a running node, or emits `refused`. */
 export function click(run: Run, seat: number, action: RecordedAction): void {
   const node = nodeAt(run, seat)
   wind(run, node)
@@ -61,7 +61,7 @@ export function click(run: Run, seat: number, action: RecordedAction): void {
   refreshAlarms(run, seat)
 }
 
-/** Why a click would not be done now by a node that stands ready; null when it would be. Looking changes nothing. */
+/** Returns why the action would be refused if the node processed it now, or null. Has no side effects. */
 export function refusalOf(run: Run, seat: number, action: RecordedAction): Refusal | null {
   const node = nodeAt(run, seat)
   if (!node.up) return { code: 'crashed' }
@@ -74,7 +74,7 @@ export function refusalOf(run: Run, seat: number, action: RecordedAction): Refus
   return refusalAt(self, spec, read.action, self.inbox[placeOf(self.inbox, read.action.letter ?? -1)])
 }
 
-/** A click as an action of this node, or why it is none. */
+/** Resolves, completes and validates a recorded action for this node. */
 function readClick(
   run: Run,
   node: NodeWorld,

@@ -1,20 +1,20 @@
 import type { CueAt, RunningSession, SessionPlan } from '../../classroom/session/plan.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
 
-/** What an instructor asks of the session, and of what the class is shown. */
+/** Instructor commands that control the session plan and the slides. */
 export type SessionCommand =
-  /** Between rounds: puts this on the wall and on students' pages; null: they show the phase of the class again. */
+  /** Shows a slide in the projector view and on student pages, between rounds. Null returns to the class's phase. */
   | { kind: 'show'; slide: Slide | null }
-  /** Between rounds: darkens the wall, or brings back what it showed. */
+  /** Blanks or restores the projector view, between rounds. */
   | { kind: 'blank'; on: boolean }
-  /** Begins a session at its first cue, and starts its clock; null: ends it. */
+  /** Starts a session at its first cue and starts its clock. Null ends the session. */
   | { kind: 'session'; plan: SessionPlan | null }
-  /** Between rounds: goes to a cue, and does what it says. */
+  /** Moves to a cue and performs it, between rounds. */
   | ({ kind: 'session-go' } & CueAt)
-  /** Leaves out of a step what its plan marks for a late session, or takes that back. */
+  /** Shortens a step as its plan specifies for a session that is running late, or undoes that. */
   | { kind: 'session-shorten'; step: number; on: boolean }
 
-/** `nowMs`: the server's clock, by which the times of the session and of what is shown are to be read. */
+/** The session state for instructors. `nowMs` is the server's clock, on which session and slide times are based. */
 export interface SessionTold {
   running: RunningSession | null
   nowMs: number

@@ -16,7 +16,7 @@ import type { Slide } from '../../classroom/session/shown.ts'
 import { LEVELS } from '../../sim/model/types.ts'
 import { line } from '../line.ts'
 
-/** The shapes of slides and session plans. Whether what they name exists is asked in `shared/lesson`. */
+/** Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist. */
 
 const HOME_SHEETS_MAX = 8
 const QUESTIONS_MAX = 5
@@ -78,7 +78,7 @@ const place = (most: number) =>
     .min(0)
     .max(most - 1)
 
-/** The shapes of `SessionCommand`. */
+/** Schemas for the variants of `SessionCommand`. */
 export const sessionCommands = [
   plain('show').extend({ slide: slide.nullable() }),
   plain('blank').extend({ on: z.boolean() }),

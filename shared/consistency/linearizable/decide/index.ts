@@ -10,7 +10,9 @@ import { isLinearizable } from '../search.ts'
 import type { Outcome } from '../search.ts'
 import { decideByZones } from '../zones.ts'
 
-/** `broken`: where it is violated, operations that break it, with few answers if those are known at once. */
+/**
+ * On a violation, `broken` holds operations that show it, already narrowed down if a specialised algorithm found it.
+ */
 interface Decided {
   outcome: Outcome
   broken: readonly Operation[]
@@ -19,8 +21,8 @@ interface Decided {
 const FINE: Decided = { outcome: 'fine', broken: [] }
 
 /**
- * Whether one partition is linearizable from the state `init`: without a search where its model has a way, which takes
- * nothing from the meter. `type`: the model by its name in the registry.
+ * Decides whether one partition is linearizable from the state `init`. Uses a specialised algorithm if one applies,
+ * which does not consume the meter, and the general search otherwise. `type` is the model's registry name.
  */
 export function decide(
   type: string,

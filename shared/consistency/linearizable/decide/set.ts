@@ -5,13 +5,14 @@ import { identityOf } from '../../json.ts'
 import { elementsOf, has, sizeOf } from '../../models/set.ts'
 
 /**
- * One or two answered operations of a set that no order explains, whenever after their calls the other adds happen;
- * null exactly when the history is linearizable. Linear in the size of all answers, but for sorting.
+ * Returns one or two completed operations on a set that no order explains, whenever the other adds take effect after
+ * their calls. Returns null exactly when the history is linearizable. Apart from sorting, takes time linear in the
+ * total size of the results.
  *
- * Why it is exact. A set only grows, so reads stand in the order of their sizes, each with all elements of the one
- * before; equal ones may as well stand in the order of their calls. All adds of an element stand after the last read
- * that lacks it, and one, best the first called, before the next read. Nothing else is asked for. So each read is given
- * the earliest moment that this allows, and if that is too late for an answer, every other moment is too.
+ * Correctness: the set only grows, so reads are ordered by size and each contains the previous one. Equal reads can be
+ * taken in call order. All adds of an element follow the last read that lacks it, and one of them (ideally the first
+ * called) precedes the next read. There are no other constraints. Each read therefore gets the earliest linearization
+ * point that they allow. If that point is too late for some response, so is every other.
  */
 export function setConflict(operations: readonly Operation[], init: Json): readonly Operation[] | null {
   const byCall = operations.filter(({ status }) => status !== 'fail').sort((a, b) => a.call - b.call)
@@ -22,9 +23,9 @@ export function setConflict(operations: readonly Operation[], init: Json): reado
   const addsOf = grouped(adds, ({ arg }) => identityOf(arg))
 
   let previous: Operation | undefined
-  /** Of the reads so far, the one whose earliest moment is the latest. */
+  /** The read with the latest linearization point so far. */
   let latest: { read: Operation; moment: number } | undefined
-  /** The conflict, if one of those that stand after all reads so far was over too soon for that. */
+  /** Returns a conflict if an operation in `later`, which must follow all reads so far, returned too early for that. */
   const overTooSoon = (later: readonly Operation[]): readonly Operation[] | null => {
     if (latest === undefined) return null
     const { read, moment } = latest

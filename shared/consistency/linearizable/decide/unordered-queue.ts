@@ -3,14 +3,14 @@ import { grouped } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
 import { identityOf } from '../../json.ts'
 
-/** All equal items: how many waited at the start, their enqueues, and the answered dequeues that name them. */
+/** One value: its count in the initial queue, its enqueues, and the completed dequeues that returned it. */
 interface Item {
   atStart: number
   enqueues: readonly Operation[]
   dequeues: readonly Operation[]
 }
 
-/** A time in which an item waited for certain, and the operations that show it. */
+/** An interval in which an item was certainly in the queue, and the operations that prove it. */
 interface Stay {
   begin: number
   end: number
@@ -34,7 +34,7 @@ function itemsOf(operations: readonly Operation[], init: readonly Json[]): Item[
   }))
 }
 
-/** Whether at some moment it had left more often than it can have been put in. */
+/** Returns whether the value was at some point dequeued more often than it can have been enqueued. */
 const isOverdrawn = ({ atStart, enqueues, dequeues }: Item): boolean =>
   dequeues
     .toSorted((a, b) => a.ret! - b.ret!)
@@ -42,8 +42,8 @@ const isOverdrawn = ({ atStart, enqueues, dequeues }: Item): boolean =>
     .some(({ ret }, at) => ret! < (enqueues[at]?.call ?? Infinity))
 
 /**
- * The stays of items that all differ, in the order of their beginnings: from the answer of the enqueue to the call of
- * the dequeue. Items that no dequeue names leave by the `unanswered` dequeues, the first by the first.
+ * Returns the interval of each item, from the return of its enqueue to the call of its dequeue, sorted by start. The
+ * items must be distinct. Items that no dequeue returned are matched in order with the indeterminate dequeues.
  */
 function staysOf(items: readonly Item[], unanswered: readonly Operation[]): Stay[] {
   const takers = unanswered.values()
@@ -57,7 +57,9 @@ function staysOf(items: readonly Item[], unanswered: readonly Operation[]): Stay
     }))
 }
 
-/** The first of the operations, which come in the order of their calls, that lies wholly within stays. */
+/**
+ * Returns the first operation whose duration is entirely covered by the intervals. `operations` must be in call order.
+ */
 function firstCovered(operations: readonly Operation[], stays: readonly Stay[]): Operation | undefined {
   let next = 0
   let emptyAt = -Infinity
@@ -69,13 +71,15 @@ function firstCovered(operations: readonly Operation[], stays: readonly Stay[]):
 }
 
 /**
- * Operations of an unordered queue that no order explains; null if the history is linearizable; `unknown` where that
- * takes a search: an answer was left out, or the queue was found empty and items repeat. O(n log n).
+ * Returns operations on an unordered queue that no order explains, or null if the history is linearizable. Returns
+ * `unknown` if that requires a search: a completed dequeue has no result, an indeterminate one has a result, or the
+ * queue was found empty and values repeat. Takes O(n log n).
  *
- * Why it is exact. No item is in another's way, so one that is not overdrawn can be put in and taken out by itself. If
- * it is there once, that can be done so that it waits no longer than its stay. What is left is that each dequeue that
- * found nothing needs a moment outside all stays. An item that was named is left out of the conflict with both of its
- * operations: an order that explains the history explains it without them.
+ * Correctness: items do not block each other, so a value that is never dequeued more often than enqueued can be
+ * linearized on its own. A unique item can be linearized so that it is queued only during its `Stay` interval. The only
+ * remaining constraint is that each dequeue that found the queue empty needs a point outside all those intervals. The
+ * conflict may omit a dequeued item together with both its operations, because an order that explains the history stays
+ * valid without them.
  */
 export function queueConflict(
   operations: readonly Operation[],

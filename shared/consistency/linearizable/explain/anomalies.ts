@@ -67,8 +67,8 @@ const ofAnyQueue = {
 } as const satisfies { [name: string]: Shape }
 
 /**
- * The sorts of breaks of each model, by its name in the registry, the plainest first. A witness of none of these has
- * the shape `no-order`.
+ * The named anomalies of each model, by the model's registry name, simplest first. A witness that matches none is
+ * classified as `no-order`.
  */
 export const shapes: { readonly [type: string]: { readonly [name: string]: Shape } } = {
   register: ofRegister,
@@ -117,7 +117,7 @@ export const shapes: { readonly [type: string]: { readonly [name: string]: Shape
   },
 }
 
-/** The operations of each object alone: shapes are breaks of one. */
+/** Splits a scene by key, because every anomaly concerns a single object. */
 function scenesOf(scene: Scene): readonly Scene[] {
   const objects = grouped(scene.operations, ({ key }) => key)
   return objects.size < 2 ? [scene] : [...objects.values()].map(operations => ({ ...scene, operations }))
@@ -126,15 +126,15 @@ function scenesOf(scene: Scene): readonly Scene[] {
 const shapesOf = (type: string): { readonly [name: string]: Shape } =>
   Object.hasOwn(shapes, type) ? shapes[type]! : {}
 
-/** What there is to tell of a break of that shape, or null if none is there. */
+/** Returns the explanation of the named anomaly, or null if the scene does not show it. */
 export function find(shape: string, type: string, scene: Scene): Telling | null {
   const known = shapesOf(type)
   return Object.hasOwn(known, shape) ? firstOf(scenesOf(scene), part => known[shape]!.find(part)) : null
 }
 
 /**
- * A sort of break is looked for among up to so many operations; that takes cubic time at worst, or quadratic for texts
- * and counts. Of a set only the answered ones count: the others take linear time.
+ * The maximum number of operations that are searched for a named anomaly. Detection is cubic at worst, or quadratic for
+ * strings and counters. For a set, only completed operations count, because the others take linear time.
  */
 const NAMED_MAX = 100
 const NAMED_MAX_OF: { readonly [type: string]: number } = { kv: 1_000, counter: 1_000 }
@@ -144,10 +144,7 @@ function namesOf(type: string, scene: Scene): readonly string[] {
   return length <= (NAMED_MAX_OF[type] ?? NAMED_MAX) ? Object.keys(shapesOf(type)) : []
 }
 
-/**
- * Whether a break of that shape is there, as its sentence says. Of `no-order`, which says that no other was found:
- * whether none is.
- */
+/** Returns whether the scene shows the named anomaly. For `no-order`, returns whether no named anomaly is found. */
 export function holds(shape: string, type: string, scene: Scene): boolean {
   return shape === 'no-order'
     ? namesOf(type, scene).every(other => find(other, type, scene) === null)
@@ -158,23 +155,23 @@ const LISTED_MAX = 8
 
 const STATES_TOLD_MAX = 5
 
-/** The sort of a break, its sentence, and the operations of which that speaks. */
+/** The name of an anomaly, its explanation, and the operations that the explanation mentions. */
 export interface Explained {
   shape: string
   sentence: string
   cast: readonly Operation[]
 }
 
-/** How it began, as far as that takes few words. */
+/** Lists the possible initial states, or returns a generic phrase if there are too many. */
 function startWords({ from }: Scene): string {
   const told = from.map(valueWords)
   return told.length > STATES_TOLD_MAX ? ', whatever came before' : ` (at the start: ${and(told, 'or')})`
 }
 
 /**
- * What sort of break a witness shows, and the sentence that tells it, true of the witness alone. `type`: the model by
- * its name in the registry. `words`: how clients are named. The operations must break the check. Among very many no
- * sort of break is looked for, as that takes cubic time.
+ * Classifies a violation and returns an explanation that follows from the witness alone. The operations must violate
+ * the check. `type` is the model's registry name, and `words` names the clients. A large witness is classified as
+ * `no-order` without a search, because detection takes cubic time.
  */
 export function explain(type: string, scene: Scene, words: Words = plainWords): Explained {
   for (const shape of namesOf(type, scene)) {

@@ -1,3 +1,5 @@
+// Anomalies of mutexes, counters and queues.
+
 import { and, capital } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
 import { grouped } from '../../grouped.ts'
@@ -9,9 +11,7 @@ import { reach } from '../useless.ts'
 import { atWords, clientsWords, didWords, lockWords, nounWords, overWords, timesWords, valueWords } from './words.ts'
 import type { Words } from './words.ts'
 
-/** Breaks of mutexes, counters and queues. */
-
-/** Two acquired, or two released, and what has to come between cannot. */
+/** Creates a detector for two acquires, or two releases, between which the opposite operation cannot lie. */
 function twice(f: 'acquire' | 'release', done: string, missing: string): Shape {
   return {
     find(scene) {
@@ -44,8 +44,7 @@ export const doubleAcquire = twice('acquire', 'acquired', 'released')
 export const doubleRelease = twice('release', 'released', 'acquired')
 
 /**
- * The lock was acquired or released though it was locked or free from the start, and nothing can have changed that
- * before.
+ * An acquire of an initially held lock, or a release of an initially free one, that no opposite operation can precede.
  */
 export const heldFromStart: Shape = {
   find(scene) {
@@ -68,8 +67,8 @@ export const heldFromStart: Shape = {
 }
 
 /**
- * Too many in a stretch of time, and all of the other sort that can lie between them; or, where that breaks only from
- * the start, before the last of them.
+ * Too many acquires, or releases, in some interval (`many`), and all opposite operations that can lie between them
+ * (`back`). If the violation depends on the initial state (`fromStart`), `back` has all that can precede the last one.
  */
 interface Crowd {
   many: readonly Operation[]
@@ -77,12 +76,12 @@ interface Crowd {
   fromStart: boolean
 }
 
-/** The fewest that are too many. Cubic. */
+/** Returns the smallest group of `f` operations that cannot alternate with the opposite ones. Takes cubic time. */
 function fewestTooMany(scene: Scene, f: 'acquire' | 'release'): Crowd | null {
   const done = answered(scene).filter(one => one.f === f)
   const ended = done.toSorted((a, b) => a.ret! - b.ret!)
   const others = scene.operations.filter(one => one.f !== f)
-  // None of the other sort is needed before the first, unless the lock was not so at the start.
+  // The first operation needs an opposite one before it only if the initial state does not allow it.
   const needsFirst = scene.from.every(state => state === (f === 'acquire'))
   let best: Crowd | null = null
   for (const fromStart of needsFirst ? [true, false] : [false]) {
@@ -104,7 +103,7 @@ function fewestTooMany(scene: Scene, f: 'acquire' | 'release'): Crowd | null {
   return best
 }
 
-/** In some stretch of time more acquired than released, or the other way round, than taking turns allows. */
+/** Creates a detector for more acquires, or releases, in some interval than strict alternation allows. */
 export const tooOften = (...deeds: readonly ('acquire' | 'release')[]): Shape => ({
   find(scene) {
     return firstOf(deeds, f => {
@@ -164,7 +163,7 @@ export const countTooHigh: Shape = {
   },
 }
 
-/** Two reads are further apart than what can lie between them allows. */
+/** Two reads differ by an amount that the updates between them cannot explain. */
 export const countJump: Shape = {
   find(scene) {
     return firstOf(reads(scene), earlier =>
@@ -196,7 +195,7 @@ const dequeues = (scene: Scene): readonly Operation[] =>
   answered(scene).filter(({ f, result }) => f === 'dequeue' && result !== undefined)
 const enqueues = ({ operations }: Scene, value: Json): readonly Operation[] =>
   operations.filter(({ f, arg }) => f === 'enqueue' && sameJson(arg, value))
-/** How often a value waits at the start, at most. */
+/** Returns the largest count of `value` in any initial state. */
 const waiting = ({ from }: Scene, value: Json): number =>
   from.reduce<number>(
     (most, state) => Math.max(most, (state as readonly Json[]).filter(one => sameJson(one, value)).length),
@@ -204,8 +203,8 @@ const waiting = ({ from }: Scene, value: Json): number =>
   )
 
 /**
- * Items of which some waited for certain when another operation took place, for there are more of them than of those
- * that may have taken one.
+ * Enqueues (`left`) that outnumber the dequeues that may have removed their items (`takers`), so that at least one item
+ * was certainly still queued.
  */
 interface LeftOver {
   left: readonly Operation[]
@@ -213,11 +212,12 @@ interface LeftOver {
 }
 
 /**
- * What was left over, when `one` took place, of what had been `put` in; null if all of it may have been taken by then.
+ * Returns evidence that an item enqueued by `put` was still queued when `one` took effect, or null if all of them may
+ * have been dequeued by then.
  */
 function leftOver(scene: Scene, one: Operation, put: readonly Operation[]): LeftOver | null {
   const others = scene.operations.filter(other => other !== one && other.f === 'dequeue' && !scene.before(one, other))
-  // Of these nobody knows what they took.
+  // A dequeue without a result may have removed any item.
   const takers = others.filter(({ result }) => result === undefined)
   const left: Operation[] = []
   for (const [, alike] of grouped(put, ({ arg }) => JSON.stringify(arg))) {
@@ -235,10 +235,10 @@ const takenWords = ({ takers }: LeftOver, what: string): string =>
     ? `nobody had taken ${what} out`
     : `at most ${takers.length === 1 ? 'one' : takers.length} of them can have been taken out`
 
-/** More names than that tell a reader nothing. */
+/** The maximum number of enqueues that a sentence names. */
 const NAMED_MAX = 4
 
-/** E.g. `client 1's enqueue of 5 and client 2's enqueue of 6 were`. */
+/** Formats a subject and verb, such as `client 1's enqueue of 5 and client 2's enqueue of 6 were`. */
 const enqueuesWords = ({ left }: LeftOver, words: Words): string => {
   const names = left.map(one => nounWords(one, words))
   return names.length === 1
@@ -300,7 +300,7 @@ export const doubleDequeue: Shape = {
   },
 }
 
-/** One was put in after others and left before them. */
+/** An item was dequeued ahead of items that were enqueued before it. */
 export const outOfOrder: Shape = {
   find(scene) {
     return firstOf(dequeues(scene), taken => {
@@ -326,7 +326,7 @@ export const outOfOrder: Shape = {
   },
 }
 
-/** The queue was found empty though something waited. */
+/** A dequeue found the queue empty although an item was certainly in it. */
 export const lostItem: Shape = {
   find(scene) {
     return firstOf(

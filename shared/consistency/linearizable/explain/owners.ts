@@ -1,3 +1,5 @@
+// Anomalies of a lock that only its holder can release.
+
 import { capital } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
 import { answered, firstOf } from './scene.ts'
@@ -5,16 +7,17 @@ import type { Scene, Shape } from './scene.ts'
 import { didWords, overWords, valueWords } from './words.ts'
 import type { Words } from './words.ts'
 
-/** Breaks of a lock that only its holder can release. */
-
 const ownerWords = ({ arg, client }: Operation, words: Words): string =>
   arg === client ? words.client(client) : valueWords(arg)
 
-/** Whether the owner of `first` can have undone it before `last`. */
+/** Returns whether the opposite operation for the owner of `first` can lie between `first` and `last`. */
 const canUndo = ({ operations, before }: Scene, first: Operation, last: Operation): boolean =>
   operations.some(one => one.f !== first.f && one.arg === first.arg && !before(one, first) && !before(last, one))
 
-/** After an owner did `f`, something was done that `needsUndoing` of it first, and the owner cannot have undone it. */
+/**
+ * Creates a detector for an `f` operation followed by one that requires its owner to have reversed it (`needsUndoing`),
+ * where the owner cannot have done so.
+ */
 function notUndone(
   f: 'acquire' | 'release',
   undone: string,

@@ -1,3 +1,6 @@
+// Anomalies of a register with read, write and compare-and-set. An operation *observes* a value if its result proves
+// that the register held that value. A *writer* of a value is any operation that may have left it in the register.
+
 import { capital } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
@@ -9,23 +12,20 @@ import { found, leaves } from '../useless.ts'
 import { atWords, clientsWords, didWords, nounWords, overWords, timesWords, valueWords } from './words.ts'
 import type { Words } from './words.ts'
 
-/**
- * Breaks of a register that is read, written, and compared and set. To *meet* a value is to have been answered so that
- * the register held it; to *bring* it is to leave it there, perhaps.
- */
+/** Returns the completed operations that observed a value, each with that value. */
 const meetings = (scene: Scene): { one: Operation; value: Json }[] =>
   answered(scene).flatMap(one => {
     const value = found(one)
     return value === undefined ? [] : [{ one, value }]
   })
 
-/** Each value that was met, once. */
+/** Returns the distinct values observed. */
 function valuesMet(scene: Scene): Json[] {
   const values = new Numbering()
   return meetings(scene).flatMap(({ value }) => (values.add(value) ? [value] : []))
 }
 
-/** Remembered while the operations of a scene are, for shapes ask of each pair of operations. */
+/** Cache of the writers of each value, per operation list. Detectors query it for every pair of operations. */
 const brought = new WeakMap<readonly Operation[], { values: Numbering; by: Operation[][] }>()
 
 function bringers({ operations }: Scene, value: Json): readonly Operation[] {
@@ -47,16 +47,17 @@ function bringers({ operations }: Scene, value: Json): readonly Operation[] {
 
 const atStart = ({ from }: Scene, value: Json): boolean => from.some(state => sameJson(state, value))
 
-/** What it held just after an answered operation, as far as that is certain. */
+/** Returns the register's value just after a completed operation, or undefined if it is not certain. */
 function heldAfter(one: Operation): Json | undefined {
   const left = leaves(one)
   return left === undefined ? found(one) : one.f === 'cas' && one.result !== true ? undefined : left
 }
 
 /**
- * Whether the register can hold `value` when `until` happens, if it held one of `start` at some time after all that is
- * `over`: either it still does, or changes led there, each of which is not over and does not come after `until`; a
- * compare-and-set among them found a value that can have come so itself, by a change that does not come after it.
+ * Returns whether the register can hold `value` when `until` takes effect, given that it held one of `start` at some
+ * point after all the operations that `over` selects. Either `value` is in `start`, or a chain of updates leads to it.
+ * No update in the chain may be selected by `over` or follow `until`. A compare-and-set in the chain needs its expected
+ * value to be reachable in the same way, through an update that does not follow it.
  */
 function canCome(
   scene: Scene,
@@ -67,10 +68,10 @@ function canCome(
 ): boolean {
   if (start.some(one => sameJson(one, value))) return true
   const isBetween = (one: Operation): boolean => one !== until && !over(one) && !scene.before(until, one)
-  // Most often a write tells at once, or nothing does; what follows is for compare-and-sets, and takes longer.
+  // Usually there is a plain write or no writer at all. Only compare-and-sets need the slower search below.
   const bringing = bringers(scene, value).filter(isBetween)
   if (bringing.length === 0 || bringing.some(({ f }) => f !== 'cas')) return bringing.length > 0
-  // Back from the value to a write or the start. The loop also visits what is added to the set meanwhile.
+  // Search backwards from the value to a write or a start value. The loop also visits entries added while it runs.
   const leading = new Set(bringing)
   for (const change of leading) {
     if (change.f !== 'cas') return true
@@ -81,7 +82,7 @@ function canCome(
   return false
 }
 
-/** Answered operations that left a value for certain. */
+/** Returns the completed operations that certainly wrote a value. */
 const certain = (scene: Scene): readonly Operation[] =>
   answered(scene).filter(one => leaves(one) !== undefined && (one.f !== 'cas' || one.result === true))
 
@@ -116,7 +117,10 @@ export const readBeforeWrite: Shape = {
   },
 }
 
-/** The one of its writers that was over last, if all that bring the value are over before each of `later`. */
+/**
+ * Returns the writer of `value` that returned last, if all its writers precede every operation in `later`. Otherwise
+ * returns null.
+ */
 function lastWriter(scene: Scene, value: Json, ...later: readonly Operation[]): Operation | null {
   const all = bringers(scene, value)
   return all.length === 0 || !all.every(one => later.every(other => scene.before(one, other)))
@@ -124,7 +128,7 @@ function lastWriter(scene: Scene, value: Json, ...later: readonly Operation[]): 
     : all.reduce((last, one) => (one.ret! > last.ret! ? one : last))
 }
 
-/** A value was met that cannot have come again after another one was left for certain. */
+/** A value was observed after a completed write of another value, and cannot have been rewritten in between. */
 export const staleRead: Shape = {
   find(scene) {
     return firstOf(meetings(scene), ({ one, value }) =>
@@ -151,14 +155,14 @@ export const staleRead: Shape = {
   },
 }
 
-/** A value was met that cannot have come again after another one was met. */
+/** A value was observed after another value had been observed, and cannot have been rewritten in between. */
 export const newOldInversion: Shape = {
   find(scene) {
     const all = meetings(scene)
     return firstOf(all, ({ one, value }) =>
       firstOf(all, ({ one: earlier, value: newer }) => {
         if (sameJson(newer, value) || !scene.before(earlier, one)) return null
-        // What came before all that bring the newer value came before it was met.
+        // An operation that precedes all writers of the newer value also precedes its observation.
         const bringNewer = atStart(scene, newer) ? [] : bringers(scene, newer)
         const over = (bringer: Operation): boolean =>
           bringer === earlier ||
@@ -185,7 +189,7 @@ export const newOldInversion: Shape = {
   },
 }
 
-/** Two met different values, and whichever came first, the other's value cannot have come between. */
+/** Two operations observed different values, and in neither order can the second value have been written in between. */
 export const readsDisagree: Shape = {
   find(scene) {
     const all = meetings(scene)
@@ -220,8 +224,8 @@ export const readsDisagree: Shape = {
 }
 
 /**
- * A compare-and-set was refused because the register held another value, and then its value was met, which cannot have
- * come between.
+ * A compare-and-set was rejected, but its expected value was observed afterwards and cannot have been written in
+ * between.
  */
 export const refusedThenMet: Shape = {
   find(scene) {
@@ -229,7 +233,7 @@ export const refusedThenMet: Shape = {
     return firstOf(refusals, refused =>
       firstOf(meetings(scene), ({ one, value }) => {
         if (!sameJson((refused.arg as readonly [Json, Json])[0], value) || !scene.before(refused, one)) return null
-        // What it may have held when it refused.
+        // The values that the register may have held at the rejection.
         const others = [
           ...scene.from,
           ...scene.operations
@@ -254,21 +258,21 @@ export const refusedThenMet: Shape = {
 }
 
 /**
- * Operations one after another at which a value was there, and was not, by turns. `came`: how often it must have come
- * meanwhile.
+ * A chain of successive operations at which the register alternately did and did not hold a value. `came` is the number
+ * of writes of that value that the chain requires.
  */
 interface Turns {
   came: number
   chain: readonly Operation[]
 }
 
-/** The turns of a value in which it comes most often. Quadratic. */
+/** Returns the chain that requires the most writes of `value`. Takes quadratic time. */
 function mostTurns(scene: Scene, value: Json): Turns | null {
   const there = new Map<Operation, Turns>()
   const gone = new Map<Operation, Turns>()
   let most: Turns | null = null
   const better = (a: Turns | undefined, b: Turns): Turns => (a === undefined || b.came > a.came ? b : a)
-  /** The best turns that end at one of the others, which comes before, and then go on to `one`. */
+  /** Returns the best extension to `one` of a preceding chain in `others`, or `start` if none is better. */
   const onTo = (one: Operation, others: ReadonlyMap<Operation, Turns>, start: Turns, comes: number): Turns => {
     let best = start
     for (const [other, { came, chain }] of others) {
@@ -294,7 +298,7 @@ function mostTurns(scene: Scene, value: Json): Turns | null {
   return most
 }
 
-/** A value was there and was not, by turns, more often than it can have been written. */
+/** A value disappeared and reappeared more often than it can have been written. */
 export const cameBack: Shape = {
   find(scene) {
     return firstOf(valuesMet(scene), value => {
@@ -304,7 +308,7 @@ export const cameBack: Shape = {
       const first = chain[0]!
       const last = chain.at(-1)!
       const fromStart = sameJson(found(first), value) || sameJson(heldAfter(first), value)
-      // What was there may have come before the first of them; all other comings lie between.
+      // A value held at the start of the chain may have been written before it. All other writes lie within it.
       const sinceEver = fromStart && !atStart(scene, value)
       const bringing = bringers(scene, value)
         .filter(one => one === last || !scene.before(last, one))
@@ -326,12 +330,12 @@ export const cameBack: Shape = {
   },
 }
 
-/** More compare-and-sets took a value away than brought it. */
+/** More compare-and-sets from a value succeeded than the writes of that value allow. */
 export const casTwice: Shape = {
   find(scene) {
     return firstOf(valuesMet(scene), value => {
       const taking = certain(scene).filter(one => one.f === 'cas' && sameJson(found(one), value))
-      // The first may find what was there before them all.
+      // The first compare-and-set may find the initial value.
       const start = atStart(scene, value)
       const came = bringers(scene, value).filter(one => !start || !taking.every(other => scene.before(one, other)))
       return taking.length <= came.length + (start ? 1 : 0)
@@ -349,7 +353,7 @@ export const casTwice: Shape = {
   },
 }
 
-/** A compare-and-set was refused while the register held the value that it asked for, all the time. */
+/** A compare-and-set was rejected although the register held its expected value throughout. */
 export const casRefused: Shape = {
   find(scene) {
     return firstOf(

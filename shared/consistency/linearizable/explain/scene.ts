@@ -3,23 +3,23 @@ import type { Operation } from '../../history.ts'
 import type { Before } from '../order.ts'
 import type { Words } from './words.ts'
 
-/** What a break is told from: the operations of a witness, in the order of their calls, and nothing else. */
+/** Everything that an explanation may rely on: a witness's operations in call order, initial states and ordering. */
 export interface Scene {
   operations: readonly Operation[]
-  /** The states in which the object may begin. */
+  /** The possible initial states. */
   from: readonly Json[]
   before: Before
 }
 
-/** `cast`: the operations that the sentence speaks of. */
+/** The explanation of an anomaly. `cast` lists the operations that the sentence mentions. */
 export interface Telling {
   cast: readonly Operation[]
   sentence(words: Words): string
 }
 
 /**
- * A sort of break. `find` looks for it: what it finds follows from the scene's operations, answers and order alone, and
- * no order explains a scene in which it is found.
+ * A detector for one kind of anomaly. A match must follow from the scene's operations, results and ordering alone, and
+ * must imply that no order explains the scene.
  */
 export interface Shape {
   find(scene: Scene): Telling | null
@@ -28,7 +28,7 @@ export interface Shape {
 export const answered = ({ operations }: Scene): readonly Operation[] =>
   operations.filter(({ status }) => status === 'ok')
 
-/** What the first look that returns something returns. */
+/** Returns the first non-null result of `look`, or null. */
 export function firstOf<A, B>(list: readonly A[], look: (one: A) => B | null): B | null {
   for (const one of list) {
     const seen = look(one)

@@ -1,3 +1,5 @@
+// Anomalies of a grow-only set. A result can have thousands of elements, so explanations name only the relevant ones.
+
 import { capital } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
 import { grouped } from '../../grouped.ts'
@@ -9,26 +11,27 @@ import type { Scene, Shape, Telling } from './scene.ts'
 import { atWords, nounWords, overWords, place, valueWords } from './words.ts'
 import type { Words } from './words.ts'
 
-/** Breaks of a set that only grows. An answer may have thousands of elements, so sentences name those that matter. */
-
 const reads = (scene: Scene): readonly Operation[] =>
   answered(scene).filter(({ f, result }) => f === 'read' && result !== undefined)
 
-/** The answered adds whose elements a read lacks. */
+/** Returns the completed adds whose elements are missing from a read. */
 const missedBy = (scene: Scene, read: Operation): readonly Operation[] =>
   answered(scene).filter(({ f, arg }) => f === 'add' && !has(read.result, arg))
 
-/** An element that one read has and the other lacks. */
+/** Returns an element that the read `one` contains and `other` lacks, if any. */
 const onlyIn = (one: Operation, other: Operation): Json | undefined =>
   elementsOf(one.result).find(element => !has(other.result, element))
 
-/** E.g. `client 3 read the set with 4 and without 5`. */
+/** Describes a read by selected elements, such as `client 3 read the set with 4 and without 5`. */
 function readWords(read: Operation, words: Words, ...elements: readonly Json[]): string {
   const told = elements.map(element => `${has(read.result, element) ? 'with' : 'without'} ${valueWords(element)}`)
   return `${words.client(read.client)} read the set${place('at', read)} ${told.join(' and ')}${atWords(read)}`
 }
 
-/** Looks at each element of each read that was not there at the start, with its adds in the order of their calls. */
+/**
+ * Applies `lookAt` to each element of each read, with that element's adds in call order, and returns the first match.
+ * Skips elements that may have been in the initial set.
+ */
 function firstOfAdded(
   scene: Scene,
   lookAt: (read: Operation) => (element: Json, adds: readonly Operation[]) => Telling | null,
@@ -123,7 +126,7 @@ export const setShrank: Shape = {
   },
 }
 
-/** Each of two reads has an element that the other lacks. */
+/** Each of two reads contains an element that the other lacks. */
 export const setsDisagree: Shape = {
   find(scene) {
     const all = reads(scene)
@@ -144,7 +147,7 @@ export const setsDisagree: Shape = {
   },
 }
 
-/** A read has an element, and lacks one that was added before it. */
+/** A read contains an element but lacks one that was added before it. */
 export const addOrder: Shape = {
   find: scene =>
     firstOfAdded(scene, read => {

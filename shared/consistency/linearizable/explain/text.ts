@@ -1,3 +1,6 @@
+// Anomalies of string values with put, append and get. Between two puts a string only grows, and a put that is not a
+// prefix of a result cannot be the last put before it. An update that returns the previous value also counts as a get.
+
 import { capital } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
 import { answered, firstOf } from './scene.ts'
@@ -5,20 +8,16 @@ import type { Scene, Shape } from './scene.ts'
 import { canBeMade } from './texts.ts'
 import { atWords, didWords, nounWords, overWords, toDoWords, valueWords } from './words.ts'
 
-/**
- * Breaks of texts that are put, appended to and got. Between two puts a text only grows; and a put with which an answer
- * does not begin cannot be the last one before it. A change that answers the text before it counts as a get, too.
- */
 const gets = (scene: Scene): { get: Operation; text: string }[] =>
   answered(scene).flatMap(get => (typeof get.result === 'string' ? [{ get, text: get.result }] : []))
 
 const textOf = ({ arg }: Operation): string => arg as string
 
-/** Whether a put can come after `first` and begin the text that was got later. */
+/** Returns whether a put of a prefix of `text` can lie between `first` and `get`. */
 const canBegin = ({ operations, before }: Scene, first: Operation, get: Operation, text: string): boolean =>
   operations.some(put => put.f === 'put' && text.startsWith(textOf(put)) && !before(put, first) && !before(get, put))
 
-/** What may come before a get. */
+/** Returns the operations that may precede `get`. */
 const notAfter = (get: Operation, scene: Scene): readonly Operation[] =>
   scene.operations.filter(one => !scene.before(get, one))
 
@@ -38,7 +37,7 @@ export const textFromThinAir: Shape = {
   },
 }
 
-/** A text was got that some operation is needed for which only began later. */
+/** A get returned a string that requires an update that was called only later. */
 export const textBeforeWrite: Shape = {
   find(scene) {
     return firstOf(gets(scene), ({ get, text }) => {
@@ -89,7 +88,7 @@ export const lostAppend: Shape = {
   },
 }
 
-/** A later get does not go on from an earlier one, and no put can lie between. */
+/** The result of a get does not extend that of an earlier get, and no put between them explains it. */
 export const textShrank: Shape = {
   find(scene) {
     const all = gets(scene)
@@ -109,7 +108,7 @@ export const textShrank: Shape = {
   },
 }
 
-/** Two gets disagree about which append came first, and no put can lie between. */
+/** Neither of two results is a prefix of the other, and no put between the gets explains it. */
 export const appendOrder: Shape = {
   find(scene) {
     const all = gets(scene)
@@ -130,7 +129,7 @@ export const appendOrder: Shape = {
   },
 }
 
-/** A get's text goes on from another's, and what can lie between does not make the rest. */
+/** One result extends another, but the operations that can lie between the gets cannot produce the extra text. */
 export const textsDisagree: Shape = {
   find(scene) {
     const all = gets(scene)
@@ -158,7 +157,7 @@ export const textsDisagree: Shape = {
 const appendsBetween = ({ operations, before }: Scene, first: Operation, last: Operation): readonly Operation[] =>
   operations.filter(one => one.f === 'append' && !before(one, first) && !before(last, one))
 
-/** A shape of registers, for texts that nobody appends to. */
+/** Restricts a register anomaly to histories without appends. */
 export const withoutAppends = (shape: Shape): Shape => ({
   find: scene => (scene.operations.some(({ f }) => f === 'append') ? null : shape.find(scene)),
 })

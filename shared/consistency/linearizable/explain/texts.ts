@@ -2,8 +2,9 @@ import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 
 /**
- * At which lengths the beginning of a text can be made of one text at the start, or one put, and appends of these
- * operations, each as often as needed. At most the text's length times the number of different lengths of appends.
+ * Returns a flag for each prefix length of `text`: whether that prefix can be built from an initial string or a put,
+ * followed by appends. Each append may be used any number of times. Does at most one lookup per character and distinct
+ * append length.
  */
 function lengthsOnTheWay(text: string, operations: readonly Operation[], from: readonly Json[]): Uint8Array {
   const pieces = new Set<string>()
@@ -23,11 +24,11 @@ function lengthsOnTheWay(text: string, operations: readonly Operation[], from: r
   return made
 }
 
-/** Whether a text can be made so. When it cannot, no order of the operations leads to it. */
+/** Returns whether `text` can be built from the operations, reusing appends freely. If not, no order produces it. */
 export const canBeMade = (text: string, operations: readonly Operation[], from: readonly Json[]): boolean =>
   lengthsOnTheWay(text, operations, from)[text.length] === 1
 
-/** All beginnings of a text, itself included, that can be made so. */
+/** Returns all prefixes of `text`, including itself, that can be built from the operations. */
 export function textsOnTheWay(
   text: string,
   operations: readonly Operation[],

@@ -15,45 +15,50 @@ import { rulesFor } from '../useless.ts'
 import { plainWords } from './words.ts'
 import type { Words } from './words.ts'
 
-/** What is to be shown broken. */
+/** The violation for which a witness is wanted. */
 export interface Subject {
-  /** The model by its name in the registry, and made. */
+  /** The model's registry name. */
   type: string
   model: Model
-  /** Null when the operations are of several. */
+  /** Null if the operations span several partitions. */
   partition: string | null
-  /** They break the check. */
+  /** Operations that violate the check. */
   operations: readonly Operation[]
-  /** The states in which each partition may begin. */
+  /** The possible initial states of each partition. */
   from: readonly Json[]
-  /** What the check keeps in order: `inTime`, or `ofOneClient`. */
+  /** The order that the check enforces: `inTime` or `ofOneClient`. */
   before: Before
   /**
-   * Whether some of them break the check when they may begin in any of these states; 'unknown' and 'stopped' keep
-   * operations in the witness that might be spared.
+   * Tests whether a subset of the operations violates the check from all the given initial states. The results
+   * `unknown` and `stopped` may leave unnecessary operations in the witness.
    */
   breaks: BreaksFrom
-  /** Only a witness that begins as the history did will do, however long. */
+  /** Requires the witness to start from the history's initial state, however long that makes it. */
   fromStart?: boolean
   words?: Words
 }
 
-/** Of so many operations each is tried in turn; a sentence that takes more is of their number, which takes them all. */
+/**
+ * The largest witness that is minimised operation by operation. An explanation that needs more operations is a counting
+ * argument, which needs them all.
+ */
 const RELAXED_MAX = 200
 /**
- * A witness of up to so many operations is told from the start of the history, if it can be; and it is looked for only
- * in histories of up to so many.
+ * A witness of up to `PLAIN_MAX` operations from the history's initial state is preferred to one from a later state. It
+ * is searched for only in histories of up to `PLAIN_HISTORY_MAX` operations.
  */
 const PLAIN_MAX = 4
 const PLAIN_HISTORY_MAX = 100
 
 /**
- * A small witness of a break and its sentence. If the history, up to where it breaks first, shows a break of a sort
- * that has a name, that is told (`tell`). Otherwise it is made smaller: from its start if few operations tell it from
- * there, or else from any states that it may have been in later; `relax` and `cutOff` say why both are sound. Where it
- * shows a value out of thin air that somebody began to write later, that write is added, unanswered, for it tells more:
- * as it comes after, it explains nothing. Costs O(n) calls of `breaks`, most of them with few operations, and O(log n)
- * for breaks with a name.
+ * Returns a small witness of a violation, with its explanation. If the history up to its first violation shows a named
+ * anomaly with few operations, that is the witness. Otherwise the history is minimised: from its initial state if few
+ * operations suffice, or else from the possible states at a later point. See `relax` and `cutOff` for why both are
+ * sound.
+ *
+ * If the witness is a thin-air read of a value that was written later, that write is added as an indeterminate
+ * operation. It is informative, and comes too late to explain the read. Makes O(n) calls to `breaks`, mostly on few
+ * operations, or O(log n) for a named anomaly.
  */
 export function witnessOf(subject: Subject): Witness {
   const { type, model, from, before, breaks, operations, words = plainWords } = subject
@@ -77,7 +82,7 @@ export function witnessOf(subject: Subject): Witness {
     operations.filter(({ status }) => status !== 'fail'),
     from,
   )
-  // Texts and sets tell by themselves what came before; to search for the first break takes longer.
+  // Strings and sets reveal their own past, so try them before the slower search for the first violation.
   const text = type === 'kv' || type === 'set' ? toldByName(all) : null
   const known =
     text !== null || before !== inTime
@@ -108,7 +113,9 @@ export function witnessOf(subject: Subject): Witness {
   return whole === null ? short : plainer(whole, short)
 }
 
-/** The one whose sort of break has a name, or else the smaller one. */
+/**
+ * Returns the witness that shows a named anomaly, if only one does and both are short. Otherwise returns the smaller.
+ */
 function plainer(whole: Witness, end: Witness): Witness {
   const isWholeNamed = whole.shape !== 'no-order'
   if (
@@ -119,7 +126,7 @@ function plainer(whole: Witness, end: Witness): Witness {
   return end.operations.length < whole.operations.length ? end : whole
 }
 
-/** A scene of a value out of thin air with those that began to write it later; null if nobody did. */
+/** Extends a thin-air read with the later writes of its value. Returns null if there are none. */
 function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Scene): Scene | null {
   const { from, before } = scene
   const { idle } = rulesFor(type, model, before)
@@ -133,7 +140,7 @@ function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Sce
         answered.every(other => before(other, one)),
     )
     .map(unanswered)
-  // Those that would help if they came in time.
+  // Keep only the writes that would explain the read if they had come in time.
   const both = {
     ...scene,
     operations: inOrder(rulesFor(type, model, () => false).helpful([...scene.operations, ...later])),
@@ -142,10 +149,12 @@ function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Sce
 }
 
 /**
- * The witness that a scene makes, which breaks the check, and its sentence. A break with a name is shown by what its
- * sentence needs: the scene is relaxed as long as the sentence stays the same, first all at once that it does not speak
- * of. Only by the steps of `relax`, so that whatever explains the scene would explain the witness. `as`: what `explain`
- * says of it.
+ * Builds the witness and its explanation from `scene`, which must violate the check. `as` is the result of `explain`
+ * for it.
+ *
+ * A named anomaly is reduced to what its explanation needs: operations are relaxed for as long as the sentence stays
+ * the same, starting with all those that it does not mention. Only the steps of `relax` are used, so any order that
+ * explains the scene would also explain the witness.
  */
 export function tell(
   { type, model, partition, words = plainWords }: Pick<Subject, 'type' | 'model' | 'partition' | 'words'>,
@@ -156,7 +165,7 @@ export function tell(
   const { idle, helpful } = rulesFor(type, model, scene.before)
   if (shape === 'no-order')
     return { operations: scene.operations, partition, from: scene.from, edges: [], shape, sentence }
-  // What the sentence speaks of may be there though it explains nothing, such as a write that came too late.
+  // Keep the operations that the sentence mentions even if they explain nothing, such as a write that came too late.
   const rules: Rules = {
     idle,
     helpful: some => {
@@ -173,7 +182,7 @@ export function tell(
   ]
   const start = few.map(which => relaxed(scene.operations, which, rules)).find(isSame) ?? scene.operations
   let operations = start.length <= RELAXED_MAX ? relax(start, isSame, rules, 1) : start
-  // `relax` also leaves out what a step makes useless, without which the sentence may be another. Here that stays.
+  // `relax` also drops operations that a step makes useless, which can change the sentence. This pass keeps them.
   const keepingUseless: Rules = { idle, helpful: some => some }
   for (const one of operations.length <= RELAXED_MAX ? operations : []) {
     const less = relaxed(operations, other => other === one, keepingUseless)
@@ -185,7 +194,7 @@ export function tell(
 const inOrder = (operations: readonly Operation[]): readonly Operation[] =>
   [...operations].sort((a, b) => a.call - b.call)
 
-/** Why linearizability matters, for the check and the claim. */
+/** The description of linearizability that the check and the invariant share. */
 export const linearizableWords = {
   words:
     'Every operation takes effect at one moment between its call and its answer, and its answer fits what took effect before.',

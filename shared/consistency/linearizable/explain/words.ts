@@ -5,7 +5,7 @@ import { valueText } from '../../json.ts'
 import { answersOld } from '../../models/replaced.ts'
 import { leaves, rise } from '../useless.ts'
 
-/** How a sentence names clients: `client 3`, unless its reader knows them by other names. */
+/** The naming of clients in explanations. The default is `client 3`. */
 export interface Words {
   client(client: number): string
 }
@@ -13,7 +13,9 @@ export const plainWords: Words = { client: client => `client ${client}` }
 
 const SHOWN_MAX = 40
 
-/** A value as a reader sees it. Of a long text only its end, for what was added last tells most. */
+/**
+ * Formats a value for display. A long string keeps only its end, because the latest appends are the most informative.
+ */
 export function valueWords(value: Json | undefined): string {
   if (typeof value === 'string' && value.length > SHOWN_MAX)
     return `"…${JSON.stringify(value.slice(-SHOWN_MAX)).slice(1)}`
@@ -21,36 +23,33 @@ export function valueWords(value: Json | undefined): string {
   return text.length > 2 * SHOWN_MAX ? `${text.slice(0, 2 * SHOWN_MAX)}…` : text
 }
 
-/** ` (at 02:14)`: when it was called, if that is known. */
+/** Formats the call time as ` (at 02:14)`, or returns an empty string if it is unknown. */
 export const atWords = ({ atMs }: Operation): string =>
   atMs === undefined ? '' : ` (at ${clockText(atMs[0], 'mm:ss')})`
 
-/** ` (at 02:14)`: when it was answered, if that is known. */
+/** Formats the return time as ` (at 02:14)`, or returns an empty string if it is unknown. */
 export const overWords = ({ atMs }: Operation): string =>
   atMs === undefined || atMs[1] === null ? '' : ` (at ${clockText(atMs[1], 'mm:ss')})`
 
-/** `once`, `twice`, `3 times`. */
+/** Formats a count as `once`, `twice` or `3 times`. */
 export const timesWords = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
-/** `client 1, client 2 and client 3`, each once. */
+/** Lists the distinct clients, such as `client 1, client 2 and client 3`. */
 export function clientsWords(operations: readonly Operation[], words: Words): string {
   return and([...new Set(operations.map(({ client }) => words.client(client)))])
 }
 
-/** E.g. ` from x`; nothing in a history of one object. */
+/** Formats the key after a preposition, such as ` from x`. Returns an empty string in a single-object history. */
 export const place = (word: string, { key }: Operation): string => (key === null ? '' : ` ${word} ${key}`)
 
-/** E.g. `the lock of x`. */
+/** Names the lock, such as `the lock of x`. */
 export const lockWords = (one: Operation): string => `the lock${place('of', one)}`
 
-/** ` for "a"`: the owner of a lock, where that is not the client itself. */
+/** Formats a lock's owner, such as ` for "a"`, unless the owner is the client itself. */
 const forWords = ({ arg, client }: Operation): string =>
   arg === null || arg === client ? '' : ` for ${valueWords(arg)}`
 
-/**
- * What a client does, as a verb with its object: of one that was answered what it did, of one that was not what it
- * asked for.
- */
+/** Verb phrases for each operation name: the past tense for a completed operation, and the infinitive for a request. */
 const deeds: { readonly [f: string]: (operation: Operation) => readonly [did: string, toDo: string] } = {
   read: one => [
     one.result === undefined ? `read${place('from', one)}` : `read ${valueWords(one.result)}${place('from', one)}`,
@@ -93,7 +92,7 @@ const deeds: { readonly [f: string]: (operation: Operation) => readonly [did: st
   ],
 }
 
-/** E.g. `client 3 read 4`, or `client 3 asked to write 4` if it counts as unanswered. */
+/** Describes an operation, such as `client 3 read 4`, or `client 3 asked to write 4` if it did not complete. */
 export function didWords(operation: Operation, words: Words): string {
   const deed = deeds[operation.f]?.(operation) ?? [
     `did ${operation.f} ${valueWords(operation.arg)}`,
@@ -103,7 +102,7 @@ export function didWords(operation: Operation, words: Words): string {
   return `${words.client(operation.client)} ${operation.status === 'ok' ? deed[0] + old : `asked to ${deed[1]}`}`
 }
 
-/** E.g. `write 4`: what it is asked to do. */
+/** Describes the request as an infinitive, such as `write 4`. */
 export const toDoWords = (operation: Operation): string =>
   deeds[operation.f]?.(operation)[1] ?? `do ${operation.f} ${valueWords(operation.arg)}`
 
@@ -119,7 +118,7 @@ const nouns: { readonly [f: string]: string } = {
   dequeue: 'dequeue',
 }
 
-/** E.g. `client 3's write of 4`. */
+/** Describes an operation as a noun phrase, such as `client 3's write of 4`. */
 export function nounWords(operation: Operation, words: Words): string {
   const noun = nouns[operation.f] ?? operation.f
   const what =

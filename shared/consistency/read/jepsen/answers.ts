@@ -3,12 +3,15 @@ import type { Edn } from '../edn-json.ts'
 import { answerOf, askedOf } from './pair.ts'
 import type { Pair } from './pair.ts'
 
-/** Whether an answer says no more than "done", as Redis's `OK` and memcached's `STORED` do. */
+/** Returns whether a response is a bare acknowledgement, such as Redis's `OK` or memcached's `STORED`. */
 export const isAcknowledgement = (answer: Edn): boolean =>
   answer === true ||
   /^(?:ok|done|success|stored)$/i.test(typeof answer === 'string' ? answer : (keywordOf(answer) ?? ''))
 
-/** What a change was done with. `refused`: a compare-and-set found another value. `assumes`: for a note. */
+/**
+ * The effective argument of an update. `refused` marks a compare-and-set that found another value. `assumes` is the
+ * text of a note about the interpretation.
+ */
 interface Change {
   arg: Edn
   refused?: true
@@ -16,9 +19,10 @@ interface Change {
 }
 
 /**
- * What a change did to a model of this name. An `:ok` usually says it best, e.g. with the version that the store gave
- * it (`knossos.history/complete`). Another completion counts only where the invocation left it open, and not if it
- * gives a reason such as `:timed-out`.
+ * Determines the argument of an update. The value of an `:ok` usually takes precedence, as in
+ * `knossos.history/complete`, because it may add details such as the version that the store assigned. The value of any
+ * other completion is used only if the invocation had none, and only if it is not an error keyword such as
+ * `:timed-out`.
  */
 export function changeOf(pair: Pair, model: string): Change {
   const {
@@ -36,13 +40,13 @@ export function changeOf(pair: Pair, model: string): Change {
       assumes:
         'A :cas answered false was taken to have found another value. If it may fail for other reasons, log it as :fail.',
     }
-  // A client that chooses its value late may choose true.
+  // After an invocation with nil, `true` may be the value that the client chose rather than an acknowledgement.
   if (isAcknowledgement(answer) && (asked !== null || answer !== true || model === 'counter'))
     return {
       arg: asked,
       assumes: 'An answer such as "OK" or true was taken to mean done, with the value that was invoked.',
     }
-  // An `:add` of nil has no amount but that of its answer.
+  // An `:add` invoked with nil can only take its amount from the response.
   if (model === 'counter' && typeof answer === 'number' && (asked !== null || f !== 'add'))
     return {
       arg: asked,

@@ -1,15 +1,22 @@
+// Maps the operation names in Jepsen tests to the checker's models. A Jepsen history does not name its model, so the
+// candidates are inferred from the `:f` values that occur in it.
+
 import type { Json } from '../../../sim/model/json.ts'
 import { modelNamed } from '../fit.ts'
 import { quoted, Unreadable } from '../text.ts'
 
 /**
- * How Jepsen's `:f` and `:value` read as a model's operation, whose name is `f` where that is another. `nil`: what
- * stands in the model for nothing, if not null.
- * - `reads`: its value comes with the answer. Knossos takes a nil there for an answer that nobody knows, and histories
- *   recorded for it rely on that.
- * - `takes`: the same, but a nil always says that nothing was there.
- * - `sets`: its value is what was asked for; `result` is what an `:ok` means.
- * - `plain`: it has no value that counts.
+ * How a Jepsen `:f` and `:value` map to a model's operation. `f` is the model's name for it, if different. `nil` is the
+ * model's empty value, if not null. There are four kinds.
+ *
+ * `reads`: the value is in the response. Knossos treats nil there as an unknown result, and histories recorded for
+ * Knossos rely on that.
+ *
+ * `takes`: like `reads`, but nil always means empty.
+ *
+ * `sets`: the value is the argument, and `result` is the result that `:ok` implies.
+ *
+ * `plain`: the value is ignored.
  */
 export interface Reading {
   kind: 'reads' | 'takes' | 'sets' | 'plain'
@@ -18,26 +25,26 @@ export interface Reading {
   result?: Json
 }
 
-/** What Jepsen's tests call the operations of a model. `assumes`: what a guess of it takes for granted. */
+/** One set of Jepsen operation names for a model. `assumes` is the note to show if this model was inferred. */
 export interface Dialect {
   model: string
   readings: { readonly [f: string]: Reading }
   assumes?: string
-  /** Never guessed: no history shows that it is meant. */
+  /** Set if the model is never inferred, because no history can show that it is intended. */
   onlyByName?: true
 }
 
 const reads: Reading = { kind: 'reads' }
 const sets: Reading = { kind: 'sets' }
 const plain: Reading = { kind: 'plain' }
-// A compare-and-set that found another value has `:fail` and no effect; one with `:ok` was done.
+// A compare-and-set that found another value is logged as `:fail` and has no effect, so `:ok` means that it swapped.
 const cas: Reading = { ...sets, result: true }
 const register = { read: reads, write: sets, delete: { ...plain, f: 'write' } }
 const store = { get: { ...reads, f: 'read' }, put: { ...sets, f: 'write' }, delete: register.delete }
 const lock = { acquire: plain, release: plain }
 const queue = { enqueue: sets, dequeue: { kind: 'takes' }, drain: { kind: 'takes' } } as const
 
-/** The likelier first. */
+/** Ordered from most to least likely. */
 const dialects: readonly Dialect[] = [
   { model: 'register', readings: register },
   { model: 'cas-register', readings: { ...register, cas } },
@@ -50,7 +57,7 @@ const dialects: readonly Dialect[] = [
       delete: { ...plain, f: 'put', nil: '' },
     },
   },
-  // A store of other values than texts is a register for each key.
+  // A store with non-string values is modelled as one register per key.
   { model: 'register', readings: store },
   { model: 'cas-register', readings: { ...store, cas } },
   {
@@ -72,13 +79,14 @@ const dialects: readonly Dialect[] = [
   { model: 'set', readings: { read: { ...reads, nil: [] }, add: sets } },
 ]
 
-/** How an operation reads. One that the dialect has not is passed on, for the model to refuse. */
+/** Returns the mapping for an operation name. An unknown operation is passed through for the model to reject. */
 export const readingOf = ({ readings }: Dialect, f: string): Reading =>
   Object.hasOwn(readings, f) ? readings[f]! : sets
 
 /**
- * The dialects that have all of these operations, the likelier first, and at least one. `model`: only those of this
- * one. Without it, throws `Unreadable` at the first operation that leaves none.
+ * Returns the dialects that support all the invoked operations, most likely first. If `model` is given, only its
+ * dialects are considered, and unsupported operations are left for the model to reject. Otherwise throws `Unreadable`
+ * at the first operation that rules out every dialect.
  */
 export function dialectsOf(
   invocations: readonly { f: string; at: number }[],

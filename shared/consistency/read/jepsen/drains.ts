@@ -7,7 +7,10 @@ import type { Pair, Rewritten } from './pair.ts'
 
 const isDrain = ({ invoke }: Pair): boolean => invoke.f === 'drain'
 
-/** Whether nothing else began or ended meanwhile. Only then is it known where among the others its dequeues stand. */
+/**
+ * Returns whether no other event occurred during the drain. Only then can its dequeues be ordered relative to the other
+ * operations.
+ */
 const isUndisturbed = ({ call, ret }: Pair): boolean => ret === call + 1
 
 function itemsOf(drain: Pair): readonly Edn[] {
@@ -20,7 +23,7 @@ function itemsOf(drain: Pair): readonly Edn[] {
   )
 }
 
-/** The dequeues of a drain. Their positions are fractions, just after those of the drain. */
+/** Expands a drain into dequeues, at fractional positions just after the drain's own. */
 function dequeuesOf(drain: Pair): Pair[] {
   const answers = [...itemsOf(drain), null]
   return answers.map((value, n) => ({
@@ -42,8 +45,9 @@ function renumbered(pairs: readonly Pair[]): Pair[] {
 }
 
 /**
- * Makes of each `:drain` of a queue a dequeue for each item, as `jepsen.checker/expand-queue-drain-ops` does, and one
- * that finds it empty, so that a lost item shows. Throws `Unreadable` at a drain of which nobody knows what it took.
+ * Replaces each `:drain` of a queue with one dequeue per item, as `jepsen.checker/expand-queue-drain-ops` does. Adds a
+ * final dequeue that finds the queue empty, so that a lost item is detected. Throws `Unreadable` if a drain's items are
+ * unknown.
  */
 export function withoutDrains(pairs: readonly Pair[], { readings }: Dialect): Rewritten {
   if (!Object.hasOwn(readings, 'drain') || !pairs.some(isDrain)) return { pairs, notes: [] }

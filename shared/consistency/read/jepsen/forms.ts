@@ -10,20 +10,20 @@ import { digitsOf } from '../json-text.ts'
 import type { JsonText } from '../json-text.ts'
 import { attempt, quoted, Unreadable } from '../text.ts'
 
-/** One of Jepsen's operations, unchecked: its fields by name, and the character at which it stands. */
+/** An unvalidated Jepsen event: its fields by name, and its character offset. */
 export interface Entry {
   fields: ReadonlyMap<string, Edn>
   at: number
 }
 
-/** Jepsen's operations, from any of the forms in which they are written down. */
+/** The events of a Jepsen history, independent of the file format. */
 export interface Entries {
   entries: readonly Entry[]
   notation: Notation
   notes: readonly Note[]
 }
 
-/** The maps of a file: one after another, or in one vector or list. */
+/** Returns the events of an EDN file, which are either top-level values or the items of a single vector or list. */
 function mapsOf(text: string): { value: Edn; at: number }[] {
   const all = readEdn(text)
   const [first] = all
@@ -35,7 +35,7 @@ function mapsOf(text: string): { value: Edn; at: number }[] {
   }))
 }
 
-/** Reads `history.edn`. Throws `Unreadable`. */
+/** Parses `history.edn`. Throws `Unreadable`. */
 export function entriesOfEdn(text: string): Entries {
   const entries = mapsOf(text).map(({ value, at }): Entry => {
     const map = untagged(value)
@@ -49,11 +49,11 @@ export function entriesOfEdn(text: string): Entries {
   return { entries, notation: 'edn', notes: [] }
 }
 
-/** Whether a value of JSON is meant as one of Jepsen's operations. */
+/** Returns whether a JSON value looks like a Jepsen event. */
 export const isJepsenJson = (value: Json | undefined): boolean =>
   isObject(value) && value['format'] === undefined && (value['type'] !== undefined || value['process'] !== undefined)
 
-/** The fields whose keywords JSON writes as texts. */
+/** The fields that are keywords in EDN but strings in JSON. */
 const KEYWORDS: readonly string[] = ['process', 'type', 'f']
 
 function fieldOfJson(name: string, value: Json | undefined, at: number): Edn {
@@ -63,8 +63,8 @@ function fieldOfJson(name: string, value: Json | undefined, at: number): Edn {
 }
 
 /**
- * Reads the operations as JSON, as elle-cli does: in one array, or one after another. Null for other JSON. Throws
- * `Unreadable`.
+ * Extracts Jepsen events from JSON, either one array or a sequence of objects, as elle-cli does. Returns null if the
+ * JSON is not a Jepsen history. Throws `Unreadable`.
  */
 export function entriesOfJson({ value, more, placeOf }: JsonText): Entries | null {
   const all: readonly Json[] = Array.isArray(value) ? value : [value, ...more]
@@ -77,9 +77,9 @@ export function entriesOfJson({ value, more, placeOf }: JsonText): Entries | nul
   return { entries, notation: 'json', notes: [] }
 }
 
-/** What `jepsen.util/op->str` prints, with tabs between. An error may follow, which is no EDN. */
+/** The tab-separated columns that `jepsen.util/op->str` prints. An error message may follow, which is not EDN. */
 const COLUMNS = ['process', 'type', 'f', 'value'] as const
-/** What stands before a process and a type: in `history.txt` nothing, in a log the name of the logger. */
+/** The prefix before an event's process and type: only whitespace in `history.txt`, the logger's name in a log. */
 const PLAIN = /^\s*(?=(?:\d+|:nemesis)\s+:)/
 const LOGGED = /\bjepsen\.[\w.-]{1,80}(?::| -)?[ \t]+(?=(?:\d+|:nemesis)[ \t]+:)/
 
@@ -96,9 +96,9 @@ function entryOfLine(line: string, at: number): Entry {
 }
 
 /**
- * Reads `history.txt`, or `jepsen.log`, also where pasting made blanks of the tabs. Other lines are skipped, and a note
- * says so. Of a log only what was logged as an operation counts: its analysis may print some again. Null for a text
- * without any such line. Throws `Unreadable` at a line that begins as a client's operation and is none.
+ * Parses `history.txt` or `jepsen.log`, even if pasting has turned the tabs into spaces. Other lines are skipped with a
+ * note. In a log, only events with a logger prefix count, because the analysis may print some events again. Returns
+ * null if there are no event lines. Throws `Unreadable` if a client's event is malformed.
  */
 export function entriesOfLines(text: string): Entries | null {
   const lead = LOGGED.test(text) ? LOGGED : PLAIN

@@ -23,7 +23,7 @@ import { withVersions } from './versions.ts'
 
 const shown = (value: Edn | undefined): string => (value === undefined ? 'nothing' : quoted(ednText(value)))
 
-/** What one entry says; null for the nemesis, who is no client. */
+/** Validates an entry and converts it to an event. Returns null for the nemesis, which is not a client. */
 function eventOf({ fields, at }: Entry): JepsenEvent | null {
   const wrong = (field: string, expected: string): never => {
     throw new Unreadable(`expected :${field} to be ${expected}, found ${shown(fields.get(field))}`, at)
@@ -53,7 +53,10 @@ function eventOf({ fields, at }: Entry): JepsenEvent | null {
   }
 }
 
-/** Every invocation with its completion, in the order of the invocations. */
+/**
+ * Pairs each invocation with its completion, in invocation order. Throws `Unreadable` if a process overlaps its own
+ * operations, is reused after `:info`, or completes an operation that it did not invoke.
+ */
 function pairsOf(events: readonly JepsenEvent[]): Pair[] {
   const pairs: Pair[] = []
   const open = new Map<number, Pair>()
@@ -96,8 +99,9 @@ function pairsOf(events: readonly JepsenEvent[]): Pair[] {
 }
 
 /**
- * The first read of nil, taken as unknown, where something should have been: after a change of its object was
- * acknowledged, or a value was read. Many clients log a missing key so, and then a lost write would pass in silence.
+ * Finds the first nil read that was treated as unknown although its object should have had a value, because an earlier
+ * update was acknowledged or a value was read. Many clients log a missing key as nil, so a lost write could otherwise
+ * pass unnoticed.
  */
 function firstBlankRead(placed: readonly Placed[]): Placed | undefined {
   const filledAt = new Map<string | null, number>()
@@ -149,9 +153,9 @@ function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation,
 }
 
 /**
- * Makes a history of Jepsen's operations, for the first model that has their names and fits their values: `:add` is of
- * a counter where numbers are read, and of a set where collections are. Throws `Unreadable` at the first thing that is
- * not as it should be, for the model that came furthest; see `readHistory`.
+ * Builds a history from Jepsen events, using the first model that matches their names and values. For example, `:add`
+ * belongs to a counter if reads return numbers, and to a set if they return collections. If no model matches, throws
+ * the `Unreadable` error that occurred furthest into the file.
  */
 export function historyOfJepsen({ entries, notation, notes }: Entries, options: ReadOptions): Parsed {
   const pairs = pairsOf(entries.flatMap(entry => eventOf(entry) ?? []))

@@ -8,29 +8,30 @@ import type { Dialect, Reading } from './dialects.ts'
 import { answerOf, askedOf, two } from './pair.ts'
 import type { JepsenEvent, Pair, Rewritten } from './pair.ts'
 
-/** Nil, or `[nil nil]`, which asks for a version and a value. */
+/** Returns whether a value is nil or `[nil nil]`, the placeholder for a version and a value. */
 const isBlank = (value: Edn): boolean => (two(value) ?? [value]).every(part => part === null)
 
 /**
- * Whether values show that they are `[key value]`, as `jepsen.independent` writes them: every invocation's is a vector
- * of two, what takes no value is invoked with `[key nil]`, and a compare-and-set with `[key [from to]]`. Writes or
- * enqueues alone show nothing, since their values may be pairs; nor can they be wrong.
+ * Detects values of the form `[key value]`, as `jepsen.independent` writes them. Every invocation must have a
+ * two-element vector: `[key nil]` for an operation without an argument, and `[key [from to]]` for a compare-and-set.
+ * Writes or enqueues alone are no evidence, since their values may be pairs, but such a history cannot contain a
+ * violation either.
  */
 function showsKeys(pairs: readonly Pair[], dialect: Dialect): boolean {
   const isValueless = ({ invoke }: Pair): boolean => readingOf(dialect, invoke.f).kind !== 'sets'
   if (!pairs.every(({ invoke }) => two(invoke.value) !== null)) return false
-  // What only the answer knows is no key, but e.g. a version.
+  // A first element that appears only in the response is not a key. It may be a version.
   if (pairs.some(pair => two(askedOf(pair))![0] === null && (two(answerOf(pair))?.[0] ?? null) !== null)) return false
   if (pairs.some(isValueless)) return pairs.filter(isValueless).every(({ invoke }) => isBlank(two(invoke.value)![1]))
   const changes = pairs.filter(({ invoke }) => invoke.f === 'cas').map(({ invoke }) => two(invoke.value)!)
   if (changes.length === 0) return pairs.some(({ invoke: { f } }) => f !== 'write' && f !== 'enqueue')
-  // A register of pairs is set from nil, or from a pair.
+  // In a register that holds pairs, the first element of a compare-and-set would be nil or a pair.
   return changes.every(([key, change]) => key !== null && two(key) === null && two(change) !== null)
 }
 
 /**
- * A note where values may name several objects, but need not: those of a lock may be its holders, and a register may
- * hold pairs. To guess keys there would hide two holders, or a stale read.
+ * Returns a note if the values might contain keys but are ambiguous: a lock's values may name its holders, and a
+ * register may hold pairs. Wrongly assuming keys would hide a mutual exclusion violation or a stale read.
  */
 function keyHints(pairs: readonly Pair[], dialect: Dialect): Note[] {
   const ofKind = (kind: Reading['kind']): Pair[] =>
@@ -51,7 +52,10 @@ function keyHints(pairs: readonly Pair[], dialect: Dialect): Note[] {
     : []
 }
 
-/** An event with its `[key value]` taken apart. `otherwise`: what it is without one; null if it must have one. */
+/**
+ * Splits an event's `[key value]` into its `key` and `value` fields. If the value is not a pair, returns `otherwise`,
+ * or throws `Unreadable` if that is null.
+ */
 function split(event: JepsenEvent, otherwise: JepsenEvent | null): JepsenEvent {
   if (event.key !== undefined) return event
   const tuple = two(event.value)
@@ -64,14 +68,17 @@ function split(event: JepsenEvent, otherwise: JepsenEvent | null): JepsenEvent {
 }
 
 function splitEnd(end: JepsenEvent, kind: Reading['kind']): JepsenEvent {
-  // What failed or got lost may say nothing more.
+  // A failed or indeterminate completion may omit the key and value.
   if (end.type !== 'ok') return split(end, { ...end, value: null })
   const { value = null } = end
   const isReply = value === null || value === false || isAcknowledgement(value)
   return split(end, kind === 'plain' || (kind === 'sets' && isReply) ? end : null)
 }
 
-/** Null for a read that never learnt its key: it says nothing. */
+/**
+ * Splits the key from both events of an operation. Returns null for an unsuccessful read whose key is unknown, because
+ * it constrains nothing.
+ */
 function splitPair(pair: Pair, kind: Reading['kind']): Pair | null {
   const { invoke } = pair
   const asked = askedOf(pair)
@@ -87,8 +94,9 @@ function splitPair(pair: Pair, kind: Reading['kind']): Pair | null {
 }
 
 /**
- * Moves keys from values into `key`, if `keyed` says that they are there or the values show it. A read may name its key
- * in its answer only, and what takes no value may have its key for one. Throws `Unreadable` where a key is missing.
+ * Moves keys from the values into `key`, if `keyed` is set or keys are detected. A read may name its key only in the
+ * response, and an operation without an argument may have the bare key as its value. Throws `Unreadable` if a key is
+ * missing.
  */
 export function withKeys(pairs: readonly Pair[], dialect: Dialect, keyed: boolean): Rewritten {
   if (!keyed && !showsKeys(pairs, dialect)) return { pairs, notes: keyHints(pairs, dialect) }

@@ -2,7 +2,7 @@ import { untagged } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
 import type { Note } from '../fit.ts'
 
-/** One line of a Jepsen history. `value` undefined: it says none. */
+/** One event of a Jepsen history. `key` and `value` are undefined if absent. `at` is its character offset. */
 export interface JepsenEvent {
   type: 'invoke' | 'ok' | 'fail' | 'info'
   process: number
@@ -13,7 +13,10 @@ export interface JepsenEvent {
   at: number
 }
 
-/** An invocation with what came of it. */
+/**
+ * An invocation and its completion, if any. `call` and `ret` are positions in the event order; `ret` is null if the
+ * outcome is indeterminate.
+ */
 export interface Pair {
   invoke: JepsenEvent
   end: JepsenEvent | null
@@ -21,7 +24,7 @@ export interface Pair {
   ret: number | null
 }
 
-/** The parts of `[a b]`, or null for another value. */
+/** Returns the elements of a vector `[a b]`, or null for any other value. */
 export function two(value: Edn | undefined): readonly [Edn, Edn] | null {
   const vector = untagged(value ?? null)
   if (typeof vector !== 'object' || vector === null || vector.kind !== 'vector') return null
@@ -29,13 +32,13 @@ export function two(value: Edn | undefined): readonly [Edn, Edn] | null {
   return first === undefined || second === undefined || more.length > 0 ? null : [first, second]
 }
 
-/** The value of an invocation; nil where it says none. */
+/** Returns the value of the invocation, or null if it has none. */
 export const askedOf = ({ invoke }: Pair): Edn => invoke.value ?? null
 
-/** The value of an `:ok`; nil for any other end. */
+/** Returns the value of an `:ok` completion, or null for any other outcome. */
 export const answerOf = ({ end }: Pair): Edn => (end?.type === 'ok' ? (end.value ?? null) : null)
 
-/** Pairs as a model needs them, with what was assumed on the way. */
+/** The output of a normalisation pass: the rewritten operations and notes on its assumptions. */
 export interface Rewritten {
   pairs: readonly Pair[]
   notes: readonly Note[]

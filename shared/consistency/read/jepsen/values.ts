@@ -11,7 +11,10 @@ import type { JepsenEvent, Pair } from './pair.ts'
 
 type Call = Pick<Operation, 'f' | 'key' | 'arg' | 'result' | 'status'>
 
-/** What each pair of events did, in the model's words, and what was assumed of answers. Throws `Unreadable`. */
+/**
+ * Translates each pair of events into an operation of the model, with notes on how responses were interpreted. Throws
+ * `Unreadable`.
+ */
 export function callsOf(
   pairs: readonly Pair[],
   dialect: Dialect,
@@ -38,7 +41,7 @@ export function callsOf(
     const answer = answerOf(pair)
     switch (kind) {
       case 'plain':
-        // Its value may be meant as a key, or as an element.
+        // The value of a delete is ambiguous: it could be a key or an element.
         if (invoke.f === 'delete' && asked !== null)
           throw new Unreadable(`expected a :delete with nil or [key nil], found ${quoted(ednText(asked))}`, invoke.at)
         if (f === 'acquire' && answer === false && asked !== false) {
@@ -53,7 +56,7 @@ export function callsOf(
         return { f, key, status, arg: null, result: known ? (value ?? nothing) : undefined }
       }
       case 'sets': {
-        // A file that forgot the value would otherwise be judged as if it had deleted.
+        // Otherwise a write whose value was omitted by mistake would be checked as a delete.
         if ((f === 'write' || f === 'put') && invoke.value === undefined && end?.value === undefined)
           throw new Unreadable('expected :value to be the value written, nil for a delete; found nothing', invoke.at)
         const { arg, refused, assumes } = changeOf(pair, dialect.model)
@@ -66,8 +69,8 @@ export function callsOf(
 }
 
 /**
- * Texts are their own names, other keys are named as EDN writes them. Two keys of one name would be judged as one
- * object.
+ * Returns the name of a key: a string's content, or the EDN text of any other value. Throws `Unreadable` if two
+ * different keys get the same name, because they would be checked as one object.
  */
 function keyName(key: Edn, names: Map<string, string>, event: JepsenEvent): string {
   const text = ednText(key)

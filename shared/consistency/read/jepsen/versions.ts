@@ -7,7 +7,7 @@ import type { Dialect } from './dialects.ts'
 import { answerOf, askedOf, two } from './pair.ts'
 import type { JepsenEvent, Pair, Rewritten } from './pair.ts'
 
-/** Whether a change was invoked as `[nil value]` and, if it was answered, then as `[version value]`. */
+/** Returns whether an update was invoked with `[nil value]` and, if it succeeded, completed with `[version value]`. */
 function asksForVersion(pair: Pair): boolean {
   const asked = two(askedOf(pair))
   const answer = two(answerOf(pair))
@@ -15,12 +15,13 @@ function asksForVersion(pair: Pair): boolean {
   return pair.end?.type !== 'ok' || (answer !== null && answer[0] !== null && sameEdn(answer[1], asked[1]))
 }
 
-/** A key for a `Map`: a version or a value, in the object of this pair. */
+/** Returns a `Map` key for a version or value, scoped to the object that the operation accesses. */
 const within = ({ invoke }: Pair, part: Edn): string | number => identityOf([invoke.key ?? null, part].map(ednJson))
 
 /**
- * What unanswered writes wrote, as far as reads show it. Each gets at most one version, which no other write has. Of
- * several with one value, the first invoked gets the version first read: that leaves each the most time.
+ * Infers the `[version value]` of indeterminate writes from the reads that observed them. Each write gets at most one
+ * version, which no other write has. Among writes of the same value, the first invoked gets the first version read,
+ * which leaves each write the most time to take effect.
  */
 function versionsRead(writes: readonly Pair[], reads: readonly Pair[]): Map<Pair, Edn> {
   const done = writes.filter(({ end }) => end?.type === 'ok')
@@ -44,8 +45,9 @@ function withoutVersion(event: JepsenEvent): JepsenEvent {
 }
 
 /**
- * Reads a register whose store adds a version to each value, as in Jepsen's test of etcd. The version counts as part of
- * the value, unless there is a compare-and-set, which does not say from which version. Other histories are kept.
+ * Handles a register whose store attaches a version to each value, as in Jepsen's etcd test. The version is treated as
+ * part of the value. If the history has a compare-and-set, which does not name its expected version, versions are
+ * dropped instead. Other histories are returned unchanged.
  */
 export function withVersions(pairs: readonly Pair[], dialect: Dialect): Rewritten {
   const kindOf = ({ invoke }: Pair): string => readingOf(dialect, invoke.f).kind

@@ -1,14 +1,14 @@
-/** Of some rounds together: customers who were served right, and answers that were wrong. */
+/** The numbers of correct and wrong answers to clients, summed over several runs. */
 export interface Served {
   right: number
   wrong: number
 }
 
-/** A question that is answered after each round, by playing it again with another design. */
+/** A what-if question that is answered after each round by replaying it with a different protocol design. */
 export interface Counterfactual<Mission> {
   question: string
-  /** The mission with the other design. It is loaded only then. */
+  /** Lazily loads the mission with the alternative design. */
   load(): Promise<Mission>
-  /** Both results side by side, in a sentence or two. */
+  /** Compares the two results in a sentence or two. */
   answer(round: Served, fork: Served): string
 }

@@ -6,66 +6,66 @@ import type { Fact } from '../facts.ts'
 import type { PlanStep } from '../plan.ts'
 import type { NodeId, Self, Shape, SimMs } from '../types.ts'
 
-/** A round that begins in the midst of things, as a chess problem does, and ends with a question. */
-
-/** How one round ended, in the terms of its position's question. */
+/** How one round ended, with respect to its start position's closing question. */
 export interface Ending {
-  /** One short sentence, the same for all rounds that ended alike: a class counts its clusters by it. */
+  /** One short sentence, identical for all rounds with the same outcome, because clusters are grouped by it. */
   verdict: string
-  /** Who did what, and when. */
+  /** An account of which node did what, and when. */
   story: string
-  /** By node: the place in its row of the picture, from 0, from which on it lost what it had at the start. */
+  /** For each node, the zero-based index in its row of the picture from which its initial entries were lost. */
   lostFrom: { readonly [node: NodeId]: number }
 }
 
-/** What is asked when the round is over. */
+/** The question that is discussed after the round. */
 export interface Closing {
   question: string
-  /** What holds however the round went. */
+  /** An answer that holds however the round went. */
   answer: string
-  /** The position from above, a row a node. `legend` says what the cells are, `lost` what it means to lose one. */
+  /**
+   * The global view of the position, one row per node. `legend` explains the cells, and `lost` what losing one means.
+   */
   picture: { legend: string; lost: string; rows: { readonly [node: NodeId]: readonly (string | number)[] } }
-  /** Is shown all facts of one round, in order. It bears any round: one that was cut short, or had other faults. */
+  /**
+   * Returns a watcher that takes all facts of one round in order. It must handle any round, including one that ended
+   * early or had other faults.
+   */
   watch(): { take(fact: Fact): void; ending(): Ending }
 }
 
-/** A start position, such as the logs of Figure 8 of the Raft paper. Recordings name it by its id alone. */
+/** A prepared state from which a round begins, such as the logs in Figure 8 of the Raft paper. */
 export interface Position<S extends Shape = Shape> {
   title: string
-  /** For the student, 60 words at most, in the place of the mission's. */
+  /** The student's briefing, at most 60 words. Replaces the mission's. */
   brief: string
-  /** What the instructor says and looks for, in the place of the mission's runbook. */
+  /** The instructor's cues: what to say and watch for. Replaces the mission's runbook. */
   runbook: readonly { atMs: number; say: string }[]
-  /** The one size of a cluster that it has. */
+  /** The only cluster size that the position supports. */
   nodes: number
-  /** How long it is usually played, by the wall's clock. */
+  /** The typical duration, in wall-clock minutes. */
   minutes: number
-  /** The nodes that are most worth a student, the best first. One practises alone at the first. */
+  /** The most interesting nodes for students, best first. Solo practice uses the first. */
   seats: readonly NodeId[]
-  /** What a node has at time 0. `fresh`: what it would have at the mission's beginning. */
+  /** Returns a node's state at time 0. `fresh` is the mission's normal initial state. */
   state(id: NodeId, fresh: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>): Pick<Self<S>, 'disk' | 'memory'>
-  /**
-   * By customer: when it first asks, whom, and for what. Its later requests, and those of further customers, are the
-   * workload's.
-   */
+  /** The first request of each client, by client number. Later requests and further clients follow the workload. */
   firstRequests?: readonly { atMs: SimMs; node: NodeId; operation: S['operation'] }[]
-  /** The faults that belong to it, played once. */
+  /** The position's fault plan, which runs once. */
   chaos: readonly PlanStep[]
-  /** What steps of a plan may wait for: each tells from the disks of all nodes, by seat, whether it is reached. */
+  /** Conditions that plan steps can wait for. Each is evaluated on the disks of all nodes, indexed by seat. */
   milestones?: { readonly [name: string]: { isReached(disks: readonly S['disk'][]): boolean } }
   closing: Closing
 }
 
-/** A mission, as far as its positions go. */
+/** The part of a mission that holds its start positions. */
 export interface Positioned {
   positions?: { readonly [id: string]: Position }
 }
 
-/** The position of this id; undefined for none, for an empty id, and for one that the mission does not have. */
+/** Returns the position with this id, or undefined if the id is missing or unknown. */
 export const positionOf = (mission: Positioned | null | undefined, id: string | undefined): Position | undefined =>
   id !== undefined && Object.hasOwn(mission?.positions ?? {}, id) ? mission?.positions?.[id] : undefined
 
-/** Why a cluster of this size cannot begin at the position, in words; null when it can, or none is asked for. */
+/** Returns an error message if the position is unknown or needs another cluster size. Null if valid or not given. */
 export function wrongPosition(
   mission: Positioned & { id: string },
   id: string | undefined,

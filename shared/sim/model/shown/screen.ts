@@ -1,20 +1,21 @@
+// The data that a mission supplies to the screens: the student's view, the lesson, prediction questions and the
+// debrief.
+
 import type { FactOf } from '../facts.ts'
 import type { ClockMs, NodeId, Self, Shape } from '../types.ts'
 
-/** What a mission shows and says: on screens, and in the lesson around the round. */
-
-/** What a card says. */
+/** The text of an inbox card. */
 export interface Told {
   text: string
-  /** What the node has to do with it, as things are now. */
+  /** What the message means for the node in its current state. */
   why: string | null
-  /** Old news: nothing needs to be done about it. */
+  /** Whether the message is outdated and needs no response. */
   stale: boolean
-  /** Nothing should be done about it yet, though it can be. */
+  /** Whether it is too early to act on the message, although that is possible. */
   early?: boolean
 }
 
-/** One value on the plate below the stage. */
+/** One value in the state panel below the stage. */
 export interface PlateValue {
   label: string
   value: string
@@ -22,23 +23,24 @@ export interface PlateValue {
   where: 'disk' | 'memory' | null
 }
 
+/** A node's belief about one peer. `fill` and `pennant` style the peer's icon; the pennant marks a leader. */
 export interface PeerView {
-  /** `silent`: the node holds nothing of it, since it never heard it or expects no word. */
+  /** `silent` means no belief: the node has never heard from the peer, or expects no messages from it. */
   belief: 'alive' | 'suspected' | 'silent'
   heardAtMs: ClockMs | null
-  /** After this long without a word the node would suspect it. */
+  /** The period of silence after which the node would suspect the peer. */
   patienceMs: number
-  /** For so long after a word the screen calls it alive; absent: as long as the node is patient. */
+  /** How long after a message the screen shows the peer as alive. Default: `patienceMs`. */
   aliveMs?: number
   fill: 'empty' | 'third' | 'full'
   pennant: boolean
-  /** E.g. `leads term 2`. */
+  /** A short annotation, e.g. `leads term 2`. */
   note: string | null
 }
 
-/** A panel beside the stage: what a node knows or keeps, as a table or as a row of counters, one a node. */
+/** A panel beside the stage that shows part of a node's state. */
 export type Panel =
-  /** `mark`: rows that ask for a look, and why in a word that stands in one of its cells. */
+  /** `mark` highlights a row. One of the row's cells should say why. */
   | {
       kind: 'table'
       title: string
@@ -47,7 +49,10 @@ export type Panel =
       empty: string
     }
   | { kind: 'vector'; title: string; of: readonly { node: NodeId; value: number; own: boolean }[] }
-  /** Waits on one axis from 0 to `mostMs`: a tick for each earlier one, a bar for the one that lasts, and its limit. */
+  /**
+   * Waiting times on an axis from 0 to `mostMs`: a tick for each earlier wait, a bar for the current one, and its
+   * limit.
+   */
   | {
       kind: 'waits'
       title: string
@@ -55,7 +60,7 @@ export type Panel =
       mostMs: number
       rows: readonly { label: string; earlierMs: readonly number[]; nowMs: number; limitMs: number }[]
     }
-  /** Stretches of time under each other, such as what a clock may show. All in ms of one time axis. */
+  /** Intervals stacked on one time axis, such as the uncertainty of clocks. */
   | {
       kind: 'intervals'
       title: string
@@ -63,7 +68,7 @@ export type Panel =
       toMs: number
       of: readonly { key: string; label: string; fromMs: number; toMs: number; own: boolean }[]
     }
-  /** Posts, each below the one that it answers. Without `author`: the place of one that has not arrived. */
+  /** Posts, each below the one that it replies to. A null `author` marks a post that has not arrived. */
   | {
       kind: 'thread'
       title: string
@@ -71,74 +76,76 @@ export type Panel =
       posts: readonly { key: string; depth: number; author: string | null; text: string; isHeld: boolean }[]
     }
 
-/** What a student's screen shows, from `self` alone. */
+/** The contents of a student's screen, computed from `self` alone. */
 export interface StudentView {
   role: string
   fill: 'empty' | 'third' | 'full'
   pennant: boolean
   plate: PlateValue[]
   peers: { [id: NodeId]: PeerView }
-  /** The one number that matters now, as a ring that burns down from `fromMs` to `dueMs` on the own clock. */
+  /** The most relevant timer, drawn as a ring that counts down from `fromMs` to `dueMs` on the node's clock. */
   ring: { label: string; fromMs: ClockMs; dueMs: ClockMs } | null
-  /** What the node itself should look at, beside cards and requests; null for nothing. */
+  /** A prompt about what needs attention now, other than messages and requests, or null. */
   now: string | null
-  /** The action that `now` names, if it names one: its key is yellow. */
+  /** The action that `now` suggests, if any. Its button is highlighted. */
   nowAbout?: string
-  /** Actions between which `now` asks to choose: their keys are yellow alike, so that none looks right. */
+  /** The actions that `now` asks the student to choose from. All are highlighted, so that none looks correct. */
   nowBetween?: readonly string[]
-  /** A hint that takes the place of the rules' sentences, where those would say nothing or mislead. */
+  /** A hint that replaces the rules' sentences where those would be unhelpful or misleading. */
   hint?: string
-  /** Answers of this node, as `tellReply` tells them, that it knows to be untrue by now: they are struck through. */
+  /** This node's replies, as formatted by `tellReply`, that it now knows to be wrong. They are struck through. */
   untrue?: readonly string[]
-  /** The peer that an action would go to if the student picks none; absent: the one last heard to lead. */
+  /** The default target of an action. If absent, it is the peer that was last known as leader. */
   aim?: NodeId | null
-  /** Beside the stage, below the customers; where nobody asks for anything, in their place. */
+  /** Panels beside the stage, below the client requests or, in a mission without clients, in their place. */
   panels?: readonly Panel[]
 }
 
-/** A waiting customer in words: what they want, and what keeps them. */
+/** The text of a pending request: the operation (`command`) and the reason why it is waiting (`hold`). */
 export interface ToldRequest {
   command: string
   hold: string
-  /** Nothing should be done about it yet, though it can be. Another customer then gets the keys. */
+  /**
+   * Whether it is too early to act on the request, although that is possible. Another request then gets the shortcuts.
+   */
   early?: boolean
-  /** A sentence about a time that matters more than the deadline, and is told in its place. */
+  /** Text about a time that matters more than the deadline, shown instead of it. */
   countdown?: string
 }
 
-/** One glance in the cockpit: for people alone, and in the words of their language. */
+/** A node's summary in the instructor view. It is localised and meant for display only. */
 export interface Badge {
   fill: 'empty' | 'third' | 'full'
   pennant: boolean
   tab: string
   words: string
   /**
-   * The last few things that the node holds, to be set beside those of the others: the entries of a log, say. `place`
-   * names the column, and rises; `isFinal`: the node takes it that this will stay.
+   * The node's last few items, such as log entries, for comparison with other nodes. `place` is the column, in
+   * ascending order. `isFinal` means that the node considers the item permanent.
    */
   held?: readonly (readonly [place: number, shown: string | number, isFinal: boolean])[]
 }
 
 /**
- * A text that may name durations of the round, which differ with the help level. `time` tells one in words, by its name
- * in the mission's `timings`. Read it by `saidAt` of `shared/missions/said-at.ts`.
+ * Text that may mention durations that depend on the help level. `time` formats a duration, given its name in the
+ * mission's `timings`. Resolve the text with `saidAt` in `shared/missions/said-at.ts`.
  */
 export type Timed = string | ((time: Time) => string)
 export type Time = (name: string) => string
 
-/** A row each of `rows` has as many cells as `head`; the first of them says what the row is about. */
+/** A table whose rows have as many cells as `head`. The first cell of a row is its label. */
 export interface SmallTable {
   head: readonly string[]
   rows: readonly (readonly string[])[]
 }
 
-/** One screen: of each rule a bold start and the rest. */
+/** A one-screen summary of the rules. Each rule has a bold opening and a remainder. */
 interface RuleCard {
   title: string
   rules: readonly { strong: Timed; rest: Timed }[]
 }
 
-/** A role as its player is told of it. `name`: a word or two. `youAre`: what it is and does, in one sentence. */
+/** A role as introduced to its player. `name` is a word or two; `youAre` describes the role in one sentence. */
 interface RoleWords {
   name: string
   youAre: string
@@ -146,15 +153,16 @@ interface RoleWords {
 }
 
 export interface Lesson {
-  /** For the student, 60 words at most. */
+  /** The student's briefing, at most 60 words. */
   brief: string
-  /** Where there are roles, this is the card of the wall and the instructor: students have that of their role. */
+  /** In a mission with roles, the card for the projector and instructor views. Students see their role's card. */
   ruleCard: RuleCard
-  /** The roles that `cast` deals, the most common first. */
+  /** The roles that `cast` assigns, the most common first. */
   roles?: { readonly [role: string]: RoleWords }
   /**
-   * `does`: the sort of fault that `say` asks for, where the mission's own plan has one about then. `answers`: for a
-   * question that is put to the whole class, two to five. `table`: figures to go with what is said, few and short.
+   * The instructor's timed cues. `does` is the type of fault that `say` calls for, if the default plan has one at about
+   * that time. `answers` has two to five options for a question to the whole class. `table` holds a few numbers that
+   * support the cue.
    */
   runbook: readonly {
     atMs: number
@@ -164,76 +172,82 @@ export interface Lesson {
     answers?: readonly string[]
     table?: SmallTable
   }[]
-  /** For after the round. `answers`: two to five, for when it is put to the whole class. */
+  /** Questions for the debrief. `answers` has two to five options, for polling the class. */
   questions: readonly { ask: string; facts: string; answers: readonly string[] }[]
   glossary: { readonly [term: string]: string }
 }
 
-/** A node as it really is. Of a crashed node only the disk may be read. */
+/** A node's true state. Only the disk of a crashed node may be read. */
 export interface TrueNode<S extends Shape = Shape> {
   self: Self<S>
   state: 'ok' | 'crashed' | 'paused'
 }
 
-/** A cluster from above, at one moment. No student sees any of it before the round is over. */
+/** The global view of a cluster at one instant. Hidden from students until the round is over. */
 export interface Truth<S extends Shape = Shape> {
-  /** By seat. */
+  /** Indexed by seat. */
   nodes: readonly TrueNode<S>[]
   link(from: NodeId, to: NodeId): 'open' | 'cut' | 'held'
 }
 
 /**
- * A question for a quiet minute. It is made of the node's own record, so it gives nothing away. `values` come back from
- * a page: every function bears any list of whole numbers.
+ * A prediction question for an idle period. It is built from the node's own state, so it leaks nothing. `values` come
+ * back from the browser untrusted, so every function must accept any list of integers.
  */
 export interface Bet<S extends Shape = Shape> {
-  /** The numbers of which the question is made now, three at most; null while there is nothing to ask. */
+  /** Returns the question's current parameters, at most three, or null if the question does not apply now. */
   values(self: Self<S>): readonly number[] | null
-  /** The first number is the seat of a peer: with another peer it is another question. */
+  /** Set if the first value is a peer's seat. A different peer then makes it a different question. */
   isAboutPeer?: true
   question(values: readonly number[]): string
-  /** Two or three. */
+  /** Two or three options. */
   answers: readonly string[]
-  /** The moment that settles it, in ms from the question; absent: the moment of the question. */
+  /** Returns the instant that decides the answer, relative to the time of the question. Default: 0. */
   offsetMs?(values: readonly number[]): number
-  /** The place of the right answer, and what was the case. `self` may have crashed by then. */
+  /** Returns the index of the right answer and a description of the true state. `self` may have crashed by then. */
   settle(truth: Truth<S>, self: Self<S>, values: readonly number[]): { right: number; was: string }
 }
 
-/** A decision in hindsight: what the node knew, and what was the case, in a short sentence each. */
+/** The debrief of one decision: what the node knew and what was true, in one short sentence each. */
 export interface Review {
   did: string
   was: string
-  /** Whether the decision fitted what was the case. Whether it fitted what the node knew, `allows` says. */
+  /** Whether the decision suited the true state. `allows` decides whether it suited the node's knowledge. */
   fitted: boolean
-  /** How much it is worth telling if it was played well: 1 for routine, up to 9. */
+  /** How noteworthy the decision is if it was correct, from 1 (routine) to 9. */
   weight: number
 }
 
-/** Where a node's picture of the world was wrong, in two short sentences. `weight`: 1 for a trifle, up to 100. */
+/** A wrong belief of a node, in two short sentences. `weight` is its importance, from 1 (trivial) to 100. */
 export interface Surprise {
   headline: readonly [believed: string, was: string]
   weight: number
   /**
-   * For what the node did, which stays true while the cluster goes on to other things: the picture is of the first
-   * moment at which it is told. `caption` says what was the case then, and `peers` takes the place of `Hindsight.peer`.
+   * Set for a surprise about a past action, which remains true as the cluster moves on. The debrief shows the first
+   * instant at which it was reported. `caption` describes the true state then, and `peers` replaces `Hindsight.peer`.
    */
   scene?: { caption: string; peers: { readonly [node: NodeId]: { was: string; differs: boolean } } }
 }
 
-/** What a mission says when the fog lifts. `self` is a node that runs. */
+/** A mission's contribution to the debrief. `self` is always a running node. */
 export interface Hindsight<S extends Shape = Shape> {
-  /** Asked just before the action is performed; null for one that is not worth a word. */
+  /** Reviews an action just before it is performed. Returns null if the action is not worth mentioning. */
   review(self: Self<S>, action: S['action'], truth: Truth<S>): Review | null
-  /** A wrong key that tempts now, and what to say of a student who leaves it alone; null for none. Asked at alarms. */
+  /**
+   * Returns a wrong action that is tempting now, with the review for a student who resists it, or null. Called when a
+   * timer fires.
+   */
   temptation?(self: Self<S>, truth: Truth<S>): { action: S['action']['kind']; review: Review } | null
-  /** Beside cuts and crashes, which every mission has; null where the node was right. `breaches`: those so far. */
+  /**
+   * Returns a mission-specific wrong belief, or null if the node was right. Partitions and crashes are covered for all
+   * missions. `breaches` lists the violations so far.
+   */
   surprise(self: Self<S>, truth: Truth<S>, breaches?: readonly FactOf<'breached'>[]): Surprise | null
-  /** What a peer held that had not crashed, and whether `self` had another idea of it. */
+  /** Describes the true state of a peer that had not crashed, and whether `self` believed otherwise. */
   peer(self: Self<S>, peer: Self<S>): { was: string; differs: boolean }
 }
 
-/** What a bot notes of its own play, in the first person. `isClue`: good rules would never note this. */
+/** An entry of a bot log, in the first person. `isClue` marks an entry that correct rules would never produce. */
 export interface DiaryLine {
   text: string
   isClue: boolean
