@@ -46,6 +46,23 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
   }
   /** Counts the pixels that differ visibly. Anti-aliasing is ignored. */
   const difference = (a: PNG, b: PNG): number => pixelmatch(a.data, b.data, undefined, a.width, a.height)
+  /**
+   * Returns a screenshot once three in a row are equal. The page shows the pause before it receives the time at which
+   * the cluster stopped, so the messages on the stage can move once more.
+   */
+  async function settled(take: () => Promise<PNG>): Promise<PNG> {
+    let latest = await take()
+    let unchanged = 0
+    await expect
+      .poll(async () => {
+        const previous = latest
+        latest = await take()
+        unchanged = difference(latest, previous) < NOISE_PIXELS ? unchanged + 1 : 0
+        return unchanged
+      })
+      .toBe(2)
+    return latest
+  }
   const key = (page: Page, type: string) => page.locator(`.palette [data-fault="${type}"]`)
   const chip = (page: Page, title: string) => page.locator('.fault-chip', { hasText: title })
 
@@ -56,18 +73,19 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     // Nothing moves now, so the picture differs only by what is marked on it.
     const stage = page.locator('.stage-host')
     const picture = (): Promise<PNG> => drawn(page, () => stage.screenshot())
-    const plain = await picture()
+    const plain = await settled(picture)
     await key(page, 'partition').click()
-    await page.getByRole('button', { name: 'Isolate the leader' }).hover()
-    await page.getByText('Isolate the leader: touches 8 of 20 directions, 5 of 5 nodes.').waitFor()
-    await page.getByText(/^Nothing passes between [A-E] and the rest\./).waitFor()
-    await page.getByText('A cut comes first').waitFor()
+    // The form opens with the halves marked. Starting with that preset means that the stage cannot lag behind the text.
+    await page.getByRole('button', { name: 'In halves' }).hover()
+    await page.getByText('In halves: touches 12 of 20 directions, 5 of 5 nodes.').waitFor()
     await expect
       .poll(async () => difference(await picture(), plain), { message: 'whom it touches is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
     const marked = await picture()
-    await page.getByRole('button', { name: 'In halves' }).hover()
-    await page.getByText('In halves: touches 12 of 20 directions, 5 of 5 nodes.').waitFor()
+    await page.getByRole('button', { name: 'Isolate the leader' }).hover()
+    await page.getByText('Isolate the leader: touches 8 of 20 directions, 5 of 5 nodes.').waitFor()
+    await page.getByText(/^Nothing passes between [A-E] and the rest\./).waitFor()
+    await page.getByText('A cut comes first').waitFor()
     await expect
       .poll(async () => difference(await picture(), marked), { message: 'another preset is marked' })
       .toBeGreaterThan(NOISE_PIXELS)
@@ -103,7 +121,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     // The nodes on the left, where no line is drawn.
     const clip = { x: box.x, y: box.y + 60, width: box.width * 0.4, height: box.height * 0.5 }
     const left = (): Promise<PNG> => drawn(page, () => page.screenshot({ clip }))
-    const plain = await left()
+    const plain = await settled(left)
     await page.mouse.move(box.x + box.width * 0.42, box.y + 60)
     await page.mouse.down()
     await page.mouse.move(box.x + box.width * 0.42, box.y + box.height * 0.6, { steps: 4 })
