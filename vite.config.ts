@@ -10,14 +10,17 @@ import { OLDEST } from './client/boot/oldest.ts'
 
 const client = fileURLToPath(new URL('./client', import.meta.url))
 const server = `http://127.0.0.1:${process.env['PORT'] ?? '2567'}`
-/** In a folder whose name Vite cannot read, the project is reached by a link: see `server/tools/build.mjs`. */
+/**
+ * If Vite cannot handle the project's directory name, the build goes through a symlink: see `server/tools/build.mjs`.
+ */
 const preserveSymlinks = process.execArgv.includes('--preserve-symlinks')
 
 /** Every page is one HTML file directly in client/. */
 const pages = readdirSync(client).filter(file => file.endsWith('.html'))
 
 /**
- * Phaser asks about its build with `typeof NAME`, and an unknown name counts as wanted ('undefined' is a true string).
+ * Phaser tests its build flags with `typeof NAME`. An undefined flag counts as enabled, because the string 'undefined'
+ * is truthy.
  */
 const phaserParts: Record<string, boolean> = {
   WEBGL_RENDERER: true,
@@ -29,8 +32,8 @@ const phaserParts: Record<string, boolean> = {
 }
 
 /**
- * Parts that Phaser only looks up when something is drawn with them: filters, noise, tile maps, lights, textures
- * that are drawn into or come from files. The stage has none of these.
+ * Modules that Phaser looks up only when they are used for drawing: filters, noise, tile maps, lights, and dynamic or
+ * file-based textures. The stage uses none of them.
  */
 const phaserUnused = new RegExp(
   `phaser/src/(${[
@@ -42,8 +45,8 @@ const phaserUnused = new RegExp(
 )
 
 /**
- * Answers Phaser's questions about its build, in text: then the bundler sees which branches are dead and leaves their
- * modules out.
+ * Replaces Phaser's build flags with constants, so that the bundler can drop dead branches, and stubs out the unused
+ * modules.
  */
 function choosePhaserParts(): Plugin {
   return {
@@ -59,8 +62,8 @@ function choosePhaserParts(): Plugin {
 }
 
 /**
- * The SDK of Colyseus looks for a login, which we never have. Where storage is blocked that throws, and nobody could
- * join: so it is given a storage that holds nothing.
+ * Stubs the Colyseus SDK's storage. The SDK looks there for an auth token, which this app never has, and the lookup
+ * would throw and prevent joining where storage is blocked.
  */
 function withoutSdkStorage(): Plugin {
   return {
@@ -72,12 +75,12 @@ function withoutSdkStorage(): Plugin {
   }
 }
 
-/** Text smaller than this, in bytes, gains nothing. */
+/** Smaller files do not benefit from compression. */
 const gzipBytesMin = 1_024
 
 /**
- * Puts a compressed copy beside each asset that is text: the server sends that one. Browsers take no better than gzip
- * over plain http.
+ * Writes a gzipped copy of each text asset for the server to send. Browsers accept nothing better than gzip over plain
+ * HTTP.
  */
 function compressAssets(): Plugin {
   return {
@@ -94,8 +97,8 @@ function compressAssets(): Plugin {
 }
 
 /**
- * What a page says before it runs, in each of our languages: without scripts, and where its script never comes to run.
- * It has no catalogue to look in.
+ * Texts for a page whose scripts do not run, in each language: first for disabled JavaScript, then for scripts that
+ * fail to load. No text catalogue is available at that point.
  */
 const notRunning = {
   en: [
@@ -109,8 +112,8 @@ const notRunning = {
 } as const
 
 /**
- * Puts those sentences into every page. The page itself takes their place as soon as it runs; `client/style/base.css`
- * shows them only late.
+ * Inserts the fallback texts into every page. The app replaces them when it starts, and `client/style/base.css` shows
+ * them only after a delay.
  */
 function sayWhatIsMissing(): Plugin {
   const said = (which: 0 | 1): string =>
@@ -127,7 +130,7 @@ function sayWhatIsMissing(): Plugin {
   }
 }
 
-/** Puts `client/boot` before every page's own script. It is built apart, for browsers that know no modules. */
+/** Inserts `client/boot` before each page's own script. It is built separately, for browsers without module support. */
 function bootFirst(): Plugin {
   let src: string | null = null
   return {
@@ -150,13 +153,13 @@ function bootFirst(): Plugin {
       })) as Rolldown.RolldownOutput
       src = `./${this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source: output[0].code }))}`
     },
-    // While developing, errors stand in the console.
+    // There is no boot script in development, where errors appear in the console.
     transformIndexHtml: html =>
       src === null ? html : html.replace('</title>', `</title><script defer src="${src}"></script>`),
   }
 }
 
-/** Gives each rule with `:has()` its twin for browsers without it: see `client/boot/has-selector.ts`. */
+/** Adds a fallback for each rule that uses `:has()`, for browsers without it: see `client/boot/has-selector.ts`. */
 const postcss: CSSOptions['postcss'] = {
   plugins: [
     {
@@ -172,21 +175,26 @@ const postcss: CSSOptions['postcss'] = {
 }
 
 /**
- * What a student waits for first. Cut by who else needs it, its 50 KB would come in a dozen pieces, each with its own
- * way to the server and back.
+ * The first page that a student loads. Default code splitting would divide its 50 KB into a dozen chunks, each with its
+ * own round trip.
  */
 const firstPage = join(client, 'pages/join/main.tsx')
 
-/** What a student waits for next. Of it only `shared/` is kept together: a page's own modules wait for their words. */
+/**
+ * The next page that a student loads. Only its `shared/` modules are grouped, because a page's own modules await their
+ * text catalogues.
+ */
 const secondPage = join(client, 'pages/play/main.tsx')
 const isShared = (id: string): boolean => id.startsWith(fileURLToPath(new URL('./shared/', import.meta.url)))
 
-/** Lists of claims and of components do nothing when they are loaded: who takes one from them does not load the rest. */
+/**
+ * The index files of invariants and components have no side effects, so importing one export need not load the rest.
+ */
 const isList = (id: string): boolean => /[\\/](shared[\\/]invariants|client[\\/]components)[\\/]index\.ts$/.test(id)
 
 type Importers = (id: string) => { importers: readonly string[] } | null
 
-/** Whether `from` needs a module to start, by itself or through others. */
+/** Whether `from` statically imports the module `id`, directly or transitively. */
 function isNeededBy(from: string, id: string, infoOf: Importers, seen = new Set<string>()): boolean {
   if (id === from) return true
   if (seen.has(id)) return false
@@ -195,8 +203,8 @@ function isNeededBy(from: string, id: string, infoOf: Importers, seen = new Set<
 }
 
 /**
- * In development `/play` is play.html, `/replay/<id>` is replay.html and `/ABC234` the start page, as the server has
- * it.
+ * Mirrors the server's routes in development: `/play` is play.html, `/replay/<id>` is replay.html and `/ABC234` is the
+ * start page.
  */
 function prettyPaths(): Plugin {
   return {
@@ -216,26 +224,27 @@ function prettyPaths(): Plugin {
 
 export default defineConfig(({ command }) => ({
   root: client,
-  // One build serves below any path: the server writes the way to the top into each page (`server/http/site/pages.ts`).
+  // One build works under any path prefix, because the server writes the base path into each page
+  // (`server/http/site/pages.ts`).
   base: './',
   appType: 'mpa',
   plugins: [choosePhaserParts(), withoutSdkStorage(), prettyPaths(), compressAssets(), sayWhatIsMissing(), bootFirst()],
   css: { postcss },
   resolve: {
     preserveSymlinks,
-    // Phaser's single modules are CommonJS, which only a build can bundle; while developing, the package's own bundle
-    // is as good.
+    // Phaser's individual modules are CommonJS, which only a production build can bundle. Development uses the
+    // package's own bundle.
     alias:
       command === 'serve'
         ? []
         : [
             { find: /^phaser$/, replacement: join(client, 'stage/phaser-entry.js') },
-            // Phaser requires this one as CommonJS, as whose value a module's namespace would not do.
+            // Phaser loads this with `require`, so it needs the CommonJS build rather than an ES module namespace.
             {
               find: /^eventemitter3$/,
               replacement: createRequire(import.meta.url).resolve('eventemitter3'),
             },
-            // The package does not offer its parts by name, so they are reached by their place.
+            // The package does not export its source modules, so resolve them by file path.
             {
               find: /^phaser\/src\//,
               replacement: `${fileURLToPath(new URL('./node_modules/phaser/src/', import.meta.url))}`,
@@ -248,10 +257,10 @@ export default defineConfig(({ command }) => ({
     target: Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`),
     assetsDir: 'assets',
     chunkSizeWarningLimit: 1200,
-    // Browsers that do not know it load the same a little later.
+    // Browsers without `modulepreload` just load the same files a little later.
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      // On a busy machine a first start would be told how long our plugins took.
+      // Suppresses the plugin timing warning, which a first start on a busy machine would print.
       checks: { bundlerTimings: false },
       input: pages.map(page => join(client, page)),
       treeshake: { moduleSideEffects: id => (isList(id) ? false : undefined) },
@@ -273,7 +282,7 @@ export default defineConfig(({ command }) => ({
       },
     },
   },
-  // A mission is loaded when it is asked for, in a worker too.
+  // Workers load missions by dynamic import, which needs the ES format.
   worker: { format: 'es' },
   server: {
     port: 5173,

@@ -28,7 +28,7 @@ const timed = find(
   'test/e2e/speed.test.ts',
   'test/server/socket/{back,churn,pulse}.integration.test.ts',
 )
-/** Every `.soak.ts` file, and the tests that take their number of random cases from test/draws.ts. */
+/** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
 const soak = [...find('test/**/*.soak.ts'), ...containing(tests, /\b(draws|firstOf|runs)\(/)]
 
 /** Server and browser tests spend much of their time waiting, so even two cores can serve three workers. */

@@ -42,7 +42,7 @@ export interface StartOptions {
   databaseUrl?: string | undefined
   /** With PostgreSQL, the URL at which other servers reach this one. Default: this machine's likeliest address. */
   address?: string | undefined
-  /** The proxies whose X-Forwarded-For header is trusted, in the format of `trustIn`. */
+  /** The proxies whose X-Forwarded-For header is trusted, in the format of `parseTrustedProxies`. */
   trustedProxies?: string | undefined
   /** The path prefix under which browsers reach this server, such as `/netsplit`. */
   basePath?: string | undefined

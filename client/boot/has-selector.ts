@@ -1,7 +1,7 @@
 /**
- * `:has()` for Firefox 115. The build gives each rule a twin that asks for an attribute instead, and this keeps those
- * attributes true. It climbs up from the few elements that match: css-has-pseudo asks every element about every rule
- * at every change, which the laptops that need it cannot afford.
+ * Emulates `:has()` for Firefox 115. The build duplicates each such rule with an attribute selector, and this module
+ * keeps the attributes up to date. It walks up from the few matching elements. The css-has-pseudo package tests every
+ * element against every rule on each change, which is too slow for old laptops.
  */
 
 const MARK = 'data-has'
@@ -9,8 +9,8 @@ const HAS = /:has\(((?:[^()]|\([^()]*\))*)\)/g
 const MARKED = /\[data-has~="?([^"\]]+)/g
 
 /**
- * A selector with attributes in place of `:has()`. Throws for what `emulateHas` cannot follow: it knows descendants, a
- * list of them, and one child.
+ * Replaces each `:has()` in a selector with an attribute selector. Throws unless the argument is a descendant, a list
+ * of descendants or one child, the only forms that `emulateHas` supports.
  */
 export const withoutHas = (selector: string): string =>
   selector.replace(HAS, (_all, inner: string) => {
@@ -19,7 +19,7 @@ export const withoutHas = (selector: string): string =>
     return `[${MARK}~="${encodeURIComponent(inner)}"]`
   })
 
-/** What the page's own styles ask for, as it stands in their attributes. */
+/** Returns the encoded `:has()` arguments that the page's own style sheets use. */
 function asked(): Set<string> {
   const twins = [...document.styleSheets]
     .filter(({ href }) => href === null || href.startsWith(location.origin))
@@ -42,7 +42,7 @@ function mark(names: ReadonlySet<string>): void {
   }
 }
 
-/** Keeps the attributes true from now on, also for styles that are loaded later. */
+/** Starts keeping the attributes up to date, including for style sheets that load later. */
 export function emulateHas(): void {
   let names = asked()
   mark(names)

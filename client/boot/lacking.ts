@@ -1,4 +1,4 @@
-/** What the game needs, by the names under which an administrator looks it up. Old browsers lack these first. */
+/** The required features that old browsers are most likely to lack, under names that an administrator can look up. */
 const NEEDED: readonly (readonly [name: string, find: () => unknown])[] = [
   ['WebSocket', () => WebSocket],
   ['Worker', () => Worker],
@@ -12,7 +12,7 @@ const NEEDED: readonly (readonly [name: string, find: () => unknown])[] = [
   ['CSS @container', () => CSS.supports('container-type', 'size')],
 ]
 
-/** The names of what this browser lacks, or has switched off. */
+/** Returns the names of the required features that this browser lacks or has disabled. */
 export const lacking = (): string[] =>
   NEEDED.filter(([, find]) => {
     try {

@@ -1,6 +1,7 @@
 /**
- * Runs before every page, as a plain script that browsers of ten years ago can read: no page fails in silence. It names
- * what the browser lacks, a file that did not come, and an error that nobody caught. It needs nothing of the page.
+ * Runs before every page, as a classic script that ten-year-old browsers can parse, so that no page fails silently.
+ * Reports missing browser features, scripts that failed to load and uncaught errors. It does not depend on the page's
+ * code.
  */
 import './polyfills.ts'
 import { texts } from '../texts/boot.ts'
@@ -9,14 +10,14 @@ import { lacking } from './lacking.ts'
 import { OLDEST } from './oldest.ts'
 
 const DETAIL_LENGTH_MAX = 200
-/** An error may come with every frame: what was closed stays closed. */
+/** Errors already reported. An error can recur on every frame, and must not reappear once dismissed. */
 const said = new Set<string>()
 
 function add(parent: Element, tag: string, text: string, className = ''): HTMLElement {
   return parent.appendChild(Object.assign(document.createElement(tag), { textContent: text, className }))
 }
 
-/** Puts a sentence over the page. The first one stays: the others follow from it. */
+/** Shows an error banner, unless one is already visible: later errors usually follow from the first. */
 function say(sentence: string, detail: string, doesReloadHelp = true): void {
   if (said.has(detail) || document.querySelector('.trouble') !== null) return
   said.add(detail)
@@ -32,14 +33,14 @@ const lacks = lacking()
 if (lacks.length > 0)
   say(texts.lacks(lacks.join(', ')), texts.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari), false)
 
-/** Extensions and translators run their own scripts in a page. */
+/** Tests whether a URL or stack trace refers to this origin. Extensions and translators inject their own scripts. */
 const isOurs = (place: unknown): boolean => String(place).includes(location.origin)
 
 addEventListener(
   'error',
   ({ target, error, filename, message }) => {
     if (target instanceof HTMLScriptElement && isOurs(target.src)) say(texts.missing, '')
-    // A resize that is put off to the next frame is told like an error, and is none.
+    // Browsers report a resize that is deferred to the next frame as an error. It is harmless.
     else if (isOurs(filename) && !message.includes('ResizeObserver loop')) say(texts.failed, String(error ?? message))
   },
   true,

@@ -1,4 +1,4 @@
-/** What Chrome 109 lacks of ES2023, in which our sources are written. Every page and every worker begins with it. */
+/** The ES2023 features that Chrome 109 lacks. Every page and worker imports this first. */
 import 'core-js/modules/es.array.to-reversed.js'
 import 'core-js/modules/es.array.to-sorted.js'
 import 'core-js/modules/es.array.to-spliced.js'

@@ -8,18 +8,18 @@ export interface ButtonProps {
   onClick?: () => void
   icon?: IconName
   iconAfter?: IconName
-  /** `primary` is yours to press now; `halt` is the one solid vermilion; `light` inverts. */
+  /** `primary` is the suggested next action, `halt` is solid vermilion, and `light` has inverted colours. */
   kind?: 'plain' | 'primary' | 'halt' | 'light' | 'quiet'
   type?: 'button' | 'submit'
-  /** Why it cannot be pressed now; shown as its title and spoken. */
+  /** Why the button is disabled. Used as its tooltip and read by screen readers. */
   refusal?: string | null
   pressed?: boolean
   label?: string
-  /** What else there is to say, such as its key; where it is refused the reason stands there. */
+  /** Tooltip, such as the keyboard shortcut. `disabledReason` overrides it. */
   title?: string
 }
 
-/** A plain button. It stays in the tab order when refused, so that its reason can be read. */
+/** A button that stays in the tab order when disabled, so that the reason can be read. */
 export function Button(props: ButtonProps) {
   const { kind = 'plain', type = 'button', refusal = null } = props
   return (
@@ -44,20 +44,23 @@ export function Button(props: ButtonProps) {
 }
 
 export interface KeyButtonProps {
-  /** The key's number, 1 to 9, or its letter; null for a key that is only clicked. */
+  /** Keyboard shortcut: 1 to 9 or a letter. Null for none. */
   number: number | string | null
   label: string
-  /** A small consequence: "to A", "starts term 3". */
+  /** A short description of the effect, such as "to A" or "starts term 3". */
   consequence?: string | null
   state?: 'hot' | 'rest' | 'warned' | 'refused' | 'pressed'
-  /** The warning's sentence or the reason of the refusal, in words. */
+  /** The warning, or the reason why the button is disabled. */
   reason?: string | null
-  /** One of a row of answers: narrow, with the cap above its words. */
+  /** Narrow layout for a row of answers, with the shortcut above the label. */
   inRow?: boolean
   onPress: (isDoubleClick: boolean) => void
 }
 
-/** A key on a keyboard. Warned: the second press does it. Refused: physics says no, and why. */
+/**
+ * A button styled as a keyboard key. In state `warned` the next press confirms the action. In state `refused` the
+ * action is impossible and `reason` says why.
+ */
 export function KeyButton({
   number,
   label,
@@ -98,7 +101,7 @@ export interface SegmentedProps<T extends string | number> {
   onChange: (value: T) => void
 }
 
-/** One choice of few, as a radio group with arrow keys. */
+/** A segmented control: a radio group that supports the arrow keys. */
 export function Segmented<T extends string | number>({ label, options, value, onChange }: SegmentedProps<T>) {
   const move = (event: KeyboardEvent) => {
     const step =
@@ -117,7 +120,7 @@ export function Segmented<T extends string | number>({ label, options, value, on
     const buttons = event.currentTarget.querySelectorAll('button')
     buttons[options.indexOf(next)]?.focus()
   }
-  // Where nothing is chosen yet the first one is where the keyboard comes in.
+  // If nothing is selected, the first option is the tab stop.
   const reachable = options.some(option => option.value === value) ? value : options[0]?.value
   return (
     <div class="segmented" role="radiogroup" aria-label={label} onKeyDown={move}>
@@ -142,7 +145,7 @@ export interface SliderProps {
   max: number
   step?: number
   value: number
-  /** The value in words, with its unit. */
+  /** The formatted value, with its unit. */
   text: string
   onInput: (value: number) => void
 }
@@ -151,7 +154,7 @@ const filled = (value: number, min: number, max: number): { '--fill': string } =
   '--fill': `${Math.max(0, Math.min(1, (value - min) / Math.max(1e-9, max - min))) * 100}%`,
 })
 
-/** A dial with its value in figures. */
+/** A slider that displays its value. */
 export function Slider({ label, min, max, step = 1, value, text, onInput }: SliderProps) {
   return (
     <label class="slider">
@@ -172,15 +175,15 @@ export function Slider({ label, min, max, step = 1, value, text, onInput }: Slid
 }
 
 export interface OpenSliderProps extends SliderProps {
-  /** The key that leads to it, 1 to 6; null for none. */
+  /** Keyboard shortcut that focuses the slider, 1 to 6. Null for none. */
   number: number | null
-  /** What it is about, or why it cannot be moved. */
+  /** A description, or the reason why the slider is disabled. */
   note: string | null
-  /** What becomes of the value, e.g. that it is under way. */
+  /** The state of the value, for example that a change is pending. */
   becomes: string | null
   /**
-   * Gives the value back to whoever set it before: the value itself is the button. `words` stand on it, `label` says it
-   * in full.
+   * Turns the value into a button that returns control to whatever set it before. `text` is the visible caption and
+   * `label` the full accessible name.
    */
   giveBack?: { words: string; label: string; onPress: () => void } | null
   refused: boolean
@@ -200,7 +203,7 @@ function OpenValue({ text, becomes, giveBack = null }: Pick<OpenSliderProps, 'te
       </span>
     )
   const press = (event: MouseEvent): void => {
-    // The button goes with what it gives back; the keyboard stays at the slider.
+    // The button disappears after the reset, so move the focus to the slider.
     if (event.currentTarget instanceof HTMLElement)
       event.currentTarget.closest('label')?.querySelector('input')?.focus()
     giveBack.onPress()
@@ -214,8 +217,8 @@ function OpenValue({ text, becomes, giveBack = null }: Pick<OpenSliderProps, 'te
 }
 
 /**
- * A slider that is always open, as high as a key. Its value is read out when it is moved, not when it changes by
- * itself.
+ * A slider that is always expanded and as tall as an `ActionButton`. Screen readers announce the value when the user
+ * moves it, but not when it changes automatically.
  */
 export function OpenSlider({
   label,

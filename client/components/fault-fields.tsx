@@ -6,7 +6,7 @@ import type { FormValue } from '../model/faults/form.ts'
 import { targetName } from '../model/faults/groups.ts'
 import { texts } from '../texts/cockpit.ts'
 
-/** Words that mean one node. */
+/** Target selectors that resolve to exactly one node. */
 const oneNode: readonly string[] = ['leader', 'any', 'any-other']
 const these = 'these'
 
@@ -14,14 +14,14 @@ export interface FormFieldProps {
   field: FaultField
   value: FormValue
   nodes: readonly string[]
-  /** Whom the words in `value` mean now. */
+  /** The nodes that the selectors in `value` currently resolve to. */
   resolved: readonly string[]
-  /** Nobody leads in this mission. */
+  /** Whether the mission has no leader. */
   unled: boolean
   onChange: (value: FormValue) => void
 }
 
-/** One parameter of a fault as a control. */
+/** Renders the form control for one fault parameter. */
 export function FormField({ field, value, nodes, resolved, unled, onChange }: FormFieldProps) {
   switch (field.type) {
     case 'nodes':
@@ -87,10 +87,10 @@ interface NodesFieldProps {
   onChange: (value: readonly string[]) => void
 }
 
-/** A set of nodes: a word that is resolved when the fault starts, or these nodes and no others. */
+/** Selects a set of nodes: either a selector that is resolved when the fault starts, or an explicit list. */
 function NodesField({ label, proper, chosen, nodes, resolved, unled, onChange }: NodesFieldProps) {
   const [first = ''] = chosen
-  // Where nobody leads, the leader's word means any node too, and is the one in the list.
+  // In a leaderless mission 'leader' also means any node, and is the option that the list offers.
   const word = chosen.length !== 1 || !isTargetWord(first) ? these : unled && first === 'any' ? 'leader' : first
   return (
     <div class="nodes-field">

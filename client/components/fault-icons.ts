@@ -1,6 +1,6 @@
 import type { IconName } from './icon.tsx'
 
-/** A sign for each fault; one without gets the plain sign. Titles and fields are in the registry. */
+/** Icons by fault type. Other types get a flag. Titles and fields are in the fault registry. */
 const icons: { readonly [type: string]: IconName } = {
   partition: 'cut',
   'one-way': 'oneway',

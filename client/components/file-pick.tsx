@@ -3,17 +3,16 @@ import type { IconName } from './icon.tsx'
 
 export interface FilePickProps {
   words: string
-  /** Classes of the button. */
+  /** CSS classes of the button. */
   kind: string
   icon?: IconName
-  /** Kinds of files that the dialogue offers first, e.g. `.json`. */
+  /** File types that the dialog suggests, such as `.json`. */
   accept?: string
-  /** Whether several may be chosen. */
   multiple?: boolean
   onFile: (file: File, ...more: File[]) => void
 }
 
-/** A button that opens the file dialogue. */
+/** A button that opens the file dialog. */
 export function FilePick({ words, kind, icon, accept, multiple = false, onFile }: FilePickProps) {
   return (
     <label class={`${kind} file-pick`}>
@@ -26,7 +25,7 @@ export function FilePick({ words, kind, icon, accept, multiple = false, onFile }
         multiple={multiple}
         onChange={event => {
           const [file, ...more] = Array.from(event.currentTarget.files ?? [])
-          // Choosing the same file twice is a choice too.
+          // Reset the input, so that choosing the same file again fires another change event.
           event.currentTarget.value = ''
           if (file !== undefined) onFile(file, ...more)
         }}

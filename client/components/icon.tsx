@@ -1,4 +1,4 @@
-/** Icons: one path each on a 20 px grid, 2 px stroke. They never stand alone without words or a label. */
+/** Icon paths, on a 20 px grid with a 2 px stroke. An icon always comes with visible text or a label. */
 const paths = {
   clock: 'M10 2.5a7.5 7.5 0 1 1 0 15a7.5 7.5 0 1 1 0-15M10 6v4.5l3 2',
   skew: 'M3 12a7.4 7.4 0 0 1 12-6M17 9a7.4 7.4 0 0 1-9 8M10 6v5l-2.5 2',
@@ -60,11 +60,11 @@ export type IconName = keyof typeof paths
 export interface IconProps {
   name: IconName
   sizePx?: number
-  /** Spoken name; leave out where words stand beside the icon. */
+  /** Accessible name. Omit it if there is text beside the icon. */
   label?: string
 }
 
-/** One icon in the colour of its text. */
+/** Renders an icon in the current text colour. */
 export function Icon({ name, sizePx = 18, label }: IconProps) {
   const solid = name === 'play' || name === 'step' || name === 'stepBack'
   const spoken = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }

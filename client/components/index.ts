@@ -1,4 +1,4 @@
-/** Every piece the pages build with. */
+/** The components that pages share. */
 export { Blocked } from './class/blocked.tsx'
 export { Icon } from './icon.tsx'
 export type { IconName } from './icon.tsx'

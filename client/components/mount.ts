@@ -5,7 +5,7 @@ import { reloadForMissingFile } from '../link/page/updates.ts'
 
 let root: HTMLElement | null = null
 
-/** What stood there said that nothing runs, which is no longer so. */
+/** Prepares the `#app` element and removes its static "not running" message. */
 function takeOver(): HTMLElement | null {
   const found = document.getElementById('app')
   if (found === null) return null
@@ -15,7 +15,7 @@ function takeOver(): HTMLElement | null {
   return found
 }
 
-/** Shows a page, in place of what was shown. */
+/** Renders a page, replacing the previous one. */
 export function mount(page: ComponentChildren): void {
   root ??= takeOver()
   if (root !== null) render(page, root)

@@ -13,7 +13,7 @@ export interface TopBarProps {
   tall?: boolean
 }
 
-/** The bar of real things: round timer, meters, your network. */
+/** The top bar, for information from outside the simulation: round timer, meters and connection state. */
 export function TopBar({ left, right, tall = false }: TopBarProps) {
   return (
     <header class={tall ? 'topbar topbar-tall' : 'topbar'}>
@@ -33,7 +33,7 @@ export interface PlateProps {
   }[]
 }
 
-/** What the node knows about itself, each with where it is kept. */
+/** Lists a node's own state, and marks each item as on disk or in memory. */
 export function Plate({ items }: PlateProps) {
   return (
     <dl class="plate">
@@ -61,7 +61,7 @@ export interface MeterProps {
   title?: string
 }
 
-/** A public number: words before figures. */
+/** A labelled number that everybody may see. */
 export function Meter({ label, value, title }: MeterProps) {
   return (
     <span class="meter" title={title}>
@@ -73,11 +73,11 @@ export function Meter({ label, value, title }: MeterProps) {
 export interface LampProps {
   state: Standing['state']
   claim: string
-  /** What became of it, in words: the glyph alone says it to nobody who does not know it. */
+  /** The status as text, for readers who do not know the icon. */
   note: string
 }
 
-/** A judge's lamp: it is lit only where something tried the promise, and it was kept. */
+/** Shows an invariant's status. The icon is lit only if the invariant was exercised and held. */
 export function Lamp({ state, claim, note }: LampProps) {
   return (
     <div class={`lamp lamp-${state}`}>
@@ -88,7 +88,7 @@ export function Lamp({ state, claim, note }: LampProps) {
   )
 }
 
-/** The glyph of a lamp alone: a disc with a tick, a crack, a dashed ring, or an unlit one. */
+/** The status icon: a tick (held), a crack (violated), a dashed ring (pending) or a plain ring (not exercised). */
 export function LampGlyph({ state, sizePx = 20 }: { state: LampProps['state']; sizePx?: number }) {
   return (
     <svg width={sizePx} height={sizePx} viewBox="-10 -10 20 20" aria-hidden="true">
@@ -108,14 +108,14 @@ export function LampGlyph({ state, sizePx = 20 }: { state: LampProps['state']; s
 export interface FaultChipProps {
   icon: IconName
   title: string
-  /** Target, and asked against got. */
+  /** The target, and the requested versus the actual effect. */
   detail: string
   secondsLeft: number | null
   secondsTotal: number | null
   onStop?: () => void
 }
 
-/** A running fault with its countdown and hatched burn-down. */
+/** An active fault, with a countdown and a bar of the remaining time. */
 export function FaultChip({ icon, title, detail, secondsLeft, secondsTotal, onStop }: FaultChipProps) {
   const share = secondsLeft !== null && secondsTotal ? Math.max(0, Math.min(1, secondsLeft / secondsTotal)) : 1
   return (
@@ -143,7 +143,7 @@ export interface LinkBadgeProps {
   latencyMs?: number | null
 }
 
-/** Your real network; the plug never means a fault of the game. */
+/** Shows the state of the real connection to the server. The plug icon is never used for simulated faults. */
 export function LinkBadge({ state, latencyMs = null }: LinkBadgeProps) {
   return (
     <span class={`link-badge link-${state}`}>
@@ -161,7 +161,7 @@ export interface ClockDigitsProps {
   sizePx?: number
 }
 
-/** A clock in figures that do not dance. */
+/** A clock with fixed-width digits. */
 export function ClockDigits({ valueMs, note, tenths = true, sizePx = 28 }: ClockDigitsProps) {
   return (
     <span class="clock-digits">

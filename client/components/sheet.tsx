@@ -4,16 +4,13 @@ import { Icon } from './icon.tsx'
 
 export interface SheetProps {
   title: string
-  /** Words of the button that closes it. */
+  /** Accessible name of the close button. */
   closeWords: string
   onClose: () => void
   children: ComponentChildren
 }
 
-/**
- * A sheet over the page: the keyboard stays in it, Escape and a click beside it close it, and the focus goes back to
- * where it was.
- */
+/** A modal dialog. It traps the focus, closes on Escape or a click outside, and then restores the focus. */
 export function Sheet({ title, closeWords, onClose, children }: SheetProps) {
   const sheet = useRef<HTMLDialogElement>(null)
   useEffect(() => {

@@ -6,20 +6,20 @@ import { texts } from '../texts/common.ts'
 
 export interface CardProps {
   packet: { family: PacketFamily; letter: string; hollow?: boolean }
-  /** The plain sentence: "D asks for your vote in term 3." */
+  /** The message as a sentence: "D asks for your vote in term 3." */
   sentence: ComponentChildren
   why?: ComponentChildren
-  /** The kind, as the field writes it: `REQUEST_VOTE`. */
+  /** The message's protocol name, such as `REQUEST_VOTE`. */
   kind: string
   age: string
   state: 'hot' | 'new' | 'done' | 'old'
-  /** Taking a waiting card; leave out for one that only informs. */
+  /** Selects a waiting card. Omit it for a card that only informs. */
   onPick?: () => void
-  /** The keys, shown when hot. */
+  /** The action buttons, shown while the card is active. */
   children?: ComponentChildren
 }
 
-/** One slip of the inbox. At most one is hot in a column. */
+/** One card of the inbox. At most one card in a column is active (`hot`). */
 export function Card({ packet, sentence, why = null, kind, age, state, onPick, children }: CardProps) {
   const head = (
     <>
@@ -51,16 +51,16 @@ export function Card({ packet, sentence, why = null, kind, age, state, onPick, c
 export interface RequestTicketProps {
   command: string
   secondsLeft: number
-  /** How many seconds it had; one pip stands for one, up to 24. */
+  /** The request's timeout. Drawn as one pip per second, up to 24. */
   secondsTotal: number
-  /** What you hold, and what you believe. */
+  /** What the node stores and believes about the request. */
   hold: ComponentChildren
   hot: boolean
   onPick?: () => void
   children?: ComponentChildren
 }
 
-/** A customer's request. Under five seconds the figure is bold; nothing blinks. */
+/** A client's request with its countdown, which turns bold under five seconds. */
 export function RequestTicket({ command, secondsLeft, secondsTotal, hold, hot, onPick, children }: RequestTicketProps) {
   const count = Math.min(24, Math.max(1, Math.ceil(secondsTotal)))
   const lit = Math.ceil((Math.max(0, secondsLeft) / Math.max(1, secondsTotal)) * count)
@@ -99,12 +99,12 @@ export interface BreachItemProps {
   severity: string
   time: string
   sentence: string
-  /** Words of the button that shows its witness. */
+  /** Label of the button that shows the witness. */
   witnessWords?: string
   onWitness?: () => void
 }
 
-/** A broken claim of the feed: when, what, and its witness. */
+/** A violation in the feed: time, description and a link to its witness. */
 export function BreachItem({ claim, severity, time, sentence, witnessWords, onWitness }: BreachItemProps) {
   return (
     <article class="breach">
@@ -128,7 +128,7 @@ export interface NoticeProps {
   action?: ComponentChildren
 }
 
-/** The one spoken line. An error interrupts, the rest waits. */
+/** A live-region message. Screen readers announce an error at once and other kinds when idle. */
 export function Notice({ children, kind = 'now', action }: NoticeProps) {
   return (
     <div

@@ -3,10 +3,7 @@ export interface TallyProps {
   options: readonly { label: string; count: number; note: string | null; own: boolean }[]
 }
 
-/**
- * How many chose what, as bars that are shares of all answers, with their counts; the own choice has an edge and a
- * mark.
- */
+/** A bar chart of the answers to a question, with counts. The viewer's own choice is highlighted. */
 export function Tally({ label, options }: TallyProps) {
   const all = Math.max(
     1,

@@ -1,7 +1,9 @@
 import { options } from 'preact'
 import type { VNode } from 'preact'
 
-/** Blocks that hold sentences. Translators copy and reorder what stands in a line, and leave blocks where they are. */
+/**
+ * Block elements that hold sentences. Browser translators copy and reorder inline content but leave blocks in place.
+ */
 const PROSE = new Set(['p', 'h1', 'h2', 'h3', 'h4', 'li', 'dt', 'dd', 'blockquote', 'figcaption'])
 
 interface Props {
@@ -11,10 +13,12 @@ interface Props {
   textContent?: string
 }
 
-/** Sets the text of a block that holds nothing else as a whole, which drops whatever a translator made of the last. */
+/**
+ * Makes a text-only block translatable. Setting `textContent` discards any nodes that the translator inserted earlier.
+ */
 function offer({ type, props }: VNode<Props>): void {
   if (typeof type !== 'string' || !PROSE.has(type)) return
-  // Codes and addresses are no sentences.
+  // Do not translate codes and URLs.
   if (props.translate !== undefined || props.class?.includes('mono') === true) return
   const parts = [props.children].flat()
   if (!parts.every(part => typeof part === 'string' || typeof part === 'number')) return
@@ -22,10 +26,10 @@ function offer({ type, props }: VNode<Props>): void {
 }
 
 /**
- * Keeps a page true while the browser translates it. A translator puts nodes of its own in place of ours, and Preact
- * goes on writing into those that are no longer shown: "1 of 3 votes" would stay when five have come. So the page is
- * kept out of translation, and its plain paragraphs are let in again (HTML, "the translate attribute"). Any other
- * block may say `translate` itself, with a `key` that changes whenever its words do.
+ * Keeps a page up to date while the browser translates it. A translator replaces text nodes, and Preact keeps updating
+ * the detached originals, so "1 of 3 votes" would never change. This sets `translate="no"` on the page and re-enables
+ * translation for plain text blocks (HTML, "the translate attribute"). Any other block may set `translate` itself, with
+ * a `key` that changes with its text.
  */
 export function guardTranslation(root: HTMLElement): void {
   root.setAttribute('translate', 'no')

@@ -6,16 +6,13 @@ import { Icon } from './icon.tsx'
 export interface VerdictProps {
   objective: Figure['objective']
   value: number | null
-  /** Says it in words beside the sign; else they are for the ear alone. */
+  /** Shows the verdict as text beside the icon. Otherwise only screen readers get the text. */
   words?: boolean
-  /** Only a missed objective is marked: where there is little room, and where a round still runs. */
+  /** Renders nothing for an objective that is met. For tight layouts and running rounds. */
   missedOnly?: boolean
 }
 
-/**
- * Whether a figure is what it should be: the one way to say it, wherever a figure stands. Nothing where nothing is
- * asked of it, or there is nothing to say yet.
- */
+/** Shows whether a metric meets its objective. Renders nothing if there is no objective or no value yet. */
 export function Verdict({ objective, value, words = false, missedOnly = false }: VerdictProps) {
   const met = meets({ objective }, value)
   const said = met === true ? texts.met : texts.missed

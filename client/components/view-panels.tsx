@@ -2,8 +2,7 @@ import { clockText, inSeconds, secondsText } from '#shared/i18n/format.ts'
 import type { Panel } from '#shared/sim/model/shown/screen.ts'
 
 /**
- * The panels of a mission: what the node knows, as tables and counters. What they hold comes from the mission, word for
- * word.
+ * Renders a mission's panels, which show a node's state as tables and counters. The mission supplies all their text.
  */
 export function ViewPanels({ panels }: { panels: readonly Panel[] }) {
   return (

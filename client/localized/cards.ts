@@ -4,13 +4,13 @@ import type { CardId } from '#shared/lesson/cards/ids.ts'
 import { cardPlaces } from '#shared/lesson/cards/registry.ts'
 import { language } from '../texts/language.ts'
 
-/** The words of all concept cards, in the page's language. Students' pages fetch this with `import()`. */
+/** The text of all concept cards in the page's language. Student pages load this module with `import()`. */
 export const deck: Deck =
   language === 'en'
     ? (await import('#shared/lesson/cards/deck/en.ts')).english
     : (await import('#shared/lesson/cards/deck/es.ts')).spanish
 
-/** A card with all that it says. */
+/** A concept card with its text. */
 export interface Card extends CardWords {
   id: CardId
   title: string

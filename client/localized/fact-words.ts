@@ -2,6 +2,6 @@ import * as english from '#shared/describe/facts.ts'
 import type { Telling } from '#shared/describe/facts.ts'
 import { language } from '../texts/language.ts'
 
-/** Facts in the words of the page's language. */
+/** Functions that describe facts in the page's language. */
 export const { factWords, breachSentence, faultTitle }: Telling =
   language === 'en' ? english : await import('#shared/describe/facts-es.ts')

@@ -2,6 +2,6 @@ import { faults as inEnglish } from '#shared/faults/index.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import { language } from '../texts/language.ts'
 
-/** All faults, in the words of the page's language. */
+/** The fault registry in the page's language. */
 export const faults: FaultRegistry =
   language === 'en' ? inEnglish : (await import('#shared/faults/spanish.ts')).inSpanish

@@ -3,9 +3,7 @@ import { missions } from '#shared/missions/registry.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { language } from '../texts/language.ts'
 
-/**
- * The missions, in the words of the page's language. Each is loaded when a page needs it.
- */
+/** Loads missions on demand, in the page's language. */
 
 const loaded = signal<{ readonly [id: string]: Scenario }>({})
 const loading = new Map<string, Promise<Scenario | null>>()
@@ -18,9 +16,7 @@ async function load(id: string): Promise<Scenario | null> {
   return scenario
 }
 
-/**
- * Loads a mission; null for one that nobody here knows. Rejects when the network fails, and may be asked again then.
- */
+/** Loads a mission, or resolves to null for an unknown id. Rejects on a network error, and can then be called again. */
 export function loadMission(id: string): Promise<Scenario | null> {
   const begun = loading.get(id) ?? load(id)
   loading.set(id, begun)
@@ -28,17 +24,17 @@ export function loadMission(id: string): Promise<Scenario | null> {
   return begun
 }
 
-/** A mission, as soon as it is loaded: whoever draws with it is drawn anew then. */
+/** Returns a mission, or null while it starts loading. Components that call this re-render when it has loaded. */
 export function missionNow(id: string): Scenario | null {
   const known = Object.hasOwn(loaded.value, id) ? (loaded.value[id] ?? null) : null
   if (known === null)
     loadMission(id).catch(() => {
-      /* The page says that the network is lost. */
+      /* The page reports the lost connection separately. */
     })
   return known
 }
 
-/** After this long, in ms, a mission that could not be loaded is tried again. */
+/** Delay before a failed load is retried. */
 const loadAgainMs = 1_000
 const insist = (id: string): Promise<unknown> =>
   loadMission(id).catch(() =>
@@ -47,10 +43,12 @@ const insist = (id: string): Promise<unknown> =>
     }).then(() => insist(id)),
   )
 
-/** What to wait for until a mission is loaded, which never rejects; null when it is here. */
+/**
+ * Returns a promise that resolves once the mission has loaded and never rejects. Returns null if it is already loaded.
+ */
 export const missionToCome = (id: string): Promise<unknown> | null => (missionNow(id) === null ? insist(id) : null)
 
-/** Loads all of them, in the order of the registry. */
+/** Loads all missions, keyed by id in registry order. */
 export async function loadAll(): Promise<{ readonly [id: string]: Scenario }> {
   const all = await Promise.all(Object.keys(missions).map(async id => [id, await loadMission(id)] as const))
   return Object.fromEntries(all.flatMap(([id, scenario]) => (scenario === null ? [] : [[id, scenario]])))

@@ -2,6 +2,6 @@ import { planErrorWords as english } from '#shared/describe/plan-errors.ts'
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import { language } from '../texts/language.ts'
 
-/** What is wrong with a plan, in the page's language. */
+/** Describes a fault plan's error in the page's language. */
 export const planErrorWords: (error: PlanError) => string =
   language === 'en' ? english : (await import('#shared/describe/plan-errors-es.ts')).planErrorWords

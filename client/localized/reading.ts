@@ -1,7 +1,7 @@
 import type { english } from '#shared/lesson/reading/en.ts'
 import { language } from '../texts/language.ts'
 
-/** The words of the reading list and the lesson's own terms, in the page's language. */
+/** The text of the reading list and the lesson's glossary, in the page's language. */
 export const readingWords: typeof english =
   language === 'en'
     ? (await import('#shared/lesson/reading/en.ts')).english

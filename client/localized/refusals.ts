@@ -2,6 +2,6 @@ import * as english from '#shared/describe/refusals.ts'
 import type { Refusing } from '#shared/describe/refusals.ts'
 import { language } from '../texts/language.ts'
 
-/** Why something cannot be done, in the page's language. */
+/** Functions that describe why an action or fault was refused, in the page's language. */
 export const { refusalWords, faultRefusalWords }: Refusing =
   language === 'en' ? english : await import('#shared/describe/refusals-es.ts')

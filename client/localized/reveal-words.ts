@@ -8,9 +8,9 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { clockText, secondsText } from '#shared/i18n/format.ts'
 import { isClosed } from '#shared/reveal/truth.ts'
 
-/** The sentences of a reveal, in the page's language. */
+/** Builds the sentences of a debrief in the page's language. */
 
-/** What was believed, and what was. */
+/** Returns the headline's lines, which contrast what the node believed with what was true. */
 export function headlineOf({ error, peers }: Sight): readonly string[] {
   const say = texts.headline
   if (error === null)
@@ -28,7 +28,7 @@ export function headlineOf({ error, peers }: Sight): readonly string[] {
   }
 }
 
-/** When the picture was, and one fact of this round. */
+/** Returns the snapshot's time and one fact about the round. */
 export function captionOf({ atMs, cut, error }: Sight, { endMs, post }: Reveal): string {
   const say = texts.sight
   if (error?.kind === 'mission' && error.scene !== undefined)
@@ -36,7 +36,7 @@ export function captionOf({ atMs, cut, error }: Sight, { endMs, post }: Reveal):
   return `${atMs === endMs ? say.atEnd : say.at(clockText(atMs, 'm:ss'))} ${cut === null ? say.post(post.sent, post.lost) : say.cut(clockText(cut.sinceMs, 'm:ss'), cut.lost)}`
 }
 
-/** What the node `own` believed of a peer, and what that was. */
+/** Describes what `ownNode` believed about a peer, and the peer's true state. */
 export function peerWords(
   sight: Sight,
   own: NodeId,
@@ -63,7 +63,7 @@ export function peerWords(
 const verdictOf = ({ verdict, isByRule }: Extract<Moment, { kind: 'decision' }>): string =>
   verdict !== null ? texts.verdict[verdict] : isByRule ? texts.moment.byRule : ''
 
-/** What happened at a moment, and why it counted. */
+/** Describes what happened at a key moment and why it mattered. */
 export function momentWords(moment: Moment, scenario: Scenario): [what: string, why: string] {
   const say = texts.moment
   const broke = moment.cost > 0 ? `${say.broke} ${say.cost(moment.cost)}` : say.broke

@@ -2,7 +2,7 @@ import { SURVEY_STUDENTS_MIN } from '#shared/lesson/survey/questions.ts'
 import type { SittingTold } from '#shared/wire/survey.ts'
 import { texts } from '../texts/survey.ts'
 
-/** How far one time of the questions before and after is, for instructors; null is one that was not begun. */
+/** Describes the status of a pre- or post-survey for the instructor. Null means that it has not started. */
 export function sittingWords(sitting: SittingTold | null): string {
   const { host } = texts
   if (sitting === null) return host.notBegun

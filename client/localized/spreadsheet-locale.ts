@@ -2,11 +2,11 @@ import { language, languageOf } from '../texts/language.ts'
 import type { Language } from '../texts/language.ts'
 
 /**
- * The locale of the reader's spreadsheet, as well as a page can tell: the first of the browser's that leads to the
- * page's language, else that language. So a Mexican gets points, and a German who reads English gets commas.
+ * Guesses the locale of the user's spreadsheet: the first browser locale that resolves to the page's language,
+ * otherwise that language. A Mexican user gets decimal points, and a German user who reads English gets decimal commas.
  */
 export function spreadsheetLocale(spoken: Language = language, wishes = navigator.languages): string {
-  // Language and region alone: some browsers hand on their system's `en-US@posix`, which `Intl` refuses.
+  // Keep only language and region: some browsers pass on a system locale such as `en-US@posix`, which `Intl` rejects.
   const tags = wishes.flatMap(wish => /^[a-z]{2,3}(?:-[a-z]{2}|-\d{3})?\b/i.exec(wish) ?? [])
   return tags.find(tag => languageOf([tag, spoken]) === spoken) ?? spoken
 }

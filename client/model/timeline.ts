@@ -1,4 +1,4 @@
-/** A stretch of a round, on a line of its time. */
+/** A time interval on a round's timeline. */
 export interface TimeBand {
   key: string
   label: string
@@ -7,10 +7,10 @@ export interface TimeBand {
   kind: 'ran' | 'planned' | 'plain' | 'now'
 }
 
-/** Room that a breach's mark takes. */
+/** Width of a violation marker. */
 const markPx = 25
 
-/** Bands that do not overlap share a row. Returns a row for each band, in order. */
+/** Assigns each band to the first row in which it overlaps no earlier band. */
 export function bandRows(bands: readonly Pick<TimeBand, 'fromMs' | 'toMs'>[]): number[] {
   const ends: number[] = []
   return bands.map(band => {
@@ -21,7 +21,7 @@ export function bandRows(bands: readonly Pick<TimeBand, 'fromMs' | 'toMs'>[]): n
   })
 }
 
-/** Marks that would cover each other, as one: the first of them, and how many more. `widthPx` 0: not known yet. */
+/** Groups markers that would overlap. Nothing is grouped while `widthPx` is 0 (not measured yet). */
 export function breachGroups<B extends { atMs: number }>(
   breaches: readonly B[],
   durationMs: number,

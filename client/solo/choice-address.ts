@@ -3,18 +3,14 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
-/**
- * What is practised, as the page's address says it: an address is an exercise, and whoever comes back to the page finds
- * the same network.
- */
+/** Encodes the settings of a practice round in the page's URL, so that the same URL gives the same round. */
 
 const SEED_MOST = 999_999
 export const freshSeed = (): number => 1 + Math.floor(Math.random() * SEED_MOST)
 export const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed >= 1 && seed <= SEED_MOST
-/** Lengths of a round, in minutes. */
 export const LENGTHS: readonly number[] = [2, 3, 5, 10]
 
-/** What an address asks for, e.g. `?mission=heartbeat&seed=7`; what it does not say, or says wrongly, is left out. */
+/** Parses a query string such as `?mission=heartbeat&seed=7`. Omits missing and invalid values. */
 export function choiceIn(search: string, missions: { readonly [id: string]: Scenario }): Partial<SoloChoice> {
   const asked = new URLSearchParams(search)
   const id = asked.get('mission') ?? ''

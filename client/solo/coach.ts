@@ -2,11 +2,11 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { PATIENCE_MS } from './tutorial-mission.ts'
 import type { HelloSelf } from './tutorial-mission.ts'
 
-/** The steps of the practice, in order. */
+/** The tutorial's steps, in order. */
 export const STEPS = ['send', 'wait', 'other', 'silence', 'doubt', 'late', 'trust', 'asked', 'answer', 'done'] as const
 type Step = (typeof STEPS)[number]
 
-/** Where the student is: the step, who was greeted first, and the other one, who will be slow. */
+/** The current step, the peer that was greeted first, and the other peer, which will be slow. */
 export interface Progress {
   step: Step
   first: NodeId | null
@@ -16,14 +16,14 @@ export interface Progress {
 export const BEGIN: Progress = { step: 'send', first: null, slow: null }
 
 /**
- * What the world does when a step is reached: the other node stands still from the first hello on, wakes up once it is
- * doubted, and the first one greets once all is well.
+ * The scripted event on entering a step. The slow peer pauses at the first hello and resumes once it is suspected. The
+ * first peer sends its own hello at the end.
  */
 export type Cue = { do: 'pause'; node: NodeId } | { do: 'wake' } | { do: 'greet'; from: NodeId } | null
 
 /**
- * The next step, from what the student's node knows; the same again while nothing has changed. It looks at the node
- * alone, so that clicking out of turn does no harm.
+ * Computes the next step from the state of the student's node, or returns the same step. It depends only on that state,
+ * so actions out of order do no harm.
  */
 export function advance(before: Progress, self: HelloSelf): { now: Progress; cue: Cue } {
   const of = (id: NodeId | null) => (id === null ? undefined : self.memory.of[id])

@@ -15,18 +15,21 @@ import { runPlanned } from '#shared/chaos/run-plan.ts'
 import { watchDiaries } from '#shared/reveal/diaries.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 
-/** Which peer holds which wrong idea: only one that shows. The player sits at the first seat. */
+/**
+ * Chooses a peer and a misconception for the player to find. The choice must produce visible clues. The player is at
+ * seat 0.
+ */
 
-/** A peer's wrong idea, by the name of the misconception. */
+/** A peer and the id of its misconception. */
 export interface Hidden {
   node: NodeId
   belief: string
 }
 
-/** With fewer ideas to choose from than this, those that a whole cluster would share count too. */
+/** With fewer single-node misconceptions than this, cluster-wide ones are candidates too. */
 const IDEAS_LEAST = 2
 
-/** The wrong ideas that a single peer of this mission may hold. */
+/** Returns the ids of the misconceptions that a single peer may hold in this mission. */
 export function ideasOf(mission: Scenario): string[] {
   const all = Object.keys(mission.misconceptions)
   const own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, showsInOne }]) =>
@@ -35,10 +38,10 @@ export function ideasOf(mission: Scenario): string[] {
   return own.length < IDEAS_LEAST ? all : own
 }
 
-/** So many clues a round must show. */
+/** Fewest clues that a round must produce. */
 export const CLUES_LEAST = 2
 
-/** A practice round before an idea is dealt. */
+/** A practice round before a misconception is assigned. */
 export interface Undealt {
   scenario: Scenario
   seed: Seed
@@ -46,7 +49,7 @@ export interface Undealt {
   steps: readonly PlanStep[]
 }
 
-/** The clues of the first lap, where a bot plays for the player, or a student who does nothing. */
+/** Counts the clues in the first lap, with the player's seat played by a bot or by an idle student. */
 function cluesIn({ scenario, seed, settings, steps }: Undealt, { node, belief }: Hidden, player: PlayedBy): number {
   const diaries = watchDiaries(scenario, 0)
   const leaders = watchLeaders(scenario)
@@ -70,8 +73,9 @@ function cluesIn({ scenario, seed, settings, steps }: Undealt, { node, belief }:
 }
 
 /**
- * Tries ideas and peers in an order drawn from the seed. The player changes the round, so an idea must show whether
- * they play well or not at all; one with a clue to spare is taken first. Null where none shows twice.
+ * Tries misconceptions and peers in an order derived from the seed. The player affects the round, so clues must appear
+ * both with correct play and with none. Prefers a choice with more than `CLUES_MIN` clues, and returns null if none
+ * reaches it.
  */
 export function hiddenOf(round: Undealt): Hidden | null {
   const drawn = (name: string): number => drawBetween(round.seed, 'hidden idea', hashText(name), 0, 0, 1_000_000)

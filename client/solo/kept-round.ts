@@ -6,15 +6,20 @@ import { startSolo } from './solo-game.ts'
 import type { Solo, SoloChoice } from './solo-game.ts'
 import { playableIn } from '#shared/recording/replay.ts'
 
-/** A practice round outlives a reload. The tab keeps a line with its address, then the round as text. */
+/**
+ * Lets a practice round survive a reload. Session storage holds a line with the query string, then the serialised
+ * round.
+ */
 
-/** A round as far as it is played: a line with its time and what the try before earned, then its recording. */
+/**
+ * Serialises a round in progress: a line with the simulated time and the previous attempt's score, then the recording.
+ */
 export const textOfRound = ({ choice, soFar, link: { sim } }: Solo): string =>
   `${`${sim.world.nowMs} ${choice.before ?? ''}`.trim()}\n${encodeRecording(soFar())}`
 
 /**
- * Takes up the round of such a text. Null where it is damaged, and where another version played it: the same inputs
- * would make another round.
+ * Resumes a serialised round. Returns null if it is corrupt, or from another version, in which the same inputs would
+ * give a different round.
  */
 export function roundInText(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): Solo | null {
   const [time = '', ...lines] = text.split('\n')
@@ -43,7 +48,9 @@ export function forgetRound(): void {
   keepInTab('practice', null)
 }
 
-/** Takes up the round that this tab played at this address; null where there is none, and as `roundInText` says. */
+/**
+ * Resumes the round that this tab saved for this query string. Returns null if there is none or it cannot be restored.
+ */
 export function resumeRound(search: string, missions: { readonly [id: string]: Scenario }): Solo | null {
   const [address, ...lines] = (keptInTab('practice') ?? '').split('\n')
   const { mission, minutes, chaos = false, hidden = false, role } = choiceIn(search, missions)

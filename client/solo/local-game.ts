@@ -4,13 +4,13 @@ import type { LocalLink, LocalRound } from '../link/room/local-link.ts'
 import { makeGame, wearTheme } from '../model/student/game.ts'
 import type { Game } from '../model/student/game.ts'
 
-/** A student's page and the round that it plays by itself, without a class. */
+/** A student page's model, with a connection to a round that runs locally. */
 export interface LocalGame {
   game: Game
   link: LocalLink
 }
 
-/** Begins it. `onFact` sees every fact, as the instructor would. */
+/** Starts a local game. `onFact` receives every fact, as the instructor would. */
 export function localGame(round: LocalRound, onFact: (fact: Fact) => void = () => undefined): LocalGame {
   const made: { link?: LocalLink } = {}
   const game = makeGame({

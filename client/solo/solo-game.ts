@@ -25,40 +25,40 @@ import { hiddenOf } from './hidden-idea.ts'
 import { watchDiaries } from '#shared/reveal/diaries.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
-/** Practice alone: any mission, against bots, of whom one may hold a wrong idea. */
+/** Solo practice: any mission against bots, one of which may hold a misconception. */
 
 export interface SoloChoice extends AloneChoice {
   mission: Scenario
   chaos: boolean
   hidden: boolean
-  /** What the try before earned on the same network. */
+  /** The score of the previous attempt with the same seed. */
   before?: number | undefined
-  /** A round of a class once more: the student's seat, and the settings and faults that it had. */
+  /** Repeats a class round: the student's seat, and the round's settings and faults. */
   again?: { seat: number; settings: Settings; steps: readonly PlanStep[] }
 }
 export interface Solo extends Readonly<LocalGame> {
   readonly choice: SoloChoice
   readonly hidden: Hidden | null
-  /** What the peers have noted so far; nothing where no idea is hidden. */
+  /** The peers' log entries so far. Empty if there is no hidden misconception. */
   readonly diaries: readonly DiaryEntry[]
   readonly seat: number
   readonly over: ReadonlySignal<boolean>
   score(): Score
   readonly breaches: readonly FactOf<'breached'>[]
-  /** How the own decisions were. */
+  /** Returns the student's decision quality. */
   quality(): QualityTold | null
-  /** The round so far, without digests: nothing has to be played again for it. */
+  /** Returns the recording so far. It has no digests, so it needs no replay. */
   soFar(): Recording
   recording(): Recording
 }
 
-/** Where the student sits. A wrong idea is hunted from the first seat, for which `hiddenOf` deals it. */
+/** Returns the student's seat. With a hidden misconception it is seat 0, which `chooseHiddenMisconception` assumes. */
 function seatOf({ mission, hidden, again, position, nodes }: SoloChoice): number {
   const best = positionOf(mission, position)?.seats[0]
   return again?.seat ?? (hidden ? 0 : best === undefined ? (mission.practiceSeat ?? 0) : nodeIds(nodes).indexOf(best))
 }
 
-/** The round that a choice stands for, with bots at all seats but the page's. */
+/** Builds the round for a choice, with bots at all other seats. */
 export function undealtOf(choice: SoloChoice): Undealt {
   const { mission, seed, chaos, again } = choice
   const { settings, steps } = roundAlone(mission, choice, seatOf(choice))
@@ -70,10 +70,13 @@ export function undealtOf(choice: SoloChoice): Undealt {
   }
 }
 
-/** Seeds that are tried for a round in which a wrong idea shows. */
+/** Most seeds tried in search of a round in which a misconception produces clues. */
 const SEEDS_TRIED = 20
 
-/** The choice itself, or that of the next seed in which a wrong idea shows twice; null where none does. */
+/**
+ * Returns the choice, advancing its seed if necessary until a hidden misconception produces enough clues. Returns null
+ * if no seed does.
+ */
 export function dealt(choice: SoloChoice): SoloChoice | null {
   if (!choice.hidden) return choice
   return (
@@ -83,7 +86,7 @@ export function dealt(choice: SoloChoice): SoloChoice | null {
   )
 }
 
-/** Begins a round in this page, or takes up one that was `played` so far. */
+/** Starts a round in this page, or resumes one from `played`. */
 export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
   const { mission, seed } = choice
   const ids = nodeIds(choice.nodes)

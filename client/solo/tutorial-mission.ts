@@ -6,8 +6,8 @@ import type { ClockMs, NodeId, Self as AnySelf } from '#shared/sim/model/types.t
 import { texts } from '../texts/solo.ts'
 
 /**
- * The practice before all missions: three nodes that say hello. It is played through the same screen, rules and physics
- * as they are, by hand.
+ * The tutorial's mission: three nodes exchange hellos. It uses the same screen and simulation as the other missions,
+ * with no automation.
  */
 
 export interface Hello {
@@ -23,7 +23,7 @@ export interface Hello {
   reply: { kind: 'none' }
   refusal: never
 }
-/** `askedAtMs`: of a hello that has no answer yet; `greeted`: one was ever sent. */
+/** `helloSentAtMs` is set while a hello is unanswered. `greeted` says whether one was ever sent. */
 interface Known {
   belief: 'alive' | 'suspected'
   heardAtMs: ClockMs | null
@@ -32,19 +32,19 @@ interface Known {
 }
 export type HelloSelf = AnySelf<Hello>
 
-/** After so long without an answer a peer may be doubted, in ms. */
+/** Time without a reply after which a peer may be suspected. */
 export const PATIENCE_MS = 8_000
 
 const say = texts.tutorial.mission
 const known = (self: HelloSelf, id: NodeId): Known =>
   self.memory.of[id] ?? { belief: 'alive', heardAtMs: null, askedAtMs: null, greeted: false }
-/** A peer whose answer is overdue and that is believed alive. */
+/** Returns a peer that is believed alive although its reply is overdue, or null. */
 const overdue = (self: HelloSelf): NodeId | null =>
   self.peers.find(id => {
     const { askedAtMs, belief } = known(self, id)
     return askedAtMs !== null && belief === 'alive' && self.clockMs - askedAtMs >= PATIENCE_MS
   }) ?? null
-/** Whom to greet next: who was not greeted yet comes first. */
+/** Returns the first peer that has not been greeted, or null. */
 const next = (self: HelloSelf): NodeId | null => self.peers.find(id => !known(self, id).greeted) ?? null
 const senderOf = (self: HelloSelf, n: number): NodeId => self.inbox[placeOf(self.inbox, n)]?.from ?? ''
 
@@ -158,7 +158,7 @@ export const tutorialMission: Scenario<Hello> = {
       fields: { letter: letter('reply') },
       label: () => say.trust,
       consequence: (_self, on) => (on !== null && 'from' in on ? say.again(on.from) : ''),
-      // An answer that came before the doubt says nothing against it.
+      // A reply that arrived before the suspicion does not refute it.
       offered(self, on) {
         if (on === null || !('message' in on)) return false
         const { belief, askedAtMs } = known(self, on.from)

@@ -2,8 +2,8 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 
 /**
- * Five dry sounds under a fifth of a second, made here and loaded from nowhere. Silent until somebody wants them. A
- * student's page plays nothing that its screen does not show.
+ * Synthesised sounds, each shorter than 200 ms. They are off by default. A student's page never plays a sound for
+ * something that it does not show.
  */
 export type SoundName = 'tick' | 'tock' | 'knock' | 'freeze' | 'tear' | 'glass'
 
@@ -20,13 +20,15 @@ function keptOn(): boolean {
   }
 }
 
-/** Sound on or off, remembered. A browser lets a page sound only after a click, which this is. */
+/**
+ * Toggles sound and saves the setting. Call it from a click, because browsers allow audio only after a user gesture.
+ */
 export function toggleSound(): void {
   on.value = !on.value
   try {
     localStorage.setItem(storageKey, on.value ? 'on' : 'off')
   } catch {
-    /* it is asked for anew each time */
+    /* Without storage the setting lasts until the page closes. */
   }
   if (on.value) play('tick')
 }
@@ -57,7 +59,7 @@ const sounds: { readonly [N in SoundName]: readonly (Tone | Noise)[] } = {
   ],
 }
 
-/** Plays a sound if they are wanted; a browser without them stays silent. */
+/** Plays a sound, if sound is on and the browser supports Web Audio. */
 export function play(name: SoundName): void {
   if (!on.value || typeof AudioContext === 'undefined') return
   context ??= new AudioContext()
@@ -82,7 +84,7 @@ function tone(audio: AudioContext, { type, fromHz, toHz, ms, gain }: Tone): void
   source.stop(to)
 }
 
-/** Noise in a band, in grains that fade: paper, or glass. */
+/** Plays band-limited noise in decaying grains, which sounds like paper or glass. */
 function noise(audio: AudioContext, { lowHz, highHz, ms, gain, grains }: Noise): void {
   const length = Math.ceil((audio.sampleRate * ms) / 1_000)
   const buffer = audio.createBuffer(1, length, audio.sampleRate)

@@ -1,9 +1,9 @@
 import type { Spot, StagePacket } from './scene.ts'
 
-/** Durations of the picture, not of the game. */
+/** Animation durations. They do not affect the simulation. */
 export const departShownMs = 900
 export const arriveShownMs = 420
-/** A leaving packet fades here, whatever becomes of it; a lost one ends here. Shares of the way. */
+/** The fraction of the path at which a departing packet fades out, whatever its fate, and at which a lost one ends. */
 export const fadeShare = 0.55
 const arriveFromShare = 0.8
 
@@ -21,8 +21,9 @@ export interface Flight {
 }
 
 /**
- * Where a packet is at a time, or null if it is not to be seen. A function of time alone, so it is right at any frame
- * rate and may be asked backwards. Writes into `into`, so that no frame allocates. `endShare`: where a lost one ends.
+ * Computes a packet's pose at a time, or returns null if it is invisible. It depends only on the time, so it works at
+ * any frame rate and backwards. Writes into `out` to avoid allocating in each frame. A lost packet ends at
+ * `endFraction`.
  */
 export function flightAt(
   packet: StagePacket,
@@ -38,7 +39,7 @@ export function flightAt(
   const dx = to.x - from.x
   const dy = to.y - from.y
   const length = Math.hypot(dx, dy) || 1
-  // The way runs from edge to edge, so that nothing hides under a node.
+  // The path runs from edge to edge, so that packets are not hidden under nodes.
   const start = from.r + 10
   const travel = Math.max(0, length - from.r - to.r - 20)
   const along = start + travel * share
@@ -50,8 +51,8 @@ export function flightAt(
 }
 
 /**
- * The share of the way at which a packet meets a line, so that one which a cut loses ends at the tear and not beyond
- * it. Null when its way does not cross. `halfPx`: half the packet's length, which stays on this side.
+ * Returns the fraction of the path at which a packet reaches a line, or null if the path does not cross it. Used to
+ * stop a lost packet at a partition. `halfPx` is half the packet's length, which stays on the near side.
  */
 export function shareAtLine(from: Spot, to: Spot, line: readonly [Point, Point], halfPx: number): number | null {
   const [a, b] = line
@@ -64,11 +65,11 @@ export function shareAtLine(from: Spot, to: Spot, line: readonly [Point, Point],
   return Math.max(0, Math.min(1, ((length * here) / (here - there) - halfPx - from.r - 10) / travel))
 }
 
-/** Packets that wait on one link stand in line, this far apart; beyond the last place they share it. */
+/** Spacing of packets that are queued on one link. Packets beyond the last slot share it. */
 const placePx = 11
 const placesMost = 6
 
-/** Moves a waiting packet to its place in line: the first at the end of the way, the others behind it. */
+/** Moves a held packet to its slot in the queue: the first at the end of the path, the others behind it. */
 export function queueAt(packet: StagePacket, place: number, flight: Flight): void {
   const back = Math.min(place, placesMost) * placePx * (packet.waits === 'far' ? -1 : 1)
   flight.x += Math.cos(flight.angle) * back

@@ -1,16 +1,16 @@
-/** The halftone: dots that grow with ignorance until they close. Pure geometry in CSS pixels. */
+/** A clear area in the fog, which is a halftone whose dots grow until they merge. Lengths are in CSS pixels. */
 export interface Clearing {
   x: number
   y: number
-  /** Radius that is fully clear. */
+  /** Radius of the fully clear area. */
   innerPx: number
-  /** Radius where the dark closes. */
+  /** Radius at which the fog becomes opaque. */
   outerPx: number
-  /** How many times wider than high; absent: round. */
+  /** Ratio of width to height. Defaults to 1. */
   stretch?: number
 }
 
-/** How many dot sizes there are. Few enough that one path a size is drawn. */
+/** The number of dot sizes. Each size is drawn as one path. */
 const fogSteps = 9
 const pitchPx = 11
 const radiusPxMax = 7.2
@@ -21,10 +21,10 @@ const smooth = (from: number, to: number, x: number): number => {
   return t * t * (3 - 2 * t)
 }
 
-/** As `Math.hypot` says, which takes several times as long: this is asked ten thousand times for one picture. */
+/** Several times faster than `Math.hypot`. Called about ten thousand times per image. */
 const distance = (x: number, y: number): number => Math.sqrt(x * x + y * y)
 
-/** Ignorance at a point, 0 known .. 1 unknown: the clearest of all clearings counts. */
+/** Returns the fog's density at a point, from 0 (clear) to 1 (opaque): the minimum over all clearings. */
 export function ignoranceAt(clearings: readonly Clearing[], x: number, y: number): number {
   let least = 1
   for (const clearing of clearings)
@@ -35,14 +35,14 @@ export function ignoranceAt(clearings: readonly Clearing[], x: number, y: number
   return least
 }
 
-/** A peer's freshness in the steps the fog is drawn in, so that it is only baked anew when it looks different. */
+/** Rounds a peer's freshness to the fog's steps, so that the fog is repainted only when it would look different. */
 export function fogStep(freshness: number): number {
   return Math.round(Math.min(1, Math.max(0, freshness)) * fogSteps) / fogSteps
 }
 
 /**
- * Draws the fog into a 2D context. The dots of one size share one fill. Where all are of the largest size no ground is
- * seen between them, so a row of those is one bar: half of a picture is such ground, and dots are what takes the time.
+ * Paints the fog, with one fill per dot size. Dots of the largest size leave no gaps, so a run of them is painted as
+ * one bar. That covers about half of the image and saves much of the time.
  */
 export function paintFog(
   context: CanvasRenderingContext2D,
@@ -57,7 +57,7 @@ export function paintFog(
   const paths = Array.from({ length: fogSteps + 1 }, () => new Path2D())
   context.save()
   context.fillStyle = colour
-  // The rows lie across the context's own axes, so that a bar is a rectangle.
+  // Rotate the context to align with the rows, so that a bar is a rectangle.
   context.translate(width / 2, height / 2)
   context.rotate(tiltRadians)
   for (let row = -reach; row <= reach; row += 1) {

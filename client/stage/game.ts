@@ -6,18 +6,18 @@ import { colourNumber, readPalette } from './palette.ts'
 import { followPointer } from './pointer.ts'
 import type { StageHandle, StageOptions } from './scene.ts'
 
-/** How often a scene is looked at for what does not move by itself. */
+/** How often the scene is polled for changes to its static parts. */
 const pollMs = 100
-/** WebGL is on trial for so long, and has to draw so many frames a second. */
+/** WebGL is benchmarked for this long and must reach `framesPerSecondMin`. */
 const trialMs = 3000
 const framesPerSecondMin = 24
 
-/** A stage drawn with one renderer. */
+/** A stage that uses one Phaser renderer. */
 export type Game = Omit<StageHandle, 'rendererName'>
 
 /**
- * Draws scenes with Phaser. Its loop runs while packets fly and sleeps otherwise: ten looks a second are enough for all
- * that stands still. `onSlow` is called once if the first seconds have too few frames.
+ * Renders scenes with Phaser. The game loop runs while packets move and sleeps otherwise, when polling ten times a
+ * second is enough. Calls `onSlow` once if the frame rate in the first seconds is too low.
  */
 export function startGame(
   host: HTMLElement,
@@ -30,7 +30,7 @@ export function startGame(
   const size = { width: Math.max(1, host.clientWidth), height: Math.max(1, host.clientHeight) }
   const trial = { fromMs: 0, frames: 0 }
   let placed = placeScene(options.scene(), size)
-  /** Null until Phaser has begun, and once it is over. */
+  /** Null before Phaser has started and after `destroy`. */
   let picture: Picture | null = null
 
   const poll = (): void => {
@@ -47,14 +47,14 @@ export function startGame(
     }
   }
 
-  /** Draws all again, though nothing has changed. */
+  /** Redraws everything, even if the scene is unchanged. */
   const drawAnew = (): void => {
     if (!picture) return
     picture.look = ''
     poll()
   }
-  // What was drawn while another tab was in front is lost in some browsers, and nothing may move for a long time.
-  // Phaser itself wakes up first.
+  // Some browsers lose what was drawn in a background tab, and the scene may then stay static for long. Wait a frame,
+  // so that Phaser wakes up first.
   const onShown = (): void => {
     if (!document.hidden) requestAnimationFrame(drawAnew)
   }
@@ -71,8 +71,8 @@ export function startGame(
     },
   )
   const game = new Phaser.Game({
-    // Phaser's own would become a texture of the next stage once this one is gone, and it is opaque: a black box round
-    // a node.
+    // Phaser would reuse its own canvas as a texture of the next stage. That canvas is opaque, so a node would get a
+    // black box.
     canvas: document.createElement('canvas'),
     type: renderer === 'webgl' ? Phaser.WEBGL : Phaser.CANVAS,
     parent: host,
@@ -96,7 +96,7 @@ export function startGame(
     },
   })
   const polling = setInterval(poll, pollMs)
-  // Only a page that is looked at has a frame rate.
+  // The frame rate is meaningful only in a visible tab.
   const judging = setTimeout(() => {
     if (!document.hidden && trial.frames / (trialMs / 1000) < framesPerSecondMin) onSlow()
   }, trialMs + 500)
@@ -109,7 +109,7 @@ export function startGame(
     game.loop.tick()
   })
   resizing.observe(host)
-  // Letters painted before the typeface has come would stay in the wrong one.
+  // Repaint text that was drawn before the font loaded.
   document.fonts.ready.then(
     () => {
       if (!picture) return
@@ -133,7 +133,7 @@ export function startGame(
       clearTimeout(judging)
       resizing.disconnect()
       pointer.stop()
-      // A sleeping loop would never come to the frame in which Phaser takes itself down.
+      // Phaser destroys itself in the next frame, which a sleeping loop would never reach.
       game.destroy(true)
       game.loop.wake()
     },

@@ -1,4 +1,4 @@
-/** Whether WebGL here is drawn by hardware. Software WebGL is ten times slower than Canvas. */
+/** Tests whether WebGL is hardware-accelerated. Software WebGL is ten times slower than Canvas. */
 export function hardwareDraws(): boolean {
   const context = document.createElement('canvas').getContext('webgl')
   if (!context) return false
@@ -8,7 +8,7 @@ export function hardwareDraws(): boolean {
   return isHardware(String(name))
 }
 
-/** Judges the renderer's own name; a browser that hides it gets the benefit of the doubt, and is measured. */
+/** Classifies a WebGL renderer by name. A hidden name counts as hardware, and the benchmark decides. */
 export function isHardware(name: string): boolean {
   return !/swiftshader|llvmpipe|softpipe|software|basic render/i.test(name)
 }

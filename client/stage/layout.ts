@@ -2,22 +2,24 @@ import { cornerOf } from '#shared/sim/model/shown/drawing.ts'
 import type { Corner } from '#shared/sim/model/shown/drawing.ts'
 import type { Spot, StageCut, StageNode, StageScene } from './scene.ts'
 
-/** How far to the side of a student's own node the labels of others keep. */
+/**
+ * Smallest horizontal distance of a peer above or below the student's node, so that its labels do not cover that node.
+ */
 const ASIDE = 140
 /**
- * A student's stage that is lower or narrower has no room for an ellipse with words below each node. `lowPx` stands in
- * `small-round.css` too: from there on a node has one line of words.
+ * A shorter or narrower student stage has no room for an ellipse of labelled nodes. `small-round.css` repeats
+ * `SHORT_STAGE_PX`: below it a node has one label line.
  */
 const lowPx = 400
 const narrowPx = 560
-/** The ring round a node, and its words below: one line, or two. */
+/** Space for a node's timer ring, and for each line of its label. */
 const ringPx = 10
 const linePx = 18
 
 /**
- * Where nodes stand. A student stands in the middle, peers on an ellipse round it in the order given;
- * from above all stand on one ellipse. A function of ids and size alone, so nothing ever jumps.
- * All lengths in CSS pixels.
+ * Computes the node positions, in CSS pixels. In a student's view that node is at the centre, with its peers on an
+ * ellipse in the given order. Otherwise all nodes are on one ellipse. The result depends only on the ids and the size,
+ * so nodes never jump.
  */
 export function layoutNodes(
   scene: Pick<StageScene, 'viewport' | 'bare' | 'framed'> & { nodes: readonly Pick<StageNode, 'id' | 'own'>[] },
@@ -29,7 +31,7 @@ export function layoutNodes(
   const ring = scene.nodes.filter(node => node !== own)
   if (own && scene.framed === true) return roundDrawing(own, ring, width, height)
   const base = Math.max(12, Math.min(width / 7, height / 7))
-  // Labels hang below a node, so the ellipse sits a little high.
+  // Labels hang below nodes, so shift the ellipse up a little.
   const labelPx = scene.bare === true ? 16 : 44
   const center = { x: width / 2, y: height * (own ? 0.5 : scene.bare === true ? 0.53 : 0.47) }
   if (own) spots[own.id] = { ...center, r: Math.min(66, base * 0.82) }
@@ -45,29 +47,27 @@ export function layoutNodes(
         height,
       ),
     }
-  // Two of a kind stand left and right. In a student's ring of six nobody stands right above or below the own node.
-  // From above no node stands right over another: on a low stage its name would cover that one.
+  // Two nodes go left and right. With six peers, none is directly above or below the student's node. In the global view
+  // no node is directly above another, because its label would cover that node on a short stage.
   const isStaggered = !own && scene.bare !== true && ring.length > 4
   const turn = ring.length === 2 || (own && ring.length === 6) ? 0 : isStaggered ? 0.25 : 0.5
   ring.forEach((node, index) => {
     const angle = (Math.PI * 2 * (index + turn)) / ring.length - Math.PI
     const x = Math.cos(angle) * Math.min(reach.x, 340)
     const y = Math.sin(angle) * Math.min(reach.y, 230)
-    // Labels of peers above and below would cover the own node: they keep to the side of it.
+    // Push peers above and below the student's node sideways, so that their labels do not cover it.
     const aside = own && ring.length <= 6 && Math.abs(y) > r ? Math.min(reach.x, ASIDE) : 0
     spots[node.id] = { x: center.x + Math.sign(x) * Math.max(Math.abs(x), aside), y: center.y + y, r }
   })
   return spots
 }
 
-/**
- * Peers on a small stage: above and below the middle on either side, and one farther out on each side that has a third.
- */
+/** Lays out peers on a small stage: above and below the centre on each side, with a third further out if needed. */
 function inRows(ids: readonly string[], r: number, width: number, height: number): Record<string, Spot> {
   const up = height / 2 - r - ringPx * 2 - linePx * (height < lowPx ? 1 : 2)
   const near = width * (ids.length > 4 ? 0.21 : 0.28)
   const far = Math.max(near + r * 2, width / 2 - r * 2.6 - 28)
-  // Clockwise from the left, as on the ellipse: two stand left and right, three leave one corner free.
+  // Clockwise from the left, as on the ellipse. Two peers go left and right, and three leave one corner free.
   const places = [
     [-1, 0],
     [-1, -1],
@@ -86,12 +86,15 @@ function inRows(ids: readonly string[], r: number, width: number, height: number
 }
 
 /**
- * A stage with a drawing that is lower or narrower has smaller nodes, with one line of words. Below `wordless` they
- * have none, or the drawing would shrink until nobody could read it. See `drawing.css`.
+ * Below this height or width, a stage with a drawing uses smaller nodes with one label line. Below `unlabeled` it omits
+ * the labels, to keep the drawing readable. See `drawing.css`.
  */
 const framedPx = { height: 540, width: 680, wordless: 350 }
 
-/** On a stage with a drawing: the size of a peer, the heights of the two rows of nodes, and the room between them. */
+/**
+ * Computes the geometry of a stage with a drawing: the peers' radius, the y of both rows of nodes, and the area between
+ * them.
+ */
 export function frameOf(width: number, height: number) {
   const isSmall = height < framedPx.height || width < framedPx.width
   const r = isSmall ? 17 : 25
@@ -108,7 +111,10 @@ export function frameOf(width: number, height: number) {
   }
 }
 
-/** Two peers stand in the upper corners, the others below, beside the own node: clockwise, as on the ellipse. */
+/**
+ * Places two peers in the upper corners and the others beside the student's node at the bottom, clockwise as on the
+ * ellipse.
+ */
 function roundDrawing(
   own: { id: string },
   peers: readonly { id: string }[],
@@ -124,7 +130,7 @@ function roundDrawing(
   ])
 }
 
-/** The node under a point, or null. Fingers get some slack. */
+/** Returns the node at a point, with some tolerance for touch, or null. */
 export function nodeAt(spots: Record<string, Spot>, x: number, y: number): string | null {
   let best: string | null = null
   let bestDistance = Infinity
@@ -138,10 +144,7 @@ export function nodeAt(spots: Record<string, Spot>, x: number, y: number): strin
   return best
 }
 
-/**
- * Which nodes a drawn line parts. Returns the two sides, or null if all stand on one.
- * The line counts as endless in both directions.
- */
+/** Splits the nodes by an infinite line through two points. Returns null if they are all on one side. */
 export function sidesOfLine(
   spots: Record<string, Spot>,
   from: { x: number; y: number },
@@ -156,8 +159,8 @@ export function sidesOfLine(
 }
 
 /**
- * The line between two groups of nodes, across the whole stage: two points on or beyond its edges.
- * Of all directions it takes the one with the widest gap, so that the tear crosses no node if it can.
+ * Returns a line that separates two groups of nodes, as two points on or beyond the stage's edges. Chooses the
+ * direction with the widest gap, to avoid crossing a node.
  */
 export function cutLine(
   spots: Record<string, Spot>,
@@ -175,7 +178,7 @@ export function cutLine(
     if (Number.isFinite(far - near) && far - near > best.gap) best = { gap: far - near, at: (near + far) / 2, x, y }
   }
   const reach = Math.hypot(width, height)
-  // The point of the line next to the middle of the stage, and from there both ways.
+  // Extend both ways from the point of the line that is nearest the stage's centre.
   const off = best.at - ((width / 2) * best.x + (height / 2) * best.y)
   const point = { x: width / 2 + best.x * off, y: height / 2 + best.y * off }
   return [
@@ -184,26 +187,26 @@ export function cutLine(
   ]
 }
 
-/** The point at a share of what is seen of the way between two nodes. */
+/** Returns the point at a fraction of the visible, edge-to-edge path between two nodes. */
 export function between(from: Spot, to: Spot, share: number): { x: number; y: number } {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
   const part = (from.r + (length - from.r - to.r) * share) / length
   return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
 }
 
-/** Half the length of a tear across a single link: at most so many px, and such a share of the link. */
+/** Limits on half the length of a tear across one link: in px, and as a fraction of the link. */
 const linkTearPx = 30
 const linkTearShare = 0.16
 
-/** A tear as it is drawn: which directions it parts, and its line. */
+/** A drawn partition line and the nodes that it separates. */
 export interface Tear {
   sides: readonly [readonly string[], readonly string[]]
   line: [{ x: number; y: number }, { x: number; y: number }]
 }
 
 /**
- * The tears of a cut. One that parts all nodes runs across the whole stage, if a line can part them so; else each of
- * its links has a short one, since what lies beside it is whole.
+ * Computes a partition's tears. One line crosses the whole stage if the partition covers all nodes and a line can
+ * separate its sides. Otherwise each blocked link gets a short tear.
  */
 export function tearsOf(
   cut: Pick<StageCut, 'sides'>,
@@ -239,15 +242,12 @@ export function tearsOf(
   )
 }
 
-/**
- * Room that a cut's words take, how far from its line they stand, and what stands above them at the stage's upper edge,
- * in px.
- */
+/** A partition label's size, its distance from the line, and the space reserved at the top of the stage. */
 const cutWordsPx = { width: 130, height: 40, off: 32, headRoom: 52 } as const
 
 /**
- * Where a cut's words begin: beside one of its lines, inside the stage, and where they are farthest from any node and
- * its label. Of equal places the upper one.
+ * Returns the top left corner of a partition's label: beside one of its lines, inside the stage, and as far as possible
+ * from nodes and their labels. Ties go to the higher position.
  */
 export function cutLabelAt(
   lines: readonly Tear['line'][],
@@ -262,7 +262,7 @@ export function cutLabelAt(
       for (const side of [1, -1]) {
         const length = Math.hypot(b.x - a.x, b.y - a.y) || 1
         const across = { x: (b.y - a.y) / length, y: (a.x - b.x) / length }
-        // A flat line needs less room beside it than a steep one, since words are wide.
+        // Labels are wide, so a steep line needs a larger offset than a flat one.
         const off = side * (cutWordsPx.off + Math.abs(across.x) * reach.x + Math.abs(across.y) * reach.y)
         const x = a.x + ((b.x - a.x) * step) / 120 + across.x * off
         const y = a.y + ((b.y - a.y) * step) / 120 + across.y * off
@@ -273,7 +273,7 @@ export function cutLabelAt(
           y + reach.y > height - 30
         )
           continue
-        // A node's own words hang below it.
+        // A node's label hangs below it.
         const clear = Math.min(
           ...Object.values(spots).map(
             spot =>

@@ -3,8 +3,8 @@ import { hardwareDraws } from './hardware.ts'
 import type { StageHandle, StageOptions } from './scene.ts'
 
 /**
- * Draws scenes into `host` until destroyed. `auto` takes WebGL only where hardware draws it, and starts anew on Canvas
- * if it turns out to be too slow. Sizes are CSS pixels of the host, which may be resized at any time.
+ * Renders scenes into `container` until destroyed. The renderer `auto` uses WebGL only if it is hardware-accelerated,
+ * and falls back to Canvas if it is too slow. Sizes are in CSS pixels, and the container may be resized at any time.
  */
 export function mountStage(host: HTMLElement, options: StageOptions): StageHandle {
   const { renderer: asked = 'auto' } = options

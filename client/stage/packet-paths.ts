@@ -1,6 +1,6 @@
 import type { StagePacket } from './scene.ts'
 
-/** Outline of a packet's family round 0,0 for size 1: one shape for panels and stage. */
+/** SVG outlines by packet family, centred on the origin with size 1. Shared by the panels and the stage. */
 export const packetPaths: Record<StagePacket['family'], string> = {
   beat: 'M-.22-.44H.22A.44.44 0 0 1 .22.44H-.22A.44.44 0 0 1-.22-.44z',
   ask: 'M0-.72L.72 0L0 .72L-.72 0z',
@@ -9,5 +9,5 @@ export const packetPaths: Record<StagePacket['family'], string> = {
   customer: 'M-.72-.46H.72V-.14A.14.14 0 0 0 .72.14V.46H-.72V.14A.14.14 0 0 0-.72-.14z',
 }
 
-/** A broken claim: two halves of a disc that was cracked, round 0,0, 18 px high. */
+/** The SVG path of the violation icon: a cracked disc, centred on the origin and 18 px high. */
 export const crackPath = 'M-1-9A9 9 0 0 0-4 8L-2 3L-5 0L0-4zM3-8.5A9 9 0 0 1 2 9L4 4L0 1L5-3z'

@@ -1,13 +1,13 @@
 import type { Palette } from './palette.ts'
 import type { Spot, StageAim } from './scene.ts'
 
-/** How far beside the middle of a link the arrow of one direction runs, so that both can be told apart, in px. */
+/** Offset of an arrow from its link's centre line, so that the two directions do not overlap. */
 const besidePx = 5
 const headPx = 9
 
 /**
- * Whom a fault would touch: a broken ring round each node, an arrow for each direction of a link. Of a cut one side has
- * whole rings, so that the two can be told apart.
+ * Previews what a fault would affect: a dashed ring around each node and an arrow for each link direction. For a
+ * partition, one side gets solid rings.
  */
 export function paintAim(
   context: CanvasRenderingContext2D,

@@ -1,13 +1,13 @@
 import type { StageNode } from './scene.ts'
 import type { Palette } from './palette.ts'
 
-/** The picture reaches this many radii from the middle of a node. */
+/** How far a node's image extends from its centre, in radii. */
 export const nodeReach = 2
 
-/** Whether it is drawn as a row of dots: nobody speaks there. */
+/** Tests whether a node gets a dotted outline: it was never heard from, or its student is idle. */
 export const isDotted = ({ state }: Pick<StageNode, 'state'>): boolean => state === 'silent' || state === 'idle'
 
-/** One node, its middle at 0,0. Rings are not part of it: they move. */
+/** Paints a node centred on the origin. Timer rings are animated, so they are drawn separately. */
 export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r: number, palette: Palette): void {
   const colour = node.own
     ? palette['lamp-ink']
@@ -128,7 +128,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
   }
 }
 
-/** Upright text round a point; the offset centres capitals. */
+/** Paints text centred on a point. The vertical offset centres capital letters. */
 export function paintText(
   context: CanvasRenderingContext2D,
   text: string,

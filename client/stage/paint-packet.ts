@@ -3,7 +3,7 @@ import { paintText } from './paint-node.ts'
 import type { StagePacket } from './scene.ts'
 import type { Palette } from './palette.ts'
 
-/** One packet, its middle at 0,0. An answer's tag points along `angle`; the letter stays upright. */
+/** Paints a packet centred on the origin. The shape is rotated by `angle`, and the character stays upright. */
 export function paintPacket(
   context: CanvasRenderingContext2D,
   packet: Pick<StagePacket, 'family' | 'letter' | 'hollow'>,

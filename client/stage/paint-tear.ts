@@ -1,6 +1,6 @@
 import type { Palette } from './palette.ts'
 
-/** A network cut: two torn edges that match, void and hatch between. `progress` parts them. */
+/** Paints a partition as two matching torn edges with a hatched gap, which widens with `progress`. */
 export function paintTear(
   context: CanvasRenderingContext2D,
   from: { x: number; y: number },
@@ -16,7 +16,7 @@ export function paintTear(
   const count = Math.round(length / 17)
   const edge = (offset: number) =>
     Array.from({ length: count + 1 }, (_, index) => {
-      // A fixed irregular zigzag: the same tear at every drawing.
+      // A deterministic irregular zigzag, so that the tear looks the same each time.
       const swing = (index % 2 === 0 ? 1 : -1) * (5 + ((index * 7919) % 13)) + offset
       const at = (index / count) * length
       return { x: from.x + ux * at - uy * swing, y: from.y + uy * at + ux * swing }
@@ -49,7 +49,7 @@ export function paintTear(
   context.strokeStyle = palette.fault
   context.lineWidth = 2.5
   for (const [index, points] of [left, right].entries()) {
-    // One way: the edge that still lets through is dashed.
+    // For a one-way partition, the edge that still lets messages through is dashed.
     context.setLineDash(oneWay && index === 1 ? [8, 7] : [])
     context.beginPath()
     trace(points)

@@ -1,4 +1,4 @@
-/** The colours of the stage, read from the page so that they have one home. */
+/** The CSS custom properties that the stage reads from the page, so that its colours are defined in one place. */
 const names = [
   'ground',
   'stage',
@@ -33,7 +33,7 @@ export function readPalette(element: Element): Palette {
   return Object.fromEntries(names.map(name => [name, style.getPropertyValue(`--${name}`).trim()])) as Palette
 }
 
-/** `#rrggbb` as the number a Graphics object takes. */
+/** Converts `#rrggbb` to the number that Phaser's Graphics expects. */
 export function colourNumber(colour: string): number {
   return Number.parseInt(colour.slice(1), 16)
 }

@@ -2,7 +2,7 @@ import { flightAt } from './flight.ts'
 import { nodeAt, sidesOfLine } from './layout.ts'
 import type { Spot, StageOptions, StagePacket, StageScene } from './scene.ts'
 
-/** A shorter line is a slip of the hand. */
+/** A shorter drag is treated as accidental. */
 const linePxLeast = 30
 
 export interface Point {
@@ -10,10 +10,10 @@ export interface Point {
   y: number
 }
 
-/** A packet flies: whoever presses near it has meant it. */
+/** Generous, because packets are moving targets. */
 const packetReachPx = 26
 
-/** The packet on its way that is nearest to a point; null where none is near. */
+/** Returns the in-flight packet nearest to a point, or null if none is within the hit radius. */
 function packetAt({ packets, nowMs }: StageScene, spots: Record<string, Spot>, { x, y }: Point): StagePacket | null {
   let best: StagePacket | null = null
   let bestPx = packetReachPx
@@ -31,17 +31,15 @@ function packetAt({ packets, nowMs }: StageScene, spots: Record<string, Spot>, {
   return best
 }
 
-/** What a hand does on the stage: it picks a node, or while a cut is drawn, it draws a line between nodes. */
+/** Pointer input on the stage: picking a node or packet, or dragging a line to draw a partition. */
 export interface Pointer {
   isCutDrawing(): boolean
-  /** Whoever thinks better of it in the middle of a line has cut nothing. */
+  /** Turning it off during a drag cancels the partition. */
   setCutDrawing(on: boolean): void
   stop(): void
 }
 
-/**
- * Follows the pointer on `host` until stopped. `showLine` is told of the line as it is drawn, and null once it ends.
- */
+/** Tracks the pointer on `container` until stopped. Calls `showLine` during a drag, and with null when it ends. */
 export function followPointer(
   host: HTMLElement,
   options: StageOptions,
@@ -53,11 +51,11 @@ export function followPointer(
   let aimed = 'null'
   const pointOf = (event: PointerEvent): Point => {
     const box = host.getBoundingClientRect()
-    // The screen of a node that stands still is shown smaller.
+    // The screen of a paused node is scaled down with CSS.
     const scale = box.width / host.offsetWidth
     return { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }
   }
-  /** The two sides that the line from where it began would part, once it is long enough to be meant. */
+  /** Returns the two sides of the dragged line, or null if it is too short or separates nothing. */
   const partedBy = (to: Point): [string[], string[]] | null =>
     from && Math.hypot(to.x - from.x, to.y - from.y) > linePxLeast ? sidesOfLine(spots(), from, to) : null
   const aimAt = (sides: [string[], string[]] | null): void => {

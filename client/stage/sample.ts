@@ -1,6 +1,6 @@
 import type { StageNode, StageScene } from './scene.ts'
 
-/** Two scenes for the style guide: the same moment as C knows it, and from above. */
+/** Two sample scenes for the style guide: the same instant in node C's view and in the global view. */
 const node = (id: string, rest: Partial<StageNode>): StageNode => ({
   id,
   shape: 'circle',
@@ -38,7 +38,7 @@ const aboveNodes = [
   node('E', { state: 'crashed', tab: 'T3', lines: ['Wry Heron', 'back in 3 s'] }),
 ]
 
-/** The student's half: leaving packets fade, arriving ones come only the last fifth. */
+/** The student's view: outgoing packets fade, and incoming ones appear only for the last fifth of their path. */
 export function studentScene(): StageScene {
   const nowMs = performance.now() % loopMs
   return {
@@ -73,7 +73,7 @@ export function studentScene(): StageScene {
   }
 }
 
-/** The same from above: true speed, and a cut. */
+/** The global view: packets at their true speed, and a partition. */
 export function aboveScene(): StageScene {
   const nowMs = performance.now() % loopMs
   return {

@@ -1,6 +1,6 @@
 /**
- * What a stage shows. Live play, the cockpit and the replay all hand over this one type:
- * the picture is a function of a scene and of its own time axis, of nothing else.
+ * A node on the stage. Live play, the instructor view and the replay all describe the stage with these types, and the
+ * image is a pure function of a `StageScene`.
  */
 export interface StageNode {
   id: string
@@ -8,24 +8,24 @@ export interface StageNode {
   shape: 'circle' | 'square'
   own: boolean
   selected: boolean
-  /** Authority: empty follower, a third candidate, full leader. */
+  /** Empty for a follower, one third for a candidate, full for a leader. */
   fill: 'empty' | 'third' | 'full'
   pennant: boolean
-  /** A short mark below the node, such as `T3` for term 3. */
+  /** A short tag below the node, such as `T3` for term 3. */
   tab: string | null
-  /** `silent` means never heard; `idle`, from above, that its student lets things wait. */
+  /** `silent`: never heard from. `idle` (global view only): its student is not responding. */
   state: 'ok' | 'crashed' | 'paused' | 'suspected' | 'silent' | 'idle'
-  /** The one number that matters now, 0..1. */
+  /** The main timer, as a fraction from 0 to 1. */
   ring: { fraction: number } | null
-  /** Other timers that run, 0..1 each, as thin rings inside the node. */
+  /** Other running timers, from 0 to 1, drawn as thin rings inside the node. */
   alarms?: readonly number[]
-  /** How far the fog is open round a peer, 0..1; 1 everywhere from above. */
+  /** How far the fog is cleared around a peer, from 0 to 1. Always 1 in the global view. */
   freshness: number
-  /** Labels the page draws: the first one strong, the rest quiet. */
+  /** Text below the node. The first line is bold. */
   lines: string[]
-  /** It takes its time for everything. */
+  /** Whether a slow-node fault is active. */
   slow?: boolean
-  /** Greyed out: whoever looks could not know it. So it is with packets and cuts. */
+  /** Greyed out, because the viewer could not have known it. Packets and partitions have the same flag. */
   unknown?: boolean
 }
 
@@ -35,21 +35,21 @@ export interface StagePacket {
   to: string
   family: 'beat' | 'ask' | 'answer' | 'order' | 'customer'
   letter: string
-  /** A hollow answer says no. */
+  /** A hollow packet is a rejection. */
   hollow: boolean
-  /** Both on the scene's own time axis. */
+  /** Both times are on the scene's time axis. */
   departMs: number
   arriveMs: number
   /**
-   * `kept`: goes on from there later. A student's packets only `fades` (leave, whatever becomes of them) or `arrives`
-   * (the last fifth of the way).
+   * `kept` means that the packet is held and continues later. A student's view has only `fades` (outgoing, whatever
+   * happens to it) and `arrives` (the last fifth of the path).
    */
   fate: 'delivered' | 'lost' | 'kept' | 'fades' | 'arrives'
-  /** It stands still at this end of its way all the time, since something keeps it back. */
+  /** The end of the path at which the packet is held for its whole duration. */
   waits?: 'near' | 'far'
-  /** The part of its way that it goes, as shares; absent: all of it. */
+  /** The part of the path that the packet travels, as fractions. Defaults to all of it. */
   part?: readonly [from: number, to: number]
-  /** Share of the way at which a lost one ends, where that is known. */
+  /** The fraction of the path at which a lost packet ends, if known. */
   endShare?: number
   unknown?: boolean
 }
@@ -60,16 +60,16 @@ export interface StageCut {
   oneWay: boolean
   label: string
   sublabel: string
-  /** 0 closed .. 1 open. */
+  /** Progress of the opening animation, from 0 to 1. */
   progress: number
   unknown?: boolean
 }
 
-/** What would be touched if something that is only thought of were done. */
+/** The nodes and links that a fault would affect if it were injected. */
 export interface StageAim {
   nodes: readonly string[]
   links: readonly (readonly [from: string, to: string])[]
-  /** Of a cut: the nodes on either side. */
+  /** For a partition, the nodes on each side. */
   sides?: readonly [readonly string[], readonly string[]]
 }
 
@@ -80,31 +80,32 @@ export interface StageScene {
   packets: StagePacket[]
   cuts: StageCut[]
   aim?: StageAim | null
-  /** The own node has crashed: no light at all. */
+  /** Whether the student's node has crashed, which turns the stage dark. */
   dark?: boolean
   frozen?: boolean
-  /** Too small for words below the nodes: none are drawn, and the nodes have their room. */
+  /** Omits the node labels on a small stage, to leave room for the nodes. */
   bare?: boolean
-  /** A mission's drawing lies in the middle of a student's stage, and the nodes stand round it. */
+  /** Whether a mission's drawing is in the middle of the student's stage, with the nodes around it. */
   framed?: boolean
 }
 
 export interface StageOptions {
-  /** Asked for at every frame that may differ; keep it cheap. */
+  /** Returns the current scene. Called up to once per frame, so it must be cheap. */
   scene(): StageScene
   onPick?(id: string): void
-  /** A packet was picked on its way, by its key. */
+  /** Called with the key of an in-flight packet that is picked. */
   onCatch?(key: string): void
   onDrawCut?(sides: [string[], string[]]): void
   /**
-   * While a cut is drawn: which nodes it would part if the line were let go now; null for none, and when it is over.
+   * Called during a drag with the sides that the line would separate. Null if it separates none, and when the drag
+   * ends.
    */
   onAimCut?(sides: [string[], string[]] | null): void
   renderer?: 'auto' | 'webgl' | 'canvas'
   theme: 'dark' | 'light'
 }
 
-/** Where a node stands, in CSS pixels of the host. */
+/** A node's centre and radius, in CSS pixels of the container. */
 export interface Spot {
   x: number
   y: number

@@ -1,7 +1,7 @@
 import { texts as spanish } from './es/boot.ts'
 import { language } from './language.ts'
 
-/** What a page says when it cannot run, or fails. Both languages come with every page: nothing else may load. */
+/** Error text for pages that cannot start or that fail. Both languages are bundled, because further loads may fail. */
 export const english = {
   lacks: (names: string): string => `This browser lacks what Netsplit needs: ${names}.`,
   take: (chrome: number, firefox: number, safari: number): string =>

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What stands before links to concept cards, on pages that load nothing else of them. */
+/** Text for links to concept cards, on pages that do not load the cards. */
 export const english = {
   glossary: 'Glossary',
   cards: (count: number): string => (count === 1 ? 'Concept card:' : 'Concept cards:'),

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What stands around the concept cards: the lecturer's notes, their page, the reading list, the glossary. */
+/** Text around the concept cards: instructor notes, the cards page, the reading list and the glossary. */
 export const english = {
   pageTitle: 'Netsplit: concept cards',
   title: 'Concept cards',

@@ -3,7 +3,7 @@ import { targetWords } from '#shared/describe/plans.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words of the cockpit while a round runs: chaos, stage, figures, the judge, and a look through a node's eyes. */
+/** Text of the instructor view during a round: faults, the stage, metrics, invariants and the view of a single node. */
 export const english = {
   none: 'none yet',
   close: 'Close',
@@ -53,7 +53,7 @@ export const english = {
     do: (side: string): string => `Cut ${side} off`,
     needs: 'Choose at least one node, and not all.',
   },
-  /** One message that the instructor has caught on the stage. */
+  /** A message that the instructor has intercepted on the stage. */
   caught: {
     label: 'A message in your hand',
     inHand: (message: string, from: string, to: string, seconds: number): string =>
@@ -78,7 +78,7 @@ export const english = {
       `Peers as ${node} believes them to be. Its clock, not the true one. Escape returns.`,
     waiting: (node: string): string => `Asking what ${node} knows.`,
   },
-  /** Which cluster needs the instructor. A reason has five words at most. */
+  /** Which cluster needs the instructor. Each reason has at most five words. */
   attention: {
     label: 'Who needs you',
     nobody: 'Nobody needs you.',
@@ -90,7 +90,7 @@ export const english = {
     awaits: (cluster: string): string => `${cluster}: the plan waits`,
     heldUp: (students: string): string => `Idle: ${students}.`,
     until: (milestone: string): string => `Until ${milestone} is reached.`,
-    /** By the milestones of start positions: who has to do what. */
+    /** What has to happen next, by start position milestone. */
     milestones: {
       'new-term-on-majority': 'Until E is elected, and two more take its entry.',
       'own-term-on-majority': 'Until two more take entry 3 from A.',
@@ -116,7 +116,7 @@ export const english = {
       ].join(', '),
     leadersAdvice: (nodes: string): string => `${nodes}. Ask: how could they know?`,
   },
-  /** What all nodes hold, side by side; the legend by mission. */
+  /** The table of each node's data. Legends are by mission id. */
   held: {
     label: 'What each node holds',
     legends: {
@@ -136,7 +136,7 @@ export const english = {
     faults: (count: number): string => `${count} ${count === 1 ? 'fault' : 'faults'}`,
     idle: (count: number): string => `${count} idle`,
   },
-  /** A short name for each fault; one without is called by its title. */
+  /** Short fault names. A fault without one uses its title. */
   faultNames: {
     partition: 'Cut',
     'one-way': 'One way',
@@ -164,7 +164,7 @@ export const english = {
   targets: targetWords,
   faults: {
     label: 'Chaos',
-    /** In a few words of a fault: all nodes, and the way of its messages. */
+    /** Parts of a fault's summary: its nodes and the direction of its messages. */
     whole: 'all',
     to: 'to',
     eachToEach: 'each to each',
@@ -200,7 +200,7 @@ export const english = {
     touchesWords: (parts: string): string => `Touches ${parts}.`,
     students: (count: number, of: number): string => `${count} of ${of} students feel it.`,
   },
-  /** What a fault has done so far, and does now. */
+  /** A fault's effects so far and its current state. */
   done: {
     lost: (lost: number): string => `${lost} lost`,
     keptBack: (keeps: number): string => `${keeps} kept back`,
@@ -217,7 +217,7 @@ export const english = {
     open: 'open now',
     bentBy: (node: string, offset: string): string => `${node} bent by ${offset}`,
   },
-  /** What a node's menu says of each group of faults. */
+  /** Headings of the fault groups in a node's menu. */
   nodeMenu: {
     label: (node: string): string => `What happens to ${node}`,
     of: (node: string, cluster: string): string => `${node} of ${cluster}`,
@@ -276,7 +276,7 @@ export const english = {
       `Errors of the last five minutes: ${of.timeout} ran out, ${of.unreachable} found nobody there, ${of.refused} were told that it failed, ${of.wrong} were answered wrong.`,
     perNode: (title: string, values: string): string => `${title}: ${values}.`,
   },
-  /** What the round says on a question of the debrief. */
+  /** Evidence from the round for a debrief question. */
   evidence: {
     value: (value: string, cluster: string): string => `${value} in ${cluster}`,
     more: (count: number): string => `${count} more`,

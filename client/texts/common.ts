@@ -3,7 +3,7 @@ import type { Words } from './language.ts'
 
 const timesText = (times: number): string => (times === 1 ? 'once' : times === 2 ? 'twice' : `${times} times`)
 
-/** Words of what several pages share: the components, and the line to the server. */
+/** Text that several pages share: components and the connection to the server. */
 export const english = {
   onDisk: 'on disk',
   inMemory: 'in memory',
@@ -26,9 +26,9 @@ export const english = {
       'The server has no memory for this round now. Nothing is lost: it is back when there is room, and has its replay once it is ended.',
     unreadable: 'This version of Netsplit cannot work out the results of this round. Its replay is kept.',
   },
-  /** Help levels, by what is left to the student's hand. */
+  /** Help levels, named by what the student still does. */
   levels: { L0: 'L0 Manual', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
-  /** What became of a guarantee. */
+  /** The status of an invariant. */
   lamp: {
     kept: (times: number): string => `kept ${timesText(times)}`,
     broken: (times: number): string => `broken ${timesText(times)}`,
@@ -59,7 +59,7 @@ export const english = {
   },
   close: 'Close',
   copyLink: { copy: 'Copy', copied: 'Copied.', select: 'Marked. Press Ctrl and C.' },
-  /** Above the classes whose keys this browser holds. */
+  /** Text for the list of classes whose keys this browser has saved. */
   keyNotKept:
     'This browser keeps nothing: are cookies blocked? The key of your class stays in the address bar. Bookmark that page, and do not project it. Reports will have no names.',
   heldHere: 'Opened in this browser',
@@ -86,7 +86,7 @@ export const english = {
     states: { silent: 'never heard', idle: 'idle', suspected: 'suspected', crashed: 'crashed', paused: 'paused' },
     cutWords: (one: string, other: string, oneWay: boolean): string => `Cut: ${one} ${oneWay ? 'to' : 'from'} ${other}`,
   },
-  /** Why a page cannot come back by itself, and what a line that does not answer means. */
+  /** Why a page cannot reconnect, and connection errors. */
   link: {
     noClass: 'This code has no class. Check the wall.',
     replaced: 'This seat was opened in another tab, and is played there now.',
@@ -107,7 +107,7 @@ export const english = {
     inItsPlace: (status: number): string =>
       `A proxy or a filter answers in place of the server (${status}). Log in to the network, or ask whoever runs it.`,
   },
-  /** Pages arrive, and the game does not. */
+  /** Shown when pages load but the WebSocket is blocked. */
   blocked: {
     title: 'This network blocks the game.',
     why: 'Pages arrive from the server, but the WebSocket connection that the game needs does not open. A proxy or a filter stops it. If this laptop uses a VPN, switch it off first.',

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What the map of the course says, in the cockpit and in practice. */
+/** Text of the course map, in the instructor view and in solo practice. */
 export const english = {
   title: 'Map of the course',
   parts: {

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words with which an instructor runs a lesson: its runbook, questions, students and links. */
+/** Text of the instructor's lesson controls: runbook, questions, students and links. */
 export const english = {
   close: 'Close',
   runbook: 'Runbook',
@@ -10,7 +10,7 @@ export const english = {
   waiting: 'the next one waits',
   nothingMore: 'nothing more',
   next: (say: string): string => `Next: ${say}`,
-  /** Of what the runbook asks for: a plan will do it, does it, or it was done. */
+  /** The state of a runbook step that the fault plan performs. */
   already: {
     itself: 'The plan does this.',
     comes: (clock: string): string => `The plan does this at ${clock}.`,
@@ -42,7 +42,7 @@ export const english = {
     show: 'Show the class',
     goOn: 'Go on with the round',
     keepStill: 'Take it off, stay still',
-    /** Outside of a round. */
+    /** Variants for questions outside a round. */
     this: 'Ask on all screens',
     wordsAfter: 'The question goes to all screens and to the wall.',
     sendAfter: 'Ask the class',

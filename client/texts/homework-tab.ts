@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** The tab in which an instructor sets homework, sees what came of it, and puts codes in. */
+/** Text of the tab in which an instructor sets homework, sees the results and imports offline codes. */
 export const english = {
   list: 'Homework of this class',
   handedOf: (handed: number, all: number) => `${handed} of ${all} handed in`,

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** The page on which a student solves homework, and the list of it on their play page. */
+/** Text of the student's homework page, and of the homework list on the play page. */
 export const english = {
   pageTitle: 'Homework, Netsplit',
   title: 'Homework',

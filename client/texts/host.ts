@@ -2,7 +2,7 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words of the instructor's pages that no registry holds. */
+/** Text of the instructor's pages, apart from what the mission and fault registries provide. */
 export const english = {
   pageTitle: 'Cockpit, Netsplit',
   levels: {
@@ -174,7 +174,7 @@ export const english = {
     halt: 'Halt',
     faultsOf: (cluster: string): string => `Faults of ${cluster}`,
     broke: (claim: string, clock: string): string => `${claim} broke at ${clock}`,
-    /** What a planned step waits for. */
+    /** The conditions that a planned step can wait for. */
     waits: {
       leader: (seconds: string): string =>
         seconds === '0' ? 'when somebody leads' : `when somebody has led for ${seconds} s`,

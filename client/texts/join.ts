@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What the join page says. It is the first that a student waits for, so it carries no other page's words. */
+/** Text of the join page. It loads first, so it includes no text of other pages. */
 export const english = {
   joinPageTitle: 'Netsplit: join a class',
   joinTitle: 'You are one machine of five.',

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What the lab says. */
+/** Text of the timeout lab. */
 export const english = {
   pageTitle: 'The lab, Netsplit',
   title: 'Lab: heartbeats and timeouts',

@@ -1,6 +1,6 @@
 /**
- * Which language the page speaks: what its address asks for (`?lang=es`), what was chosen before, or what the browser
- * prefers.
+ * Selects the page's language: from the URL (`?lang=es`), the saved choice, or the browser's preferences, in that
+ * order.
  */
 
 export const LANGUAGES = { en: 'English', es: 'Español' } as const
@@ -10,7 +10,7 @@ const storageKey = 'netsplit-language'
 const isLanguage = (text: string | null | undefined): text is Language =>
   Object.keys(LANGUAGES).some(known => known === text)
 
-/** The first of the wishes that we speak, without their regions; English if there is none. */
+/** Returns the first supported language among the preferences, ignoring regions. Defaults to English. */
 export function languageOf(wishes: readonly (string | null | undefined)[]): Language {
   return wishes.map(wish => wish?.toLowerCase().split('-')[0]).find(isLanguage) ?? 'en'
 }
@@ -23,7 +23,7 @@ function wishes(): (string | null | undefined)[] {
     if (isLanguage(asked)) localStorage.setItem(storageKey, asked)
     kept = localStorage.getItem(storageKey)
   } catch {
-    /* a browser that keeps nothing is asked each time */
+    /* Without storage, use the URL and the browser's preferences. */
   }
   return [asked, kept, ...navigator.languages]
 }
@@ -31,17 +31,17 @@ function wishes(): (string | null | undefined)[] {
 export const language: Language = languageOf(wishes())
 if (typeof document !== 'undefined') document.documentElement.lang = language
 
-/** Speaks another language from now on: the page is loaded again. */
+/** Saves a language and reloads the page in it. */
 export function chooseLanguage(next: Language): void {
   try {
     localStorage.setItem(storageKey, next)
   } catch {
-    /* the address says it */
+    /* The URL carries the choice too. */
   }
   const url = new URL(location.href)
   url.searchParams.set('lang', next)
   location.replace(url)
-  // Where only the fragment is left of the address, a replacement need not load anything.
+  // Replacing a URL that has a fragment with itself does not reload the page.
   if (url.href === location.href) location.reload()
 }
 

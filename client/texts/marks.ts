@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** The page on which an instructor marks what was handed in. */
+/** Text of the page on which an instructor grades submissions. */
 export const english = {
   pageTitle: 'Marks, Netsplit',
   title: 'Marks',

@@ -2,7 +2,7 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What the student's page says. A mission's own words come from the mission. */
+/** Text of the student's page. Missions provide their own text. */
 const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
 
 export const english = {
@@ -21,7 +21,7 @@ export const english = {
     again: 'Try again',
   },
 
-  // Everywhere in play
+  // All phases
   pageTitle: (node: string | null) => (node === null ? 'Netsplit: play' : `${node}, Netsplit`),
   classCode: 'class',
   here: (count: number) => `${count} here`,
@@ -185,7 +185,7 @@ export const english = {
   youWereSure: { 50: 'You had guessed.', 75: 'You were fairly sure.', 95: 'You were certain.' },
   onDisk: 'on disk, and is kept',
   inMemory: 'in memory, and is gone',
-  // Freeze and ask, and what the instructor says
+  // Questions and messages from the instructor
   questionTitle: 'Your instructor asks',
   questionAgain: 'Talk to your neighbour. Then vote again.',
   questionOver: 'The vote has ended.',
@@ -198,7 +198,7 @@ export const english = {
   answerGiven: 'The world stands still until your instructor goes on.',
   instructorSays: 'Your instructor',
   putAway: 'Put away',
-  // A student who let things wait, or whose instructor gave the node to a bot
+  // A bot plays for an idle student, or by the instructor's choice
   standIn: {
     title: 'Your node plays by its rules.',
     how: 'Your cluster loses your share. Press any number to play it yourself.',
@@ -233,7 +233,7 @@ export const english = {
   slowestNote: 'The slowest answer took this long.',
   none: 'none yet',
   noneAtAll: 'none',
-  // L3: numbers and figures
+  // L3: parameters and metrics
   setNow: (minutes: number) => `Set your numbers. The figures show the last ${minutes} game minutes.`,
   nothingToSet: 'This mission has no number to set. Watch the figures.',
   pickPeer: 'Click a peer to set a number for it alone.',

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words of `/preflight`, which says whether the game works on a laptop, and whom to ask for what if not. */
+/** Text of `/preflight`, which tests whether the game works on a laptop and advises what to do if not. */
 export const english = {
   pageTitle: 'Test this laptop, Netsplit',
   title: 'Does the game work here?',

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What is kept of a class and for how long: the page that says so, and how an instructor deletes it. */
+/** Text of the privacy page, and of the controls for a class's retention and deletion. */
 export const english = {
   pageTitle: 'What Netsplit keeps',
   lead: 'You need no account and no e-mail address. Nothing counts your visits, and no other company is told of them: all that a page loads comes from this server.',

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words of the replay page. What a fact says is in `shared/describe/facts.ts`. */
+/** Text of the replay page. Descriptions of facts are in `shared/describe/facts.ts`. */
 
 const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+(?!\d))/g, ',')
 
@@ -274,7 +274,7 @@ export const english = {
     broken: 'This recording cannot be replayed.',
     again: 'Try again',
   },
-  /** Words of the line about the recording, for who points at them. */
+  /** The tooltip that explains the digest. */
   digest: {
     word: 'digest',
     means:
@@ -289,7 +289,7 @@ export const english = {
     `This replay differs from the recording at fact ${grouped(fact)} or soon after. Do not trust what follows.`,
   full: 'This replay is full: more happened than it can hold. The end of the round is in the recording, and is not shown.',
   damaged: (damage: string): string => `The recording is damaged. What precedes the damage is shown. ${damage}`,
-  /** Versions, for the sentences that compare two. */
+  /** Formats versions for the sentences that compare two of them. */
   madeWith: (simulation: number, mission: number): string => `simulation ${simulation}, mission ${mission}`,
   otherVersion: (made: string, here: string): string =>
     `This round was recorded by another version of Netsplit (${made}; this page has ${here}). Played again, it need not give the same facts.`,
@@ -323,7 +323,7 @@ export const english = {
   prevention: 'A rule that would have prevented it',
   nothingHeard: 'never heard',
   notRecorded: (digest: string): string => `digest ${digest}, not the recorded one`,
-  /** What a band of the scrubber says of a fault; one without a word of its own gets its title. */
+  /** Short fault names for the timeline's bands. A fault without one uses its title. */
   bands: {
     partition: 'cut',
     'one-way': 'one way',

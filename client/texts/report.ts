@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words of the report page. What its figures are called is in `shared/report/words.ts`. */
+/** Text of the report page. The labels of its metrics are in `shared/report`. */
 export const english = {
   pageTitle: 'Report, Netsplit',
   title: 'Report',

@@ -2,7 +2,7 @@ import { and } from '#shared/i18n/format.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What is said when the fog lifts: on a laptop, and on the wall. */
+/** Text of the debrief, on student pages and in the projector view. */
 export const english = {
   lifting: 'The fog lifts.',
   headline: {

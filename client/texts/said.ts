@@ -2,7 +2,7 @@ import { inWordsOf } from './translate.ts'
 import { language } from './language.ts'
 
 /**
- * What the server said, in the words of the page's language. It speaks English to everybody; what an instructor wrote
- * stays as it was written.
+ * Translates a sentence from the server, which always uses English, to the page's language. Unknown text, such as what
+ * an instructor wrote, is returned unchanged.
  */
 export const inOwnWords = inWordsOf(language === 'en' ? {} : (await import('./es/said.ts')).sentences)

@@ -4,7 +4,7 @@ import type { ScriptId } from '#shared/lesson/sessions/ready.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words with which an instructor chooses, follows and changes a session plan. */
+/** Text for choosing, running and editing a session plan. */
 export const english = {
   label: 'Session',
   titles: {
@@ -54,7 +54,7 @@ export const english = {
     'leader-paused': 'The leader paused after one minute',
     none: 'No faults',
   } satisfies { [Faults in SessionFaults]: string },
-  /** Of each step: what students do, and what to say. */
+  /** For each step: what the students do, and what the instructor says. */
   scripts: {
     join: ['Join, and type a name.', 'You will be one node. You know only what reaches you.'],
     'first-concepts': ['Answer on their screens.', 'Vote alone first. We talk afterwards.'],

@@ -1,6 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
+/** Text of the worksheet pages. */
 export const english = {
   seeIt: 'see it',
   seeItAt: (time: string) => `see it: the replay at ${time}, in a new tab`,

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What a class is shown between rounds, beside the concept cards. */
+/** Text of the slides between rounds, apart from the concept cards. */
 export const english = {
   join: (host: string): string => `Join at ${host} with`,
   blank: 'The wall is blank.',
@@ -29,7 +29,7 @@ export const english = {
     title: 'Which word is not clear yet?',
     more: 'All terms are on your screen.',
     open: 'Look up a term',
-    /** As the glossary spells them. */
+    /** Spelled as in the glossary. */
     key: ['quorum', 'lease', 'replication', 'shard', 'partial failure', 'eventual consistency'],
   },
   home: {

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What practising alone says: the page `/solo`, and the first minute and a half of hand work. */
+/** Text of solo practice (`/solo`) and of the tutorial. */
 export const english = {
   pageTitle: 'Netsplit: practise alone',
   title: 'Practise alone',
@@ -64,8 +64,7 @@ export const english = {
   tooLarge: 'This browser keeps no recording of this size. Save it, and open the file on the replay page.',
   noNetwork:
     'Your network is gone, and the replay page comes over it. Save the recording, and open the file on the replay page later.',
-  // Decisions
-  // The practice
+  // The tutorial
   tutorial: {
     stepOf: (n: number, all: number) => `${n} of ${all}`,
     skip: 'Leave',

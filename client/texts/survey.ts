@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words around the questions before and after a course. The questions stand in `shared/lesson/survey/words`. */
+/** Text around the pre- and post-course survey. The questions are in `shared/lesson/survey`. */
 export const english = {
   close: 'Close',
   times: { before: 'Before the course', after: 'After the course' },

@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words for saving tables as files, on whichever page. */
+/** Text of the dialog that saves tables as CSV files. */
 export const english = {
   title: 'Tables for a spreadsheet',
   close: 'Close',

@@ -2,7 +2,7 @@ import { termWords } from '#shared/lesson/term/words.ts'
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** The tab with the table of the term. */
+/** Text of the tab with the term's results table. */
 export const english = {
   words: termWords,
   title: 'Table of the term',

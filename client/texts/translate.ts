@@ -1,7 +1,7 @@
-/** What the server says in English, by that sentence, with `{0}`, `{1}` for what was put in. */
+/** Translations keyed by the server's English sentence. `{0}` and `{1}` are placeholders. */
 export type Sayings = { readonly [said: string]: string }
 
-/** A sentence with its numbers and names taken out, as `{0}`. */
+/** Converts a template to a regular expression that captures the values of its placeholders. */
 function pattern(known: string): RegExp {
   return new RegExp(
     `^${known
@@ -12,7 +12,10 @@ function pattern(known: string): RegExp {
   )
 }
 
-/** Says the server's sentences by a catalogue; of two that fit, the first. One that it does not know stays as it is. */
+/**
+ * Returns a function that translates the server's sentences. An exact match wins, then the first matching template.
+ * Unknown text is returned unchanged.
+ */
 export function inWordsOf(sentences: Sayings): (said: string) => string {
   const patterns = Object.entries(sentences)
     .filter(([known]) => known.includes('{'))

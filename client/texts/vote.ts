@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** Words of a vote's result, on all screens, and those with which an instructor leads through it. */
+/** Text of a vote's result on all screens, and of the instructor's controls for the vote. */
 export const english = {
   result: 'What the class thinks',
   first: 'First vote',

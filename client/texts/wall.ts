@@ -1,7 +1,7 @@
 import { language } from './language.ts'
 import type { Words } from './language.ts'
 
-/** What the wall says. No name of a student may stand here. */
+/** Text of the projector view. It must never include a student's name. */
 export const english = {
   pageTitle: 'The wall, Netsplit',
   open: (host: string): [string, string, string] => ['Open', host, 'and type'],

@@ -6,15 +6,18 @@ import type { ForkPlan } from '#shared/fork/change.ts'
 import { missions } from '#shared/missions/registry.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 
-/** Plays futures beside the page: it is given a round once, and then asked for some futures of a fork at a time. */
+/** A worker that simulates the futures of forks. It receives a round once, then requests for batches of futures. */
 
 export type ToWorker =
   | { kind: 'round'; round: PlayedRound }
   | { kind: 'run'; id: number; plan: ForkPlan; futures: readonly number[] }
-/** `broken`: the claims that each of those futures breaks, in their order; `error`: why it could not be played. */
+/**
+ * `violated` lists, for each requested future in order, the invariants that it violates. `error` says why the batch
+ * failed.
+ */
 export type FromWorker = { id: number; broken: string[][]; error: null } | { id: number; broken: null; error: string }
 
-/** Forks in readiness: a fork is asked for a few futures at a time, and a few forks in turn. */
+/** Requests for a few forks arrive interleaved and in small batches, so their runners are cached. */
 const READY_MAX = 8
 
 let round: { round: PlayedRound; mission: Promise<Scenario> } | null = null

@@ -1,19 +1,19 @@
 import '../boot/polyfills.ts'
 import type { Par } from '#shared/report/par.ts'
 
-/** Reckons par beside the page, which takes a second or so a cluster: it is given recordings as text. */
+/** A worker that computes par from a recording's text, which takes about a second per cluster. */
 
 export interface ParAsked {
   id: string
   text: string
 }
-/** `par` null: it cannot be known. */
+/** `par` is null if it cannot be computed. */
 export interface ParTold {
   id: string
   par: Par | null
 }
 
-// Missions are waited for when their module loads: what is asked before this listener is there would be lost.
+// Import lazily: the missions load with top-level await, and messages that arrive before this listener exists are lost.
 addEventListener('message', ({ data: { id, text } }: MessageEvent<ParAsked>) => {
   void import('#shared/report/par.ts')
     .then(({ parOfText }) => parOfText(text))

@@ -3,9 +3,9 @@ import { config } from 'zod'
 import type { RoundFigures } from '#shared/lesson/term/figures.ts'
 import type { Range } from '#shared/report/par.ts'
 
-/** Works out one recording after the other for the table of the term, beside the page: it is given them as text. */
+/** A worker that analyses recordings, given as text, for the term's results table. */
 
-// Our Content-Security-Policy forbids compiling checks from text.
+// The Content-Security-Policy forbids the code generation that Zod uses by default.
 config({ jitless: true })
 
 export interface TermAsked {
@@ -14,14 +14,15 @@ export interface TermAsked {
   keptFacts?: string
 }
 
-/** What was not asked for, or cannot be known, is null. */
+/** A field is null if it was not requested or cannot be computed. */
 export interface TermTold {
   figures: RoundFigures | null
   par: Range | null
 }
 
 async function answer({ want, text, keptFacts }: TermAsked): Promise<TermTold> {
-  // Missions are waited for when their module loads: what is asked before the listener is there would be lost.
+  // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
+  // lost.
   const { clusterPar, figuresOf } = await import('#shared/lesson/term/figures.ts')
   return want === 'par' ? { figures: null, par: clusterPar(text) } : { figures: figuresOf(text, keptFacts), par: null }
 }

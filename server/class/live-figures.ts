@@ -76,7 +76,7 @@ export class LiveFigures {
     this.#told.clear()
   }
 
-  /** Like `tellNow`, but throttled while the round is running. Once it stops, the latest values are sent at once. */
+  /** Like `sendToAll`, but throttled while the round is running. Once it stops, the latest values are sent at once. */
   tellAll(wallMs: number): void {
     const { round } = this.#context
     if (round === null || (round.running && wallMs - this.#toldMs < TELL_WALL_MS)) return
@@ -108,7 +108,7 @@ export class LiveFigures {
     return phase === 'debrief' || (phase === 'round' && areOpen)
   }
 
-  /** Sends one student their metrics. `known` caches the computed metrics by cluster. */
+  /** Sends one student their metrics. `cache` holds the computed metrics by cluster. */
   #tell(id: string, known: Map<number, FiguresTold>): void {
     const { record, connections } = this.#context
     const at = seatOf(record, id)

@@ -54,7 +54,7 @@ const TIME_TOLD_EVERY_MS = 10_000
 
 /**
  * Writes the public state of a class into the room's Colyseus schema. Only changed fields are assigned, so only those
- * are sent. `isRead` forces the elapsed time to be updated, for a page that has just joined.
+ * are sent. `forceTime` updates the elapsed time regardless, for a page that has just joined.
  */
 export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
   const { record, round, here } = context

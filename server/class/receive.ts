@@ -18,7 +18,7 @@ interface Receiving extends Commandable {
 
 const UNCHECKED = 'a forbidden message was let through'
 
-/** Handles a message from a page and replies to it. The caller must already have rejected `forbidden` messages. */
+/** Handles a message from a page and replies to it. The caller must already have called `checkPermission`. */
 export async function receive(session: Receiving, who: Who, page: Page, message: FromPage): Promise<void> {
   switch (message.type) {
     case 'ping':

@@ -49,8 +49,8 @@ export class RecordStore {
   }
 
   /**
-   * Queues a change. If the record changes, `also` runs after it is persisted and before the next change. An error in
-   * `also` rejects the returned promise.
+   * Queues a change. If the record changes, `afterPersist` runs before the next change. An error in `afterPersist`
+   * rejects the returned promise.
    */
   change(
     reckon: (record: ClassRecord) => Change,

@@ -46,7 +46,7 @@ function complaint(message: string): string {
     : `--${option} needs a value; one that begins with a dash is written --${option}=-1, with an equals sign.`
 }
 
-/** Parses an option's value as an integer from `least` to `most`, inclusive. Throws `UsageError` otherwise. */
+/** Parses an option's value as an integer from `min` to `max`, inclusive. Throws `UsageError` otherwise. */
 export function whole(option: string, text: string, least: number, most: number): number {
   const value = /^[0-9]+$/.test(text) ? Number(text) : NaN
   if (Number.isSafeInteger(value) && value >= least && value <= most) return value

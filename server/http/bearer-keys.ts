@@ -50,9 +50,9 @@ export function keysShown(headers: IncomingHttpHeaders): readonly ShownKey[] | n
 }
 
 /**
- * Returns the most privileged identity that any of the keys proves in an open or closed class. `wrong` counts the keys
- * that match no user. Keys prefixed with another class's code are skipped, so that a user with several classes does not
- * appear to be guessing.
+ * Returns the most privileged identity that any of the keys proves in an open or closed class. `wrongKeys` counts the
+ * keys that match no user. Keys prefixed with another class's code are skipped, so that a user with several classes
+ * does not appear to be guessing.
  */
 export function whoShows(row: ClassRow, keys: readonly ShownKey[]): { asker: Asker; wrong: number } {
   const record = recordOf(row)

@@ -14,7 +14,10 @@ import { readCode } from '#shared/classroom/class-code.ts'
 export function roundRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store } = ports
 
-  /** Registers a route that responds with `told` of the finished rounds' recordings if `may` accepts the requester. */
+  /**
+   * Registers a route that responds with `buildResponse` of the finished rounds' recordings if `isAllowed` accepts the
+   * requester.
+   */
   const tell = (
     what: 'recordings' | 'seatings',
     may: (asker: Asker) => boolean,

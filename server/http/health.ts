@@ -80,7 +80,7 @@ export function operationRoutes(
   })
 }
 
-/** Wraps `ask` so that concurrent calls share one result, which is then cached for `ANSWER_KEPT_MS`. */
+/** Wraps `load` so that concurrent calls share one result, which is then cached for `CACHE_MS`. */
 function askedSeldom<T>(ask: () => Promise<T>): () => Promise<T> {
   let asked: Promise<T> | null = null
   return () =>

@@ -17,7 +17,7 @@ export class WindowCounter {
   readonly #reached: (address: string) => void
   readonly #counts = new Map<string, Count>()
 
-  /** `reached` is called once per window, when an address reaches the limit. */
+  /** `onLimitReached` is called once per window, when an address reaches the limit. */
   constructor(max = FAILURES_MAX, windowMs = FAILURES_WINDOW_MS, reached: (address: string) => void = () => {}) {
     this.#max = max
     this.#windowMs = windowMs
@@ -46,7 +46,7 @@ export class WindowCounter {
   }
 }
 
-/** A token bucket with a capacity of `most` tokens, refilled at `perSecond`. It starts full. */
+/** A token bucket that holds `capacity` tokens and is refilled at `perSecond`. It starts full. */
 export class TokenBucket {
   readonly #most: number
   readonly #perSecond: number

@@ -128,7 +128,7 @@ export class Classes {
     }
   }
 
-  /** Forgets the dormant classes that are not in `owned`: they were closed or claimed by another server. */
+  /** Forgets the dormant classes that are not in `owned`: they were closed or acquired by another server. */
   keepDormant(owned: ReadonlyMap<string, unknown>): void {
     for (const classId of this.#dormant) if (!owned.has(classId)) this.#dormant.delete(classId)
   }
@@ -144,7 +144,7 @@ export class Classes {
     if (!this.#mayRestore(classId)) return
     try {
       if (this.#isFull) {
-        // Requests are routed by lease, so a dormant class must be claimed too.
+        // Requests are routed by lease, so a dormant class must be acquired too.
         if (this.#lease !== null) await this.claim(classId)
         this.#dormant.add(classId)
         return
@@ -186,12 +186,12 @@ export class Classes {
     return this.isDormant(code) ? COMING_BACK : null
   }
 
-  /** Serialises changes to a class that has no session, because each claim invalidates the previous epoch. */
+  /** Serialises changes to a class that has no session, because each `acquire` invalidates the previous epoch. */
   inTurn<T>(classId: string, work: () => Promise<T>): Promise<T> {
     return this.#unserved.run(classId, work)
   }
 
-  /** Claims a class that has no session on this server, and returns the new epoch. */
+  /** Takes ownership of a class that has no session on this server, and returns the new epoch. */
   claim(classId: string): Promise<{ readonly ownerEpoch: number }> {
     return this.#store.claim(classId, this.#lease?.serverId)
   }

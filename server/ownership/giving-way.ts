@@ -16,7 +16,7 @@ export interface Occupant {
 
 /**
  * Chooses the class to evict to make room for a class from `network`, or returns null if none may be evicted.
- * `occupants` must be ordered by time in memory, longest first.
+ * `candidates` must be ordered by time in memory, longest first.
  *
  * An idle class without recent requests goes first, because nobody notices. Otherwise the victim comes from the network
  * with the most classes. If that network has at most one class more than the requester's, the victim must be idle, or

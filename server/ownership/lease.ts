@@ -90,7 +90,8 @@ export class Lease {
   }
 
   /**
-   * Releases the lease, so that other servers can claim the classes at once. The caller must have stopped serving them.
+   * Releases the lease, so that other servers can acquire the classes at once. The caller must have stopped serving
+   * them.
    */
   async giveUp(): Promise<void> {
     this.#untilMs = 0

@@ -24,7 +24,7 @@ export interface Timing {
 export type ServerParts = Timing & Pick<ClassParts, 'memory' | 'disk'>
 
 /**
- * Claims a class and restores its roster and phase. The log and the round are loaded only when someone joins, so a
+ * Acquires a class and restores its roster and phase. The log and the round are loaded only when someone joins, so a
  * large class does not delay startup. Returns null, after closing the class, if its closing or deletion had been
  * interrupted. Rejects with 'leased' if another server holds it.
  */
@@ -38,7 +38,7 @@ export async function restoreClass(
   lease?.note(classId, ownerEpoch)
   let outcome = 'failed'
   try {
-    // Read after the claim, because the previous owner can write until then.
+    // Read after acquiring the class, because the previous owner can write until then.
     const row = await store.readClass(classId)
     if (row === null) throw refusals.unknownClass(classId)
     // The previous owner crashed partway through closing or deleting the class.

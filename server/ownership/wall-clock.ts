@@ -92,7 +92,7 @@ export class WallClock {
     if (doubt === null && wasDoubted) journal.warn({}, `The date ${dayOf(this.#wallMs())} is believed.`)
   }
 
-  /** Null while the date is trusted. Reads the clock afresh, so it detects a jump before the next `look`. */
+  /** Null while the date is trusted. Reads the clock afresh, so it detects a jump before the next `check`. */
   get doubt(): Doubt | null {
     const saysMs = this.#wallMs()
     const now = this.#seen === null ? null : seen(this.#seen, saysMs)

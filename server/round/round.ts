@@ -230,8 +230,8 @@ export class Round {
   }
 
   /**
-   * Pauses immediately without writing to the log, so it also works when the log is failing. `why` is a message for
-   * users, or '' if a user paused the round.
+   * Pauses immediately without writing to the log, so it also works when the log is failing. `pauseReason` is a message
+   * for users, or '' if a user paused the round.
    */
   freeze(why: string): void {
     this.#state = state.still(this.#state, why)

@@ -5,7 +5,7 @@ const listeners = new Set<() => void>()
 const TICK_WALL_MS = 100
 let timer: NodeJS.Timeout | null = null
 
-/** Calls `hear` about every 100 ms. Returns a function that unsubscribes it. */
+/** Calls `listener` about every 100 ms. Returns a function that unsubscribes it. */
 export function onTick(hear: () => void): () => void {
   listeners.add(hear)
   timer ??= setInterval(() => {

@@ -31,7 +31,7 @@ export function isPlain(bytes: Uint8Array): boolean {
   /** The number of fields of each record definition, by the byte that identifies it. */
   const fields = new Map<number, number>()
   const short = (at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0)
-  /** Returns the encoded length of the string at `at`, including its header, or 0 if no string starts there. */
+  /** Returns the encoded length of the string at `offset`, including its header, or 0 if no string starts there. */
   const textAt = (at: number): number => {
     const first = bytes[at] ?? 0
     return first >= 0xa0 && first <= 0xbf

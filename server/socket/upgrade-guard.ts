@@ -19,8 +19,8 @@ const TEXT_LENGTH_MAX = 31
 
 /**
  * Wraps the server's current upgrade listeners. They receive only upgrades to a class that come from this site's pages
- * or from programs other than browsers. Preflight connections are handled here, and `elsewhere` forwards connections to
- * classes on other servers. Returns a function that terminates the preflight connections.
+ * or from programs other than browsers. Preflight connections are handled here, and `forwardUpgrade` forwards
+ * connections to classes on other servers. Returns a function that terminates the preflight connections.
  */
 export function guardUpgrades(http: Server, elsewhere: Forwarder['line'] | null, trust: Trust): () => void {
   const listeners = http.listeners('upgrade')
@@ -48,7 +48,7 @@ export function guardUpgrades(http: Server, elsewhere: Forwarder['line'] | null,
 
 /**
  * Returns whether `bytes` is a frame that the browser code could send: a join acknowledgement, a leave, or a message
- * with a printable ASCII type and an optional body that passes `isPlain`.
+ * with a printable ASCII type and an optional body that passes `isPlainMsgpack`.
  */
 export function isPageFrame(bytes: unknown): bytes is Uint8Array {
   if (!(bytes instanceof Uint8Array)) return false

@@ -18,7 +18,7 @@ const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordT
 
 /**
  * Builds a method for each call that forwards its arguments unchanged. The casts are safe because the type of
- * `sqlCalls` requires an entry for every call. The return type omits the converted calls, so `storeOver` does not
+ * `sqlCalls` requires an entry for every call. The return type omits the converted calls, so `createStore` does not
  * compile unless it overrides them.
  */
 function passThrough(groups: Groups): Pick<Store, PassThroughName> {

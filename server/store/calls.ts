@@ -26,7 +26,7 @@ export type ShareRow = Omit<Share, 'names'> & { readonly names: 0 | 1 }
 
 /**
  * The calls whose arguments or result have another form in the database than in `Store`: JSON as text, a boolean as a
- * number, or null for an omitted argument. `storeOver` converts them.
+ * number, or null for an omitted argument. `createStore` converts them.
  */
 interface ConvertedCalls {
   createClass(row: ClassText, serverId: string | null): { ownerEpoch: number }

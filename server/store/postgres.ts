@@ -34,7 +34,9 @@ const SESSION = `SET synchronous_commit = on; SET default_transaction_isolation 
  */
 const ONE_CALL_CLASSES: ReadonlySet<string> = new Set(['22', '23', '54'])
 const DISK_FULL = '53100'
-/** Uses `clock_timestamp()` because `now()` is fixed for the transaction, and a claim may wait for the lease's lock. */
+/**
+ * Uses `clock_timestamp()` because `now()` is fixed for the transaction, and `acquire` may wait for the lease's lock.
+ */
 const NOW_MS = '(extract(epoch FROM clock_timestamp()) * 1000)::bigint'
 /** The type OID of BIGINT, which `pg` returns as a string by default. No stored number exceeds 2^53. */
 const BIGINT = 20

@@ -128,7 +128,7 @@ export interface Rewritten {
 }
 
 export type StoreErrorCode =
-  | 'stale-owner' // another process has claimed the class since: stop serving it
+  | 'stale-owner' // another process has acquired the class since: stop serving it
   | 'sequence-gap' // firstSeq is not the next sequence number; see `expectedSeq`
   | 'duplicate-input' // (author, clientSeq) is already stored: acknowledge it again, but do not apply it
   | 'class-taken'
@@ -191,9 +191,9 @@ export interface KeepingStore {
    */
   unbin(classId: string, nowMs: number): Promise<void>
   /**
-   * Claims the least recently used binned class for permanent deletion, or returns null if none is due. Erases its body
-   * and secret hash at once; the caller becomes its owner and must delete the rest. A class whose deletion has already
-   * begun (`usedAtMs` is 0) comes first, even if another caller is still deleting it.
+   * Acquires the least recently used binned class for permanent deletion, or returns null if none is due. Erases its
+   * body and secret hash at once; the caller becomes its owner and must delete the rest. A class whose deletion has
+   * already begun (`usedAtMs` is 0) comes first, even if another caller is still deleting it.
    */
   takeBinned(binned: Binned): Promise<{ readonly classId: string; readonly ownerEpoch: number } | null>
   /** Returns null if no server has recorded its clock yet. */
@@ -225,12 +225,12 @@ export interface Store extends KeepingStore, WorkStore {
    */
   claim(classId: string, serverId?: string): Promise<{ readonly ownerEpoch: number }>
   /**
-   * Acquires or renews a server's lease. For the next `forMs` on the store's clock, no other server can claim its
-   * classes. Returns the open classes that it still owns, with their epochs. A missing class was claimed by another
+   * Acquires or renews a server's lease. For the next `forMs` on the store's clock, no other server can acquire its
+   * classes. Returns the open classes that it still owns, with their epochs. A missing class was acquired by another
    * server while the lease had lapsed.
    */
   renewLease(server: LeaseHolder, forMs: number): Promise<{ readonly classId: string; readonly ownerEpoch: number }[]>
-  /** Releases a server's lease, so that other servers can claim its classes at once. */
+  /** Releases a server's lease, so that other servers can acquire its classes at once. */
   endLease(serverId: string): Promise<void>
   /** Returns the ids of the open classes that no valid lease covers, oldest first. */
   freeClasses(): Promise<string[]>

@@ -15,8 +15,8 @@ interface Offer {
 }
 
 /**
- * The result of a check. `found` is a summary that is included in every listing of the submission, so it should be at
- * most a few hundred bytes. `reason` is shown to the submitter.
+ * The result of a check. `summary` is included in every listing of the submission, so it should be at most a few
+ * hundred bytes. `reason` is shown to the submitter.
  */
 type Checked = { ok: true; found: Json } | { ok: false; reason: string }
 

@@ -140,9 +140,9 @@ export class Roll {
   }
 
   /**
-   * Changes the record of a closed class. The change is tried before ownership is claimed, because otherwise invalid
-   * requests could keep taking the class from a server that is deleting it. The record is read again after the claim,
-   * so that an erasure of names is either seen here or fences the write. `also` runs under the same epoch.
+   * Changes the record of a closed class. The change is tried before ownership is acquired, because otherwise invalid
+   * requests could keep taking the class from a server that is deleting it. The record is read again afterwards, so
+   * that an erasure of names is either seen here or fences the write. `afterPersist` runs under the same epoch.
    */
   #changeEnded(
     code: string,

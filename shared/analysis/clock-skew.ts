@@ -3,16 +3,16 @@ import type { Clock } from '../sim/model/world.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 
-/** The clocks of a cluster as they really are, for any time. */
+/** Reconstructs each node's clock offset at any time, from the facts. */
 export interface ClocksSeen {
   add(fact: Fact): void
-  /** How far the node's clock is ahead of true time, in ms; its start counts. */
+  /** Returns how far the node's clock is ahead of true time, including its initial offset. */
   offsetMs(node: NodeId, nowMs: SimMs): number
-  /** How much of that is a fault's doing, in ms. */
+  /** Returns the part of the offset that faults caused. */
   bentMs(node: NodeId, nowMs: SimMs): number
 }
 
-/** `startMs`: how far ahead each clock was at the start of the round, by seat. */
+/** `initialOffsetsMs` holds each clock's offset at the start of the round, by seat. */
 export function clocksSeen(nodes: readonly NodeId[], startMs: readonly number[]): ClocksSeen {
   const clocks = new Map<NodeId, Clock[]>(nodes.map((id, seat) => [id, [trueClock(startMs[seat] ?? 0)]]))
   const offsetMs = (node: NodeId, nowMs: SimMs): number => {

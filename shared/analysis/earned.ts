@@ -8,29 +8,29 @@ import { clusterOf } from '../sim/create.ts'
 import type { EarnedSum } from './public-figures.ts'
 
 /**
- * What a cluster earned: one number that neither silence nor gambling wins. Each customer who was served right in time
- * is worth one, and a wrong answer costs as many as the mission says. It may set a price on refusing too. Where nobody
- * asks for anything, the mission names a figure of its own that is paid instead. What bots earn for idle or absent
- * students is not the cluster's: it forfeits the share of its seats' time in which they did.
+ * Computes a cluster's score, which rewards neither refusing to answer nor guessing. Each client served correctly and
+ * in time is worth one point, and each wrong answer costs a mission-defined penalty. A mission may also penalise
+ * refusals or, if it has no clients, name a metric to score instead. The cluster forfeits the share of seat time in
+ * which bots stood in for idle or absent students.
  */
 
-/** Answers remembered, by which a breach can say that one was wrong. */
+/** Number of recent replies that a violation can identify as wrong. */
 const ANSWERS_KEPT = 64
 
 export interface Earned extends EarnedSum {
-  /** `right`, less what wrong and poorer answers cost and what was forfeited. */
+  /** `right`, minus penalties and the forfeited share. */
   total: number
-  /** The same of each seat. They need not add up: a breach may be nobody's alone, an answer that of two. */
+  /** The total of each seat. They need not add up, because a violation may belong to no seat and a reply to two. */
   seats: readonly number[]
 }
 
 export interface EarnedWatch {
-  /** Facts come in order, from the first. */
+  /** Call with every fact, in order. */
   take(fact: Fact): void
   result(nowMs: SimMs): Earned
 }
 
-/** What a wrong answer costs in a round: the class may have chosen another price than the mission's. */
+/** Returns the penalty for a wrong answer: the class's setting, or else the mission's default. */
 export const wrongCostsIn = (mission: Pick<Scenario, 'pay'>, { chosen }: Pick<Settings, 'chosen'>): number =>
   chosen?.[WRONG_COSTS] ?? mission.pay.wrongCosts
 
@@ -38,7 +38,7 @@ interface Seat {
   right: number
   wrong: number
   degraded: number
-  /** How long a bot stood in for its student, of what is over; and since when one does now. */
+  /** Total length of past stand-in periods, and the start of the current one. */
   idleMs: number
   idleSinceMs: SimMs | null
 }
@@ -50,7 +50,6 @@ function forfeitedBy(seats: readonly Seat[], right: number, nowMs: SimMs): numbe
   return idleMs <= 0 ? 0 : Math.round((right * idleMs) / (seats.length * nowMs))
 }
 
-/** Watches a round from its beginning. */
 export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
   const wrongCosts = wrongCostsIn(mission, round.settings)
   const id = mission.pay.figure
@@ -90,7 +89,7 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
         if (answers.length > ANSWERS_KEPT) answers.shift()
       }
       if (fact.kind !== 'breached' || fact.severity !== 'severe') return
-      // Of the answers that a breach names the last one broke it. One stale read may break three claims: it costs once.
+      // Blame the last reply that the violation cites. It is penalised once, even if it violates several invariants.
       const answer = answers.findLast(({ fact: n }) => fact.before.includes(n) || fact.because.includes(n))
       if (answer === undefined) charge(fact.atMs, mission.pay.payer?.(fact))
       else if (!answer.isWrong) {
@@ -119,10 +118,10 @@ export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
   }
 }
 
-/** The course of a round is told at so many even steps, of which the last is its end. */
+/** Number of evenly spaced samples in a score timeline. The last is at the end of the round. */
 export const COURSE_STEPS = 60
 
-/** Watches how the total grows over a round that ends at `endMs`. `result` is asked at the end. */
+/** Samples the total over a round that ends at `endMs`. Call `result` only at the end. */
 export function watchCourse(
   mission: Scenario,
   round: RoundStart,

@@ -4,33 +4,31 @@ import type { Figure } from '../sim/model/figure.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 import { clusterOf } from '../sim/create.ts'
 
-/** The figures of one round, folded as it goes. */
+/** The running state of one mission metric in a round. */
 export interface FigureFold {
   id: string
   figure: Figure
   state: object
 }
 
-/** A fold for one figure of a mission, before the first fact. */
 export function figureFold(scenario: Scenario, id: string, figure: Figure, round: RoundStart): FigureFold {
   return { id, figure, state: figure.init(clusterOf(scenario, round)) }
 }
 
-/** A fold for each figure of a mission. */
+/** Creates a fold for each metric of a mission. */
 export function figureFolds(scenario: Scenario, round: RoundStart): FigureFold[] {
   return Object.entries(scenario.figures).map(([id, figure]) => figureFold(scenario, id, figure, round))
 }
 
-/** Folds a fact into every figure. */
 export function foldFigures(folds: readonly FigureFold[], fact: Fact): void {
   for (const { figure, state } of folds) figure.fold(state, fact)
 }
 
-/** The value of every figure now, by its id; null where there is nothing to say. */
+/** Returns the current value of each metric by id. A value is null if there is no data. */
 export const figureValues = (folds: readonly FigureFold[], nowMs: SimMs): { [id: string]: number | null } =>
   Object.fromEntries(folds.map(({ id, figure, state }) => [id, figure.value(state, nowMs)]))
 
-/** Whether a value meets its objective; null when there is none, or nothing to say. */
+/** Returns whether a value meets the metric's objective, or null if either is missing. */
 export function meets(figure: Pick<Figure, 'objective'>, value: number | null): boolean | null {
   const { objective } = figure
   if (objective === null || value === null) return null

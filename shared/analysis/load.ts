@@ -5,32 +5,32 @@ import type { NodeId, RequestId } from '../sim/model/types.ts'
 import { serves } from './score.ts'
 
 /**
- * What burdens a cluster now, as one fold over its facts: what waits at each node, missed heartbeats, how far replicas
- * are behind, and why a customer was not served. Plain JSON state. The figures over time of the cockpit and those of a
- * whole round are both made of it, so that they mean the same.
+ * Folds a cluster's facts into its current load: queue depths, missed heartbeats, replication lag and the causes of
+ * errors. The state is plain JSON. The instructor view's time series and the round report both use this fold, so their
+ * definitions agree.
  */
 
 export const ERROR_CAUSES = ['timeout', 'unreachable', 'refused', 'wrong'] as const
 export type ErrorCause = (typeof ERROR_CAUSES)[number]
-/** Percentiles of the times to an answer that are told. */
+/** The reported latency percentiles. */
 export const PERCENTILES = [50, 95, 99, 99.9] as const
 
 export interface LoadState {
-  /** Where each request waits. */
+  /** The node at which each request is waiting. */
   waiting: { [request: RequestId]: NodeId }
-  /** Numbers of the letters in each node's inbox that nobody has handled; an inbox is bounded. */
+  /** Local numbers of the unhandled messages in each node's bounded inbox. */
   letters: { [node: NodeId]: number[] }
-  /** How many letters and requests wait at each node. */
+  /** The number of messages and requests waiting at each node. */
   queue: { [node: NodeId]: number }
-  /** Heartbeats to each node that never came since the last one that did. */
+  /** The number of heartbeats to each node that were lost since the last delivered one. */
   missed: { [node: NodeId]: number }
-  /** What each node's disk last had, as the mission counts it. */
+  /** Each node's persisted replication progress, in the mission's unit. */
   at: { [node: NodeId]: number }
-  /** Numbers of the last answers, by fact. */
+  /** Fact numbers of the latest successful replies. */
   answers: number[]
 }
 
-/** What of a mission the figures need. */
+/** The parts of a mission that load metrics need. */
 export type Measured = Pick<Scenario, 'messages' | 'behind' | 'outcome'>
 
 export function newLoad(nodes: readonly NodeId[]): LoadState {
@@ -46,8 +46,8 @@ export function newLoad(nodes: readonly NodeId[]): LoadState {
 }
 
 /**
- * Takes one fact; facts come in order. Says which error it is, null for none. `answersKept`: how many answers are
- * remembered, by which a breach can say that one was wrong.
+ * Folds in the next fact, and returns its error cause or null. `recentRepliesMax` is the number of recent replies that
+ * a violation can identify as wrong.
  */
 export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answersKept: number): ErrorCause | null {
   switch (fact.kind) {
@@ -72,7 +72,7 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answer
       const named = new Set([...fact.before, ...fact.because])
       return state.answers.some(n => named.has(n)) ? 'wrong' : null
     }
-    // A node that went down has lost what waited there.
+    // A crashed node loses its queue.
     case 'crashed':
       for (const [request, node] of Object.entries(state.waiting)) if (node === fact.node) leave(state, request)
       setLetters(state, fact.node, [])
@@ -92,7 +92,7 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answer
       return null
     case 'delivered':
       if (mission.messages[fact.body.kind]?.family === 'beat') state.missed[fact.node] = 0
-      // A full inbox forgets its oldest letter, handled or not.
+      // A full inbox drops its oldest message, handled or not.
       setLetters(state, fact.node, [
         ...(state.letters[fact.node] ?? []).filter(one => one > fact.letter - INBOX_MAX),
         fact.letter,
@@ -106,17 +106,16 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answer
   }
 }
 
-/** How far each node is behind the one that is furthest, as the mission counts it. */
+/** Returns how far each node is behind the most advanced one, in the mission's unit. */
 export function behindBy(state: LoadState, nodes: readonly NodeId[]): { [node: NodeId]: number } {
   const most = Math.max(0, ...Object.values(state.at))
   return Object.fromEntries(nodes.map(id => [id, most - (state.at[id] ?? 0)]))
 }
 
-/** Whether nodes of a mission tell each other that they are there. */
 export const beats = ({ messages }: Measured): boolean =>
   Object.values(messages).some(({ family }) => family === 'beat')
 
-/** A lost message is named by its identity alone, `A>B beat 3.1 #0`: the second word is its kind. */
+/** A `lost` fact has only the message id, such as `A>B beat 3.1 #0`, whose second word is the kind. */
 function isBeat(mission: Measured, message: string): boolean {
   return mission.messages[message.split(' ')[1] ?? '']?.family === 'beat'
 }

@@ -6,17 +6,17 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 
 /**
- * How a cluster does over time, as one fold over its facts: latency, errors by cause, what waits at each node, missed
- * heartbeats, and how far replicas are behind. Plain JSON state of bounded size: counts in buckets of simulated time,
- * the oldest of which are forgotten.
+ * Folds a cluster's facts into time series: latency, errors by cause, queue depths, missed heartbeats and replication
+ * lag. The state is plain JSON of bounded size, with counts in buckets of simulated time. The oldest buckets are
+ * dropped.
  */
 
-/** Length of a bucket, and how many are kept: five minutes. */
+/** Length of a bucket. Together the retained buckets cover five minutes. */
 export const BUCKET_MS = 5_000
 export const BUCKETS_KEPT = 60
-/** Percentiles are taken over this many buckets: a minute of customers is few enough as it is. */
+/** Percentiles use a one-minute sliding window, because a shorter one would hold too few requests. */
 export const WINDOW_BUCKETS = 12
-/** Answers remembered, by which a breach can say that one was wrong. */
+/** Number of recent replies that a violation can identify as wrong. */
 const ANSWERS_KEPT = 64
 
 interface Bucket {
@@ -27,7 +27,7 @@ interface Bucket {
 }
 export interface MetricsState {
   nodes: readonly NodeId[]
-  /** The last is the one that is being filled. */
+  /** The last bucket is the current one. */
   buckets: Bucket[]
   load: LoadState
 }
@@ -44,11 +44,11 @@ export function newMetrics(nodes: readonly NodeId[]): MetricsState {
   return { nodes, buckets: [emptyBucket(0, load.queue)], load }
 }
 
-/** The bucket of a time; those between the last one and it are made, and the oldest forgotten. */
+/** Returns the bucket for a time, creating any missing buckets and dropping the oldest. */
 function bucketAt(state: MetricsState, atMs: SimMs): Bucket {
   const fromMs = atMs - (atMs % BUCKET_MS)
   let last = state.buckets.at(-1) as Bucket
-  // After a long silence only what is kept is made.
+  // After a long gap, create only the buckets that will be retained.
   if (fromMs - last.fromMs > BUCKETS_KEPT * BUCKET_MS)
     state.buckets = [(last = emptyBucket(fromMs - BUCKETS_KEPT * BUCKET_MS, state.load.queue))]
   while (last.fromMs < fromMs) state.buckets.push((last = emptyBucket(last.fromMs + BUCKET_MS, state.load.queue)))
@@ -56,7 +56,7 @@ function bucketAt(state: MetricsState, atMs: SimMs): Bucket {
   return last
 }
 
-/** Takes one fact; facts come in order. */
+/** Folds in the next fact. */
 export function foldMetrics(state: MetricsState, fact: Fact, mission: Measured): void {
   const bucket = bucketAt(state, fact.atMs)
   const { load } = state
@@ -67,21 +67,21 @@ export function foldMetrics(state: MetricsState, fact: Fact, mission: Measured):
 }
 
 export interface Metrics {
-  /** Beginnings of the buckets, in ms; all series below have one value for each. */
+  /** Start times of the buckets. Each series below has one value per bucket. */
   timesMs: SimMs[]
-  /** By percentile, over the window that ends with the bucket, in ms; null where nobody was answered in it. */
+  /** Latency by percentile, over the window that ends with each bucket. Null if the window has no replies. */
   latencyMs: { [percentile: string]: (number | null)[] }
   errors: { [C in ErrorCause]: number[] }
-  /** The most letters and requests that waited at a node in the bucket. */
+  /** The peak number of waiting messages and requests in each bucket. */
   queue: { [node: NodeId]: number[] }
   queueNow: { [node: NodeId]: number }
-  /** Null where nobody sends heartbeats. */
+  /** Null if the mission has no heartbeats. */
   missed: { [node: NodeId]: number } | null
-  /** How far each node is behind the one that is furthest; null where the mission counts nothing. */
+  /** How far each node is behind the most advanced one. Null if the mission does not measure lag. */
   behind: { unit: string; by: { [node: NodeId]: number } } | null
 }
 
-/** The figures so far. Percentiles by nearest rank, up to the next step. */
+/** Returns the metrics so far. Percentiles use the nearest rank, rounded up to a histogram boundary. */
 export function metricsOf(state: MetricsState, mission: Measured): Metrics {
   const { buckets, nodes, load } = state
   const windows = buckets.map((_, at) => merged(buckets.slice(Math.max(0, at + 1 - WINDOW_BUCKETS), at + 1)))

@@ -1,16 +1,16 @@
 import type { SimMs } from '../sim/model/types.ts'
 import type { Decision } from './decisions/judge-decision.ts'
 
-/** What of a round's figures is told to those who played it. */
+/** The results of a round that its players may see. */
 
 /**
- * What is public of a cluster's play: what it earned, safety of 100, answers in time in percent, and the p99 of their
- * latency; null while there is nothing to say, as of the safety of a cluster that nothing tried. `few`: there are so
- * few answers that the p99 is the slowest.
+ * A cluster's public score: its points, safety out of 100, the percentage of requests served on time, and p99 latency.
+ * A value is null without data, as is safety if no invariant was exercised. `hasFewSamples` means that the p99 is
+ * simply the slowest reply.
  */
 export interface Score {
   earned: number
-  /** How that came about; absent where nothing was taken off. */
+  /** The breakdown of the points. Absent if nothing was deducted. */
   sum?: EarnedSum
   safety: number | null
   inTime: number | null
@@ -18,10 +18,7 @@ export interface Score {
   few: boolean
 }
 
-/**
- * A student's own decisions: how many were offered, how many a well-playing node could have taken, and the first of
- * those it could not.
- */
+/** A student's decisions: how many there were, how many a correct node could have made, and the first few others. */
 export interface QualityTold {
   offered: number
   agreed: number
@@ -30,16 +27,16 @@ export interface QualityTold {
 
 export const MISSED_TOLD = 12
 
-/** What the result of a cluster is made of. */
+/** The breakdown of a cluster's points. */
 export interface EarnedSum {
-  /** Customers served, those with wrong answers left out; or what the mission's own figure pays. */
+  /** The number of clients served correctly, or the value of the mission's scoring metric. */
   right: number
-  /** Wrong answers, and severe breaches that are about no answer. */
+  /** The number of wrong answers, plus severe violations that involve no answer. */
   wrong: number
-  /** What each wrong one cost. */
+  /** The penalty for each wrong answer. */
   wrongCosts: number
-  /** What refusals and other honest but poorer answers cost; absent in a mission that sets no price on them. */
+  /** The total penalty for refusals and other degraded answers. Absent if the mission does not penalise them. */
   degraded?: number
-  /** The part of `right` that goes to the bots that stood in for idle or absent students. */
+  /** The part of `right` attributed to bots that stood in for idle or absent students. */
   forfeited: number
 }

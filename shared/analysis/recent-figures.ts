@@ -4,9 +4,12 @@ import type { Sums } from '../sim/model/figure.ts'
 import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
 import { figureFolds, figureValues, foldFigures } from './figures.ts'
 
-/** How far recent figures look back, in simulated ms: twelve seconds at L3, and room for an election or a crash. */
+/**
+ * The window of recent metrics in simulated ms: twelve wall-clock seconds at L3, and long enough for an election or a
+ * crash.
+ */
 export const RECENT_MS = 120_000
-/** The start of that stretch moves on in steps of so many simulated ms. */
+/** The window's start advances in steps of this length. */
 const STEP_MS = 5_000
 
 type Values = ReturnType<typeof figureValues>
@@ -14,8 +17,8 @@ type Values = ReturnType<typeof figureValues>
 export interface FiguresWatch {
   take(fact: Fact): void
   /**
-   * Of the whole round so far, and of its last `RECENT_MS`; with what the mission's chart tells, if it has one. All
-   * facts before `nowMs` must have been taken.
+   * Returns the values over the whole round and over the last `RECENT_MS`, and any chart data. All facts before `nowMs`
+   * must have been passed to `onFact`.
    */
   at(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
 }
@@ -23,10 +26,13 @@ export interface FiguresWatch {
 const less = (sums: Sums, before: Sums = {}): Sums =>
   Object.fromEntries(Object.entries(sums).map(([name, sum]) => [name, sum - (before[name] ?? 0)]))
 
-/** A mission's figures for students: after half an hour no slider moves a mean of the whole round any more. */
+/**
+ * Tracks a mission's metrics for students. They need recent values, because late in a round a parameter change barely
+ * moves the overall mean.
+ */
 export function watchFigures(scenario: Scenario, round: RoundStart): FiguresWatch {
   const folds = figureFolds(scenario, round)
-  /** The sums of every figure at each step of the stretch, the oldest first. */
+  /** The sums of every metric at each step of the window, oldest first. */
   const marks: (Sums | undefined)[][] = []
   const { chart } = scenario
   const charted = chart?.init() ?? {}

@@ -7,19 +7,19 @@ import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import type { EarnedSum, Score as PublicScore } from './public-figures.ts'
 
 /**
- * The score of a cluster: safety, availability and latency, as one fold over its facts. Plain JSON state, and each fact
- * costs no more than the cluster's nodes and links, so that it runs live, in a replay and in a report alike.
+ * Folds a cluster's facts into its score: safety, availability and latency. The state is plain JSON and the cost per
+ * fact is bounded by the numbers of nodes and links, so the same fold runs live, in replays and in reports.
  */
 
-/** What a breach costs of the 100 points of safety. A claim reports each breach once for each witness. */
+/** Points deducted from a safety score of 100 for each violation. An invariant reports one violation per witness. */
 export const SAFETY_COST: { readonly [S in Severity]: number } = { severe: 12, liveness: 6, minor: 3 }
 /**
- * A request that was not served counts against the cluster only if the node that the customer asked could reach whom it
- * needed, mostly a majority, without a break, for this share of the time the request had. No cluster can serve a
- * customer whose node is cut off (Gilbert and Lynch, 2002); a served request counts in any case.
+ * An unserved request counts against the cluster only if the contacted node could reach the nodes that it needed,
+ * usually a majority, continuously for this share of the request's time. No cluster can serve a client whose node is
+ * partitioned away (Gilbert and Lynch, 2002). A served request always counts.
  */
 const REACHABLE_SHARE = 0.5
-/** Of fewer answers the 99th percentile is the slowest, and is called that. */
+/** With fewer replies, the 99th percentile is the slowest reply and is labelled as such. */
 export const P99_ANSWERS_LEAST = 100
 
 interface Waiting {
@@ -28,9 +28,9 @@ interface Waiting {
   startedMs: SimMs
   deadlineMs: SimMs
   needs: Need
-  /** Since when the node asked has been able to serve it; null while it is not. */
+  /** Since when the contacted node has been able to serve the request. Null while it is not. */
   ableSinceMs: SimMs | null
-  /** Longest unbroken such time so far, of what has ended. */
+  /** The longest such period that has ended. */
   ableMs: number
 }
 
@@ -38,28 +38,28 @@ export interface ScoreState {
   nodes: readonly NodeId[]
   /** Nodes that are crashed or paused. */
   down: { [node: NodeId]: true }
-  /** Directions of links that each active fault cuts, as `A>B`. */
+  /** The directed links that each active fault blocks, as `A>B`. */
   cuts: { [fault: string]: readonly string[] }
-  /** By customer: each waits for one answer at a time. */
+  /** By client. Each client has at most one outstanding request. */
   waiting: { [customer: string]: Waiting }
   served: number
   missed: number
   excused: number
-  /** How long answers took. */
+  /** Histogram of reply latencies. */
   took: Steps
   breaches: { [S in Severity]: number }
 }
 
 export interface Score {
-  /** 100 without a breach, never below 0; null while nothing has tried it (`watchTrials`). */
+  /** From 100 (no violations) down to 0. Null until a safety invariant is exercised (see `watchCoverage`). */
   safety: number | null
-  /** Percent of the requests that counted which were served in time; null before the first. */
+  /** The percentage of counted requests that were served on time. Null if there are none. */
   inTime: number | null
-  /** 99th percentile by nearest rank of the time to an answer, in ms; null before the first. */
+  /** The 99th percentile of reply latency, by nearest rank. Null if there are no replies. */
   p99Ms: number | null
   served: number
   missed: number
-  /** Not served, and nobody could have: the node asked was cut off, crashed or paused. */
+  /** Unserved requests that do not count, because the contacted node was partitioned, crashed or paused. */
   excused: number
   breaches: number
 }
@@ -78,17 +78,17 @@ export function newScore(nodes: readonly NodeId[]): ScoreState {
   }
 }
 
-/** Whether an answer gave its customer what it came for. `mission`: the one whose answer it is. */
+/** Returns true if the mission counts the reply as a success. */
 export const serves = ({ outcome }: Pick<Scenario, 'outcome'>, { reply }: FactOf<'replied'>): boolean =>
   outcome === undefined || outcome(reply) === 'served'
 
-/** Takes one fact; facts come in order. */
+/** Folds in the next fact. */
 export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario, 'outcome' | 'needs'>): void {
   switch (fact.kind) {
     case 'asked':
       wait(state, fact, fact.to, mission)
       return
-    // A request that was sent on still belongs to the node that was asked first.
+    // A redirected request is still attributed to the node that was contacted first.
     case 'requested':
       if (fact.hop === 0) wait(state, fact, fact.node, mission)
       return
@@ -96,7 +96,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario,
       if (!serves(mission, fact)) {
         const one = state.waiting[fact.customer]
         delete state.waiting[fact.customer]
-        // Who turns a customer away has had no more time than until then.
+        // A refusal ends the request's time early.
         if (one !== undefined) giveUp(state, one, fact.atMs, fact.atMs)
         return
       }
@@ -110,8 +110,8 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario,
       const one = state.waiting[fact.customer]
       delete state.waiting[fact.customer]
       if (one?.request === fact.request) giveUp(state, one, fact.atMs)
-      // It never reached a node that could note it: a crashed or paused one, or one without room, which is the
-      // cluster's own doing.
+      // No node registered the request. The target was crashed or paused, or its queue was full, which is the cluster's
+      // own fault.
       else if (fact.kind === 'unreached' && isAble(state, fact.to, 'majority')) state.missed++
       else state.excused++
       return
@@ -149,7 +149,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario,
   }
 }
 
-/** A customer's time begins when it asks, though the node may take its request up later. */
+/** Starts tracking a request when the client sends it, even if the node receives it later. */
 function wait(
   state: ScoreState,
   { request, customer, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
@@ -158,7 +158,7 @@ function wait(
 ): void {
   const before = state.waiting[customer]
   if (before?.request === request) return
-  // Sent round in circles until it gave up: nothing says so but its next request.
+  // The client gave up after a redirect loop. Its next request is the only sign of that.
   if (before !== undefined) giveUp(state, before, atMs)
   const needs = mission.needs?.(operation) ?? 'majority'
   state.waiting[customer] = {
@@ -172,7 +172,7 @@ function wait(
   }
 }
 
-/** The directions that a fault closes; a link that loses or holds everything is closed too. */
+/** Returns the directed links that a fault blocks, including those that drop or hold every message. */
 function cutsOf(fact: FactOf<'fault-started'> | FactOf<'fault-turned'>, ids: readonly NodeId[]): string[] {
   const phase = fact.kind === 'fault-turned' ? fact.phase : 0
   return fact.links
@@ -180,7 +180,7 @@ function cutsOf(fact: FactOf<'fault-started'> | FactOf<'fault-turned'>, ids: rea
     .map(([from, to]) => `${from}>${to}`)
 }
 
-/** Whether a node is up and running, and hears and is heard by whom a request needs. */
+/** Returns true if a node is running and has two-way links to the nodes that a request needs. */
 function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Need): boolean {
   const closed = new Set(Object.values(cuts).flat())
   const reaches = (peer: NodeId): boolean =>
@@ -190,7 +190,7 @@ function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Need): boo
   return needs === 'majority' ? nodes.filter(reaches).length > nodes.length / 2 : needs.nodes.every(reaches)
 }
 
-/** Who can be served now, after a change of nodes or links; notes the stretches that end here. */
+/** Re-evaluates each pending request after a change to nodes or links, and closes the servable periods that end now. */
 function reckon(state: ScoreState, nowMs: SimMs): void {
   for (const one of Object.values(state.waiting)) {
     const able = isAble(state, one.node, one.needs)
@@ -201,7 +201,7 @@ function reckon(state: ScoreState, nowMs: SimMs): void {
   }
 }
 
-/** A request ends without an answer. `untilMs`: when its time was over. */
+/** Counts an unserved request as missed or excused. `untilMs` is when its time ran out. */
 function giveUp(state: ScoreState, one: Waiting, nowMs: SimMs, untilMs = one.deadlineMs): void {
   const since = one.ableSinceMs
   const ableMs = since === null ? one.ableMs : Math.max(one.ableMs, nowMs - since)
@@ -210,14 +210,14 @@ function giveUp(state: ScoreState, one: Waiting, nowMs: SimMs, untilMs = one.dea
   else state.excused++
 }
 
-/** Of the requests that counted, the share that was served in time; null before the first. */
+/** Returns the share of counted requests that were served on time, or null if there are none. */
 export const inTimeShare = (served: number, missed: number): number | null =>
   served + missed === 0 ? null : served / (served + missed)
-/** The same as it is told everywhere: whole percent, and 100 only if none was missed. */
+/** Converts a share to whole percent for display. The result is 100 only if no request was missed. */
 export const inTimePercent = (share: number | null): number | null =>
   share === null ? null : Math.min(share === 1 ? 100 : 99, Math.round(100 * share))
 
-/** The score so far. `isTried`: whether anything could have made the cluster unsafe. */
+/** Returns the score so far. `isExercised` says whether any safety invariant was exercised. */
 export function scoreOf(state: ScoreState, isTried: boolean): Score {
   const { served, missed, excused, breaches } = state
   const cost = (Object.keys(SAFETY_COST) as Severity[]).reduce(
@@ -235,7 +235,7 @@ export function scoreOf(state: ScoreState, isTried: boolean): Score {
   }
 }
 
-/** What of the score so far all may see, when they may. */
+/** Returns the part of the score that students and the projector view may see. */
 export function publicScoreOf(
   state: ScoreState,
   { total, right, wrong, wrongCosts, degraded, forfeited }: EarnedSum & { total: number },

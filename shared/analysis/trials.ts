@@ -5,13 +5,13 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 
 /**
- * What became of the promises of a round so far. A class that does nothing breaks few of them: so a promise counts as
- * kept only where something could have broken it.
+ * Tracks the outcome of each invariant in a round. A cluster that does nothing violates few invariants, so an invariant
+ * counts as upheld only once something has exercised it.
  */
 
 /**
- * `kept` and `broken`: `times` times. `due`: something began that may still break it, and will be over at `atMs`, if
- * that is known. `untried`: nothing could have broken it yet.
+ * `kept` and `broken`: upheld or violated `times` times. `due`: a situation that may still violate it is in progress,
+ * and ends at `atMs` if that is known. `untried`: not exercised yet.
  */
 export type Standing =
   | { state: 'kept' | 'broken'; times: number }
@@ -19,14 +19,11 @@ export type Standing =
   | { state: 'untried' }
 
 export interface TrialsWatch {
-  /** Facts come in order, from the first. */
+  /** Call with every fact, in order. */
   take(fact: Fact): void
-  /** What became of a claim; `nowMs`: a time after the last fact, if it is later. */
+  /** Returns an invariant's outcome at `nowMs`, which defaults to the time of the last fact. */
   standing(claim: string, nowMs?: SimMs): Standing
-  /**
-   * Whether anything could have made the cluster unsafe. If not, its safety is no merit, and no figure of it is shown.
-   * That nothing happens at all is a matter of liveness.
-   */
+  /** Returns true if any invariant other than a liveness property was exercised. Otherwise no safety score is shown. */
   isSafetyTried(): boolean
 }
 
@@ -37,7 +34,7 @@ interface Watched {
   broken: number
 }
 
-/** Watches the trials of all claims of a round from its beginning. */
+/** Tracks the coverage of all invariants from the start of a round. */
 export function watchTrials(scenario: Scenario, round: RoundStart): TrialsWatch {
   const cluster = clusterOf(scenario, round)
   const watched = new Map<string, Watched>()

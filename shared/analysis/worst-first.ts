@@ -3,12 +3,11 @@ import type { Fact, Severity } from '../sim/model/facts.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 import { SAFETY_COST } from './score.ts'
 
-/** What of a round a class is told first, and what it is shown first. */
+/** Ranks violations and clusters, to decide what a class sees first. */
 
 /**
- * Breaches in the order in which people are told of them, on every screen and in every report: the most severe first,
- * of equal ones the newest. Where there is no room for all, the main event is among those that are shown. `breaches`:
- * in the order in which they came.
+ * Sorts violations for every screen and report: most severe first, then newest. A truncated list therefore still
+ * includes the main event. The input must be in chronological order.
  */
 export function worstFirst<T extends { readonly severity: Severity; readonly atMs: SimMs }>(
   breaches: readonly T[],
@@ -17,8 +16,8 @@ export function worstFirst<T extends { readonly severity: Severity; readonly atM
 }
 
 /**
- * Where the one story of a start position went wrong: its first breach, and when the first thing was done that its
- * witness names. What breaks later is a symptom. Null where nothing broke. `factAt`: null for a fact not at hand.
+ * Returns the first violation of a round that began at a start position, and the time of the first action in its
+ * witness. Later violations are symptoms. Returns null if there is none. `factAt` returns null for an unavailable fact.
  */
 export function firstCause<T extends { readonly atMs: SimMs; readonly witness: readonly FactNo[] }>(
   [breach]: readonly T[],
@@ -29,17 +28,17 @@ export function firstCause<T extends { readonly atMs: SimMs; readonly witness: r
   return { breach, atMs: (deed ?? breach).atMs }
 }
 
-/** What is known of one cluster's round when the class asks what to look at. */
+/** The outcome of one cluster's round, for `pickReplay`. */
 export interface Played {
   cluster: number
   breaches: readonly { n: FactNo; atMs: SimMs; severity: Severity }[]
-  /** Its longest time without a leader; null where there was none. */
+  /** The longest period without a leader, or null if there was none. */
   leaderless: Leaderless | null
-  /** How much more it earned than par; null while nobody knows. */
+  /** Points above the bots' reference score. Null until that is known. */
   overPar: number | null
 }
 
-/** The cluster whose replay is most worth showing, from which moment, and why. */
+/** The cluster whose replay is most instructive, the time to start from, and the reason. */
 export type WorthShowing = { cluster: number; atMs: SimMs } & (
   | { why: 'breach'; n: FactNo }
   | { why: 'leaderless'; forMs: SimMs }
@@ -47,9 +46,8 @@ export type WorthShowing = { cluster: number; atMs: SimMs } & (
 )
 
 /**
- * What a class should see of a round: the worst breach of all clusters; where nothing broke, the longest time without a
- * leader; where nobody leads, the cluster that is furthest from par, from its beginning. Null where there is nothing to
- * tell.
+ * Picks the replay to show the class: the worst violation in any cluster, else the longest period without a leader,
+ * else the cluster furthest from the reference score, from its start. Returns null if none of these exists.
  */
 export function worthShowing(all: readonly Played[]): WorthShowing | null {
   const [worst] = worstFirst(

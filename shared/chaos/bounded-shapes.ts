@@ -5,7 +5,7 @@ import { z } from 'zod'
 
 type Says = { error: string }
 
-/** Returns a schema for a list of at most `most` items. It checks the length first and stops at the first bad item. */
+/** Returns a schema for a list of at most `max` items. It checks the length first and stops at the first bad item. */
 export const boundedList = <T>(item: z.ZodType<T>, most: number, says: Says): z.ZodType<T[]> =>
   z
     .array(z.unknown(), says)

@@ -2,7 +2,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
-/** The node that last acquired the lock. `isAtWork` is true between its read and its write. */
+/** The node that last acquired the lock. `isInCriticalSection` is true between its read and its write. */
 export interface Holder {
   node: NodeId
   isAtWork: boolean

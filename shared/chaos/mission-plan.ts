@@ -24,8 +24,8 @@ export const fittedSteps = (mission: Planning, durationMs: SimMs, position?: str
   lapsOf(durationMs, () => mission.chaos).filter(({ atMs }) => fitsRound(atMs, durationMs))
 
 /**
- * Delays each step by a random whole number of seconds, up to its `lateMs`, so that a class cannot predict a round from
- * an earlier replay.
+ * Delays each step by a random whole number of seconds, up to its `jitterMs`, so that a class cannot predict a round
+ * from an earlier replay.
  */
 export const drawnSteps = (steps: readonly MissionStep[], seed: Seed): PlanStep[] =>
   steps.map(({ lateMs = 0, ...step }, place) => ({

@@ -81,11 +81,11 @@ export interface PlanStart {
 }
 
 /**
- * Executes a fault plan. The caller advances the simulation to `nextAtMs()`, calls `look`, submits the returned inputs
- * and reports each applied input to `took`.
+ * Executes a fault plan. The caller advances the simulation to `nextAtMs()`, calls `poll`, submits the returned inputs
+ * and reports each applied input to `markApplied`.
  *
  * The recording is the source of truth, so this state need not be persisted. A new instance that receives the recorded
- * inputs through `took` and polls at the same times continues where the original stopped.
+ * inputs through `markApplied` and polls at the same times continues where the original stopped.
  */
 export class RunningPlan {
   readonly #name: string
@@ -100,7 +100,7 @@ export class RunningPlan {
   #ledSinceMs: SimMs | null = null
   #leaderlessSinceMs: SimMs | null = null
 
-  /** Throws `AssertionFailed` if two steps have the same id. Validate plans from outside with `readPlan` first. */
+  /** Throws `AssertionFailed` if two steps have the same id. Validate plans from outside with `parsePlan` first. */
   constructor(steps: readonly PlanStep[], { name = '', fromMs = 0, seed = null }: PlanStart = {}) {
     this.#name = name
     this.#fromMs = fromMs
@@ -117,7 +117,7 @@ export class RunningPlan {
     return this.#name === '' ? id : `${this.#name}.${id}`
   }
 
-  /** Returns the time at which `look` should next be called, or null if no steps remain. */
+  /** Returns the time at which `poll` should next be called, or null if no steps remain. */
   nextAtMs(): SimMs | null {
     const atMs = Math.min(this.nextStepMs() ?? Infinity, this.#nextLookMs() ?? Infinity)
     return atMs === Infinity ? null : atMs

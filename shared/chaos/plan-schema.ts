@@ -1,5 +1,5 @@
-// The Zod schema for untrusted fault plans. Each field's error encodes the expected value as a `PlanExpected`, so that
-// the error text can be produced later in any language.
+// The Zod schema for untrusted fault plans. Each field's error encodes the expected value as a `PlanExpectedValue`, so
+// that the error text can be produced later in any language.
 
 import { z } from 'zod'
 import { NODES_MAX, TIME_MS_MAX } from '../sim/model/limits.ts'

@@ -15,7 +15,7 @@ const LASTS_MS = [2_000, 60_000] as const
 /** Maximum attempts to draw a valid combination of parameters. A few suffice unless the mission's limits are wrong. */
 const TRIES_MAX = 50
 
-/** Returns an integer from `least` to `most` inclusive, determined by the seed, `what` and `n`. */
+/** Returns an integer from `min` to `max` inclusive, determined by the seed, `purpose` and `n`. */
 type Pick = (what: string, n: number, least: number, most: number) => number
 
 function sample(

@@ -16,7 +16,7 @@ export const sceneOf = (sim: Simulation, leaders: Leaders): Scene => ({
 
 /**
  * Advances the simulation through all of the plan's steps and polls before `beforeMs`, or until the run ends. `submit`
- * must apply the input to the simulation and pass it to `plan.took`.
+ * must apply the input to the simulation and pass it to `plan.markApplied`.
  */
 export function runPlanned(
   sim: Simulation,

@@ -13,7 +13,7 @@ export interface Cast {
   holder?: NodeId | undefined
   /** Absent if the mission has no roles, or before they are assigned. */
   roles?: Roles | undefined
-  /** Returns an integer from `least` to `most` inclusive. The same `what` gives the same number. */
+  /** Returns an integer from `min` to `max` inclusive. The same `purpose` gives the same number. */
   pick(what: string, least: number, most: number): number
 }
 
@@ -87,7 +87,7 @@ export const targetWordsWith = (roles: readonly string[]): TargetWord[] =>
 
 /**
  * Returns the parameters with every selector resolved to nodes, in seat order. A value that is neither a selector nor a
- * node of this cluster is kept, so that `wrongParams` can report it.
+ * node of this cluster is kept, so that `validateFaultParams` can report it.
  */
 export function resolve(fault: Fault, params: { readonly [name: string]: Json }, cast: Cast): FaultParams {
   const nodesOf = (value: Json): Json[] => (isTargetWord(value) ? TARGET_WORDS[value](cast) : [value])

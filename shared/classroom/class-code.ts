@@ -8,7 +8,7 @@ import { CODE_ALPHABET, CODE_LENGTH } from './limits.ts'
 const FIGURE = /\p{Nd}/u
 /** Separators to ignore: whitespace, all kinds of dashes, and invisible format characters. */
 const BETWEEN = /[\s\p{Pd}\p{Cf}\u30FC]/gu
-/** `readCode` rejects longer input without normalising it. */
+/** `parseClassCode` rejects longer input without normalising it. */
 const TYPED_LENGTH_MAX = CODE_LENGTH * 4
 
 /**

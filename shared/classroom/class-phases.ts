@@ -45,7 +45,7 @@ export function choosePlan(record: ClassRecord, plan: ChaosPlan | null): Change 
   return yes(plan === null ? rest : { ...rest, plan })
 }
 
-/** Moves from the lobby or debrief to the briefing, and forms clusters from the connected students (`here`). */
+/** Moves from the lobby or debrief to the briefing, and forms clusters from the connected students. */
 export function brief(record: ClassRecord, here: readonly string[]): Change {
   if (record.phase !== 'lobby' && record.phase !== 'debrief')
     return no('The briefing comes after the lobby or a debrief.')
@@ -62,7 +62,7 @@ export function brief(record: ClassRecord, here: readonly string[]): Change {
 
 /**
  * Moves from the briefing to the round. `clusters` gives each cluster's recording id and seed, in order. Students in
- * `here` play their seats from the start, and bots play the others.
+ * `connected` play their seats from the start, and bots play the others.
  */
 export function startRound(
   record: ClassRecord,

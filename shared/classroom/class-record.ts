@@ -12,8 +12,8 @@ import type { Sittings } from './asking/sittings.ts'
 
 /**
  * The persistent state of a class: its roster, phase, settings and past rounds. All personal data is here and none is
- * in the recordings, so that it can be erased separately. Each update is a pure function that returns a `Change`: the
- * next record, or the reason for rejecting it. Events within a round belong to its recordings.
+ * in the recordings, so that it can be erased separately. Each update is a pure function that returns a `ClassChange`:
+ * the next record, or the reason for rejecting it. Events within a round belong to its recordings.
  */
 export interface ClassRecord {
   version: 1
@@ -29,9 +29,7 @@ export interface ClassRecord {
   clusters: readonly SeatedCluster[]
   /** The current or most recent round. */
   playing: Playing | null
-  /**
-   * Ids (from `appliedMark`) of the latest instructor commands that changed this record, used to discard duplicates.
-   */
+  /** Ids (from `commandId`) of the latest instructor commands that changed this record, used to discard duplicates. */
   applied: readonly (number | string)[]
   /** Hashes of the co-instructor and projector keys. Absent in an older class until its instructor next joins. */
   keys?: { coHash: string; wallHash: string }
@@ -49,7 +47,9 @@ export interface ClassRecord {
   survey?: Sittings
   /** Whether students and the projector view see scores during a round. */
   scoresLive?: boolean
-  /** Seconds of inactivity after which a bot stands in for a student. 0 means never. Defaults to `STAND_IN_S_USUAL`. */
+  /**
+   * Seconds of inactivity after which a bot stands in for a student. 0 means never. Defaults to `STAND_IN_S_DEFAULT`.
+   */
   standInAfterS?: number
   /** The slide shown between rounds. If absent, pages show the phase. Starting a briefing or a round clears it. */
   shown?: Shown
@@ -68,7 +68,7 @@ export interface Student {
 
 /**
  * The settings for the next round. `minutes` is its wall-clock length at the initial speed and defaults to five.
- * `sameLuck` gives all clusters the same seed. `chosen` holds the cluster-wide parameters that differ from their
+ * `sameSeed` gives all clusters the same seed. `clusterParams` holds the cluster-wide parameters that differ from their
  * defaults. `position` is the start position and defaults to the mission's initial state.
  */
 export interface SetUp {
@@ -148,7 +148,7 @@ export interface Commanded {
 /** The author of commands from an instructor page that has no device id. */
 export const HOST = 'host'
 
-/** Returns the id under which a command is listed in `applied`. */
+/** Returns the id under which a command is listed in `appliedCommands`. */
 export const appliedMark = ({ author, seq }: Commanded): number | string => (author === HOST ? seq : `${author} ${seq}`)
 
 /** Records that an instructor's command has been applied. */

@@ -12,7 +12,7 @@ export const NAME_UNITS_MAX = 400
 
 export type CleanName = { ok: true; name: string } | { ok: false; reason: string }
 
-/** Sanitises a name with `legible`. Returns an error message if the result is empty or too long. Never throws. */
+/** Sanitises a name with `sanitizeText`. Returns an error message if the result is empty or too long. Never throws. */
 export function cleanName(raw: string): CleanName {
   return clean(raw, NAME_LENGTH_MAX, 'A name')
 }

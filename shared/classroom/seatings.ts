@@ -43,7 +43,7 @@ export const EARLIER_SEATINGS_MAX = 1_000
 
 /**
  * Records the current seats as the seating of the running round. A vacated seat stays attributed to its previous
- * student until another takes it. Does nothing outside a round. `dealt` gives the role assignment when a round starts.
+ * student until another takes it. Does nothing outside a round. `assignedRoles` is passed when a round starts.
  */
 export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns']): R {
   if (record.phase !== 'round') return record

@@ -134,8 +134,8 @@ export function formClusters(
 }
 
 /**
- * Moves a cluster's students to the nodes in `best`, which is in order of preference. With n students, the first n of
- * those nodes are filled. A student who is already at one of them stays there.
+ * Moves a cluster's students to the nodes in `preferred`, which is in order of preference. With n students, the first n
+ * of those nodes are filled. A student who is already at one of them stays there.
  */
 export function atBestSeats({ name, seats }: SeatedCluster, best: readonly NodeId[]): SeatedCluster {
   const wanted = best.slice(0, seats.filter(who => who !== null).length).map(node => NODE_IDS.indexOf(node))

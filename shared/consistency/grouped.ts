@@ -1,4 +1,4 @@
-/** Groups items by the key that `of` returns, preserving their order. */
+/** Groups items by the key that `keyOf` returns, preserving their order. */
 export function grouped<T, K>(items: Iterable<T>, of: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>()
   for (const item of items) {

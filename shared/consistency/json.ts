@@ -55,7 +55,7 @@ export type Members = { readonly [name: string]: Json | undefined }
 export const isObject = (value: Json | undefined): value is Members =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Returns the text that `literal` wrapped, or null for any other value. */
+/** Returns the text that `ednLiteral` wrapped, or null for any other value. */
 export function literalText(value: Json | undefined): string | null {
   if (!isObject(value)) return null
   const text = value[EDN_MARK]

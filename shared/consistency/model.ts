@@ -38,7 +38,7 @@ export interface Model<S extends Json = Json> {
   /**
    * Returns whether the operation is read-only given its result: it changes no state in which that result is possible.
    * A rejected compare-and-set is an example. Such an operation can be linearized as soon as it matches the state.
-   * Defaults to `pure`. Must not be called for a pending operation.
+   * Defaults to `isReadOnly`. Must not be called for a pending operation.
    */
   still?(operation: Operation): boolean
   /**

@@ -2,10 +2,13 @@ import { OPEN } from './registers.ts'
 import type { Registers } from './registers.ts'
 import type { Meter } from './verdict.ts'
 
-/** For each operation, the index of the write that it read from, `INITIAL` or `OPEN`. Writes are always `OPEN`. */
+/**
+ * For each operation, the index of the write that it read from, `INITIAL` or `UNASSIGNED`. Writes are always
+ * `UNASSIGNED`.
+ */
 export type ReadsFrom = Int32Array
 
-/** Assigns the reads that have exactly one candidate write, and leaves the others `OPEN`. */
+/** Assigns the reads that have exactly one candidate write, and leaves the others `UNASSIGNED`. */
 export function certainReads({ sources }: Registers): ReadsFrom {
   return Int32Array.from(sources, from => (from.length === 1 ? from[0]! : OPEN))
 }
@@ -17,12 +20,12 @@ export function likelyReads({ sources }: Registers): ReadsFrom {
 
 /**
  * Searches by backtracking for an assignment of `reads` to their candidate writes that causes no violation. Modifies
- * `given`. Takes exponential time at worst, bounded by the meter.
+ * `assignment`. Takes exponential time at worst, bounded by the meter.
  *
- * `breaks` returns whether a partial assignment is already a violation, ignoring unassigned reads, and charges its own
- * cost to the meter. Assigning more reads never removes a violation, so such a branch is pruned. For the same reason,
- * reads can be assigned in batches: the batch size doubles after each success and halves to locate a violation. The
- * search explores the same assignments as it would one read at a time.
+ * `violates` returns whether a partial assignment is already a violation, ignoring unassigned reads, and charges its
+ * own cost to the meter. Assigning more reads never removes a violation, so such a branch is pruned. For the same
+ * reason, reads can be assigned in batches: the batch size doubles after each success and halves to locate a violation.
+ * The search explores the same assignments as it would one read at a time.
  */
 export function assignReads(
   { sources }: Registers,

@@ -50,8 +50,8 @@ export interface Registers {
 }
 
 /**
- * Returns why the property named `what` cannot be checked on this history. Returns null if every operation that may
- * have taken effect is a plain register read or write.
+ * Returns why the property named `propertyName` cannot be checked on this history. Returns null if every operation that
+ * may have taken effect is a plain register read or write.
  */
 export function refuseRegisters(history: History, what: string): string | null {
   const swap = history.operations.find(answersOld)
@@ -67,8 +67,8 @@ export function refuseRegisters(history: History, what: string): string | null {
 }
 
 /**
- * Prepares a history that `refuseRegisters` has accepted. Takes near-linear time unless many writes have the same
- * value.
+ * Prepares a history that `registerUnsupportedReason` has accepted. Takes near-linear time unless many writes have the
+ * same value.
  */
 export function registersOf(history: Pick<History, 'operations' | 'model'>): Registers {
   const values = new Numbering()

@@ -2,8 +2,8 @@ import type { Json } from '../sim/model/json.ts'
 import type { History, Operation } from './history.ts'
 
 /**
- * The limits of a check. `steps` counts search steps, so that a history gets the same verdict on every machine. `spent`
- * is polled periodically and lets the caller stop for its own reasons, such as a timeout.
+ * The limits of a check. `steps` counts search steps, so that a history gets the same verdict on every machine.
+ * `shouldStop` is polled periodically and lets the caller stop for its own reasons, such as a timeout.
  */
 export interface Budget {
   steps: number
@@ -39,15 +39,15 @@ export class Meter {
     if (Math.floor(before / 1024) !== Math.floor(this.left / 1024) && this.budget.spent?.() === true) this.left = 0
     return this.left > 0
   }
-  /** The number of steps consumed. Equals the whole budget once that is exhausted, even if `spent` ended it. */
+  /** The number of steps consumed. Equals the whole budget once that is exhausted, even if `shouldStop` ended it. */
   get used(): number {
     return this.budget.steps - this.left
   }
 }
 
 /**
- * Runs `look` with a meter of at most `steps` steps, charges the steps used to a shared budget, and returns the result
- * of `look`.
+ * Runs `run` with a meter of at most `steps` steps, charges the steps used to a shared budget, and returns the result
+ * of `run`.
  */
 export type Spend = <T>(steps: number, look: (meter: Meter) => T) => T
 
@@ -76,7 +76,7 @@ export interface Edge {
  * can lead to (`from`). Any order that explains the history would therefore also explain the witness.
  */
 export interface Witness {
-  /** In call order, including relaxed operations. Only `withFailed` adds failed ones. */
+  /** In call order, including relaxed operations. Only `withFailedOperations` adds failed ones. */
   operations: readonly Operation[]
   /** The partition of the operations, or null if the witness is not confined to one. */
   partition: string | null

@@ -117,7 +117,7 @@ const chosenWords = (values: FactOf<'chosen'>['values'], { choices }: Scenario):
 const operationWords = (scenario: Scenario, operation: FactOf<'requested'>['operation']): string =>
   scenario.tellOperation?.(operation as never) ?? bodyWords(operation)
 
-/** Creates the formatters for a catalogue. `registry` and `refusing` must be in the same language. */
+/** Creates the formatters for a catalogue. `registry` and `refusalDescriber` must be in the same language. */
 export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusing: Refusing): Telling {
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
@@ -219,6 +219,6 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
 /**
  * Describes facts in English.
  *
- * @public client/localized/fact-words.ts uses this module as a whole, which knip cannot follow.
+ * @public The client loads this module as a whole, which knip cannot follow.
  */
 export const { factWords, breachSentence, faultTitle } = tellingIn(english, faults, refusals)

@@ -7,7 +7,7 @@ import { capital, inSeconds } from '../i18n/format.ts'
 
 /** Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved. */
 
-/** The description of each symbolic target. */
+/** The description of each node selector. */
 export const targetWords: { readonly [W in TargetWord]: string } = {
   leader: 'the leader',
   others: 'the others',

@@ -16,10 +16,7 @@ export interface EdnCall {
   f: string
   value: string
 }
-/**
- * The completion of an operation. `more` holds additional fields. A `fail` or `info` repeats the value of the
- * invocation, as the checkers require.
- */
+/** The completion of an operation. A `fail` or `info` repeats the value of the invocation, as the checkers require. */
 export type EdnAnswer =
   | { type: 'ok'; value: string; more?: { readonly [name: string]: string } }
   | { type: 'fail' | 'info' }

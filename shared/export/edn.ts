@@ -31,7 +31,7 @@ export function edn(value: Json | undefined): string {
     .join(', ')}}`
 }
 
-/** Formats an object whose top-level field names become keywords. Nested values are formatted by `edn`. */
+/** Formats an object whose top-level field names become keywords. Nested values are formatted by `toEdn`. */
 export function ednFields(fields: object): string {
   return ednMap(Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, edn(value as Json)])))
 }

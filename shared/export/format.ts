@@ -31,7 +31,7 @@ type Written = { ok: true; parts: Iterable<string> } | { ok: false; error: strin
 export interface Format {
   /** A short description for the command-line help. */
   title: string
-  /** Whether the format supports `Choice.key`. */
+  /** Whether the format supports `ExportOptions.key`. */
   byKey: boolean
   write(round: Round, choice: Choice): Written
 }

@@ -93,8 +93,8 @@ function objectReading(
 }
 
 /**
- * Translates an operation to the name and value that Jepsen's models expect. `answers` is true if it is invoked with
- * nil and its completion carries the value.
+ * Translates an operation to the name and value that Jepsen's models expect. `returnsValue` is true if it is invoked
+ * with nil and its completion carries the value.
  */
 function namedOf(f: string, arg: Json): { f: string; value: string; answers: boolean } {
   switch (f) {

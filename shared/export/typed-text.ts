@@ -26,7 +26,7 @@ function isMonth(word: string): boolean {
 
 /**
  * Prefixes text with an apostrophe if a spreadsheet would parse it as a date, time, number or boolean: `3-4`, `007`,
- * `1e5`, `Julio 2`, `true`. Formulas are escaped separately by `csvParts`.
+ * `1e5`, `Julio 2`, `true`. Formulas are escaped separately by `csvChunks`.
  */
 export function typedText(text: string): string {
   const words = text.toLowerCase().match(/\p{L}+/gu) ?? []

@@ -18,7 +18,7 @@ export const leadersWords = { from: ['leader'], to: ['others'] } as const
 
 const list = (value: unknown): readonly NodeId[] => (Array.isArray(value) ? (value as NodeId[]) : [])
 
-/** Returns whether parameters with the `between` fields select the link from `from` to `to`. */
+/** Returns whether parameters with the `linkFields` select the link from `from` to `to`. */
 export function names(params: FaultParams, from: NodeId, to: NodeId): boolean {
   return list(params['from']).includes(from) && list(params['to']).includes(to)
 }

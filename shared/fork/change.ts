@@ -20,9 +20,7 @@ export type Change =
   /** Removes a student's action. No bot performs it instead. */
   | { kind: 'withdraw'; input: InputNo }
   | { kind: 'decide'; input: InputNo; action: RecordedAction }
-  /**
-   * From the fork time on, a bot plays the seat with a misconception, or with the correct rules if `belief` is null.
-   */
+  /** From the fork time on, a bot plays the seat with a misconception, or with the correct rules if that is null. */
   | { kind: 'play'; seat: number; belief: string | null }
 
 /** The time of a fork and its changes. All inputs at or after `atMs` are re-evaluated. */

@@ -23,7 +23,7 @@ export function futuresOf(origin: Origin, plan: ForkPlan): (n: number) => string
   return n => brokenIn(near, plan, n)
 }
 
-/** Counts over `of` futures: how many violated any invariant, and how many violated each one. */
+/** Counts over `total` futures: how many violated any invariant, and how many violated each one. */
 export interface Shares {
   of: number
   any: number
@@ -32,7 +32,7 @@ export interface Shares {
 
 export const NO_SHARES: Shares = { of: 0, any: 0, claims: {} }
 
-/** Returns the counts with one more future added. `broken` lists the relevant invariants that it violated. */
+/** Returns the counts with one more future added. `violated` lists the relevant invariants that it violated. */
 export function counted({ of, any, claims }: Shares, broken: readonly string[]): Shares {
   return {
     of: of + 1,

@@ -26,7 +26,7 @@ import { Watch } from './watch.ts'
  * The original run from which forks are made.
  *
  * - `facts`: the original history. If it is null, every student's node counts as diverged at the fork time.
- * - `ready`: the precomputed world at the fork time, for running many forks from there. Each fork clones it.
+ * - `preparedWorld`: the precomputed world at the fork time, for running many forks from there. Each fork clones it.
  */
 export interface Origin {
   scenario: Scenario
@@ -75,7 +75,7 @@ export interface Forked {
   broken: string[]
 }
 
-/** `luck` is a new seed for all random choices after the fork time. `undigested` skips the digest, for speed. */
+/** `forkSeed` is a new seed for all random choices after the fork time. `skipDigest` makes the run faster. */
 export interface ForkOptions {
   sink?: (fact: Fact) => void
   luck?: Seed
@@ -93,7 +93,7 @@ export const recordingOf = ({ header, endMs }: Origin, { inputs }: Forked): Reco
 
 /**
  * Returns a replayed fork as a recording to save. Its header marks it as a fork, and its last entry is the digest that
- * a replay must reproduce. `words` describes the changes.
+ * a replay must reproduce. `description` lists the changes.
  */
 export function savedFork({ recording, facts, digest, endMs }: Replayed, fromMs: SimMs, words: string): Recording {
   const inputs = recording.entries.filter(entry => entry.t === 'input')
@@ -104,7 +104,7 @@ export function savedFork({ recording, facts, digest, endMs }: Replayed, fromMs:
   }
 }
 
-/** A pending input. `no` is its index in the recording, or null if the fork added it. */
+/** An input that has not been submitted yet. `index` is its index in the recording, or null if the fork added it. */
 interface Coming {
   input: Input
   no: InputNo | null
@@ -118,8 +118,8 @@ const answeredBy = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
 
 /**
  * Runs a fork to its end incrementally: each `next()` advances by at most one simulated second and yields the time.
- * Facts after the fork go to `options.sink`. The plan must have passed `wrongFork`. Propagates `AssertionFailed` from
- * the simulation.
+ * Facts after the fork go to `options.sink`. The plan must have passed `validateFork`. Propagates `AssertionFailed`
+ * from the simulation.
  */
 export function* forkSteps(origin: Origin, plan: ForkPlan, options: ForkOptions = {}): Generator<SimMs, Forked, void> {
   const run = new ForkRun(origin, plan, options)
@@ -148,7 +148,7 @@ function simAt({ scenario, inputs, checkpoint }: Origin, until: InputNo, atMs: S
 }
 
 /**
- * Returns the simulation just before input `no` was applied, so that the caller can test which alternative actions it
+ * Returns the simulation just before an input was applied, so that the caller can test which alternative actions it
  * would reject. The input must come after the origin's checkpoint.
  */
 export function foundBy(origin: Origin, no: InputNo): Simulation {
@@ -177,8 +177,8 @@ class ForkRun {
   readonly #coming: Coming[]
   readonly #recorded: readonly Input[]
   /**
-   * The seats that a change gave to a bot. `#parted` holds the seats that have diverged, and `#watches` the students'
-   * seats that still match the original.
+   * The seats that a change gave to a bot. `#diverged` holds the seats that have diverged, and `#detectors` the
+   * students' seats that still match the original.
    */
   readonly #replaced = new Set<number>()
   readonly #parted = new Set<number>()

@@ -1,7 +1,7 @@
 // Formatting of lists, times and percentages, shared by the pages, the server and the simulation. Each format is
 // defined once, and intentional variants are named styles.
 
-/** Joins names as in a sentence: `A`, `A and B`, `A, B and C`. `last` is the conjunction. */
+/** Joins names as in a sentence: `A`, `A and B`, `A, B and C`. */
 export const and = (names: readonly string[], last: 'and' | 'or' | 'y' = 'and'): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${last} ${names[names.length - 1]}`
 
@@ -38,12 +38,12 @@ export const lengthText = (ms: number): string => clockText(Math.ceil(ms / 1_000
  */
 export type SecondsStyle = 'short' | 'tenths' | 'whole' | 'left' | 'running' | 'hundredths' | 'exact'
 
-/** Formats milliseconds as a number of seconds. `point` is the decimal separator, a comma in Spanish. */
+/** Formats milliseconds as a number of seconds, without the unit. `decimalMark` is a comma in Spanish. */
 export function inSeconds(ms: number, style: SecondsStyle = 'short', point: '.' | ',' = '.'): string {
   return secondsIn(ms, style).replace('.', point)
 }
 
-/** Like `inSeconds`, with the unit: `2.5 s`. */
+/** Formats milliseconds as seconds with the unit: `2.5 s`. */
 export const secondsText = (ms: number, style?: SecondsStyle, point?: '.' | ','): string =>
   `${inSeconds(ms, style, point)} s`
 

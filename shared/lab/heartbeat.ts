@@ -125,7 +125,7 @@ export function labCurve(
           const before = pollsTo(at + timeout)
           if (gap > timeout) suspected[one] = (suspected[one] ?? 0) + seen - before
           // A crash at offset a into the gap is detected at the first poll after the timeout, with a delay of max(0,
-          // noticed - a). Integrate that delay over the gap.
+          // detectedAt - a). Integrate that delay over the gap.
           const noticed = phase + (before + 1) * poll - at
           const open = Math.min(gap, noticed)
           waits[one] = (waits[one] ?? 0) + (noticed * open - (open * open) / 2) / MICRO

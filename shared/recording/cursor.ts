@@ -26,8 +26,8 @@ export interface Cursor {
 }
 
 /**
- * Creates an independent cursor over `replayed`. Times outside the round are clamped. `told` supplies localised badges
- * and defaults to the recording's mission.
+ * Creates an independent cursor over `replayed`. Times outside the round are clamped. `badgeSource` supplies localised
+ * badges and defaults to the recording's mission.
  */
 export function cursorOf(replayed: Replayed, told?: Pick<Scenario, 'badge'>): Cursor {
   if (replayed.fromCache) return cacheCursor(replayed)

@@ -73,8 +73,8 @@ function decodeLine(line: string): unknown {
 }
 
 /**
- * Parses a recording file up to the first damaged line. Fails only if the header is bad. `isHeader` and `isEntry`
- * validate a parsed line and return an error message, or null if it is valid.
+ * Parses a recording file up to the first damaged line. Fails only if the header is bad. `validateHeader` and
+ * `validateEntry` check a parsed line and return an error message, or null if it is valid.
  */
 export function decodeRecording(
   text: string,

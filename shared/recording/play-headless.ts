@@ -29,8 +29,8 @@ export interface RoundPlan {
   /** `good` for the correct rules, or the name of a misconception. */
   rules: string
   /**
-   * The fault plan. `default` repeats the mission's own plan. `monkey` injects random faults during the first three
-   * fifths of the round, so that liveness can be checked afterwards. A custom plan comes from `readPlan`.
+   * The fault plan. `default` repeats the mission's own plan. The random plan injects faults during the first three
+   * fifths of the round, so that liveness can be checked afterwards. A custom plan comes from `parsePlan`.
    */
   chaos: 'none' | 'default' | 'monkey' | ChaosPlan
   level?: Level

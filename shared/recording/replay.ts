@@ -266,7 +266,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
   }
 }
 
-/** Replays a recording synchronously and compares every digest. `damage` is the value from `readRecording`. */
+/** Replays a recording synchronously and compares every digest. `damage` is the value from `parseRecording`. */
 export function replay(recording: Recording, damage: string | null = null): Replayed {
   return runThrough(replaySteps(recording, damage))
 }

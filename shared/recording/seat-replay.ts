@@ -12,7 +12,7 @@ import { visibleTo } from '../seat/visibility.ts'
 import type { Seen } from '../seat/visibility.ts'
 import type { SelfSnapshot } from '../seat/messages.ts'
 
-/** A student page that is driven by simulated time. `at` sets the time of the messages that follow. */
+/** A student page that is driven by simulated time. `setTime` sets the time of the messages that follow. */
 export interface TimedPage extends SeatPage {
   at(ms: SimMs): void
   /** Replaces the page's whole state after a seek. */
@@ -21,7 +21,7 @@ export interface TimedPage extends SeatPage {
 
 /**
  * Everything that a student page needs to display one instant. `selfAt` maps each request still on screen to the node's
- * state when it arrived, because the request's text depends on that state. `clockLeastMs` is a lower bound for the
+ * state when it arrived, because the request's text depends on that state. `clockMinMs` is a lower bound for the
  * displayed clock, which holds its value after the node's clock jumps back.
  */
 export interface Moment {
@@ -179,7 +179,7 @@ export class SeatReplay {
     return times
   }
 
-  /** Returns the index in `#own` of the first fact after `ms`. */
+  /** Returns the index in `#ownFacts` of the first fact after `ms`. */
   #firstAfter(ms: SimMs): number {
     let low = 0
     let high = this.#own.length

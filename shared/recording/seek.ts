@@ -26,7 +26,7 @@ export class Runner {
   #place: Place | null = null
   #told = false
 
-  /** `sink` receives facts only during `through`. */
+  /** `sink` receives facts only during `advanceTo`. */
   constructor(replayed: Replayed, sink: (fact: Fact) => void = () => undefined) {
     this.#replayed = replayed
     this.#inputs = inputsOf(replayed.recording)

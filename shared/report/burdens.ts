@@ -11,8 +11,8 @@ interface Burdens {
 }
 
 /**
- * What waited at each node, how far it was behind, the heartbeats that it missed, and why customers were not served: by
- * the definitions of the cockpit, over the whole round.
+ * Measures queue depths, replication lag, missed heartbeats and error causes over a whole round, with the same
+ * definitions as the instructor view.
  */
 export function watchBurdens(nodes: readonly NodeId[], mission: Measured): Watch<Burdens> {
   const load = newLoad(nodes)

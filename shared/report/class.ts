@@ -3,16 +3,15 @@ import { inTimeShare } from '../analysis/score.ts'
 import type { ClusterFigures, Report, RequestFigures, Spread } from './report.ts'
 import { latenciesOf } from './watch.ts'
 
-/** The figures of several clusters together: of one, they are its own. */
+/** The combined metrics of one or more clusters. */
 export type ClassFigures = Omit<ClusterFigures, 'score'>
 
 const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0)
-/** Null only where no cluster has any. */
 const known = <T>(values: readonly (T | null)[]): T[] => values.filter((one): one is T => one !== null)
 
 /**
- * Sums and extremes over clusters: percentiles over all answers together, shares and means by the time that each
- * cluster's nodes played. At least one report.
+ * Combines the metrics of at least one report. Percentiles are taken over all replies. Shares and means are weighted by
+ * each cluster's node time.
  */
 export function classOf(reports: readonly Report[]): ClassFigures {
   const timed = reports.map(({ figures, nodes, endMs }) => ({ figures, weight: nodes.length * endMs, endMs }))

@@ -10,9 +10,8 @@ import type { MissionFigure } from './report.ts'
 import type { ReportWords } from './words.ts'
 
 /**
- * Reports for a spreadsheet, one table a file: a row for each cluster, for each node, or for each broken promise, below
- * one row of headings. Values stand as plain numbers, with their units in the heading. Names and sentences that a
- * spreadsheet would carry out are made harmless.
+ * Exports reports as CSV, one table per file, with a row for each cluster, node or violation. Values are plain numbers,
+ * with their units in the headings. Text that a spreadsheet would run as a formula is escaped.
  */
 
 type Row = readonly Cell[]
@@ -20,7 +19,7 @@ type Row = readonly Cell[]
 export const REPORT_TABLES = ['clusters', 'seats', 'breaches'] as const
 export type ReportTable = (typeof REPORT_TABLES)[number]
 
-/** At least one report, all of one mission. `title`: of the mission. `dialect`: of the spreadsheet. */
+/** Returns one table as CSV chunks. Needs at least one report, all of the same mission. `title` is the mission's. */
 export function reportCsv(
   table: ReportTable,
   all: readonly Named[],
@@ -36,10 +35,10 @@ export function reportCsv(
   return csvParts(rows[table](), dialect)
 }
 
-/** The same in every language. */
+/** Not translated. */
 const UNITS = { ms: 'ms', percent: '%' } as const
 const withUnit = (label: string, unit: Line['unit']): string => (unit === 'count' ? label : `${label} [${UNITS[unit]}]`)
-/** A hundredth of a percent, or of whatever is counted, is more than enough. */
+/** Rounds to two decimals. */
 const plain = (value: number | null): number | null => (value === null ? null : Math.round(value * 100) / 100)
 const cells = (lines: readonly Line[]): (number | null)[] => lines.map(({ value }) => plain(value))
 const missionHead = ({ title, unit }: MissionFigure, words: ReportWords): string[] => [

@@ -18,15 +18,15 @@ import { watchRequests } from './requests.ts'
 import { watchSeats } from './seats.ts'
 import { watchSkew } from './skew.ts'
 
-/** Facts folded at a time, so that a page stays alive. */
+/** Facts folded between yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
 
-/** In whose words breaches are told; English when left out. */
+/** Formats violations. The default is English. */
 type Words = Pick<Telling, 'breachSentence'>
 
 /**
- * Makes the report of a replayed round, in steps. `scenario`: its mission, in the words of the report's language. From
- * facts that were kept (`fromCache`) all follows but the quality of decisions, which asks what a node knew.
+ * Builds the report of a replayed round incrementally. `mission` must be localised to the report's language. A replay
+ * from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
  */
 export function* reportSteps(
   replayed: Replayed,
@@ -128,6 +128,6 @@ export function* reportSteps(
   }
 }
 
-/** The same in one go. */
+/** Builds the report synchronously. */
 export const reportOf = (replayed: Replayed, scenario: Scenario, words?: Words): Report =>
   runThrough(reportSteps(replayed, scenario, words))

@@ -7,8 +7,8 @@ import type { ReportWords } from './words.ts'
 import { secondsText } from '../i18n/format.ts'
 
 /**
- * The figures of a report in an order for reading, each with its name and unit. The page, the command line and the
- * table for spreadsheets are all made of these. `ms`: a whole number. `percent`: 0 to 100.
+ * A labelled metric of a report. The report page, the command line and the CSV export are all built from these rows. An
+ * `ms` value is an integer, and a `percent` value is from 0 to 100.
  */
 export interface Line {
   key: string
@@ -27,10 +27,7 @@ export interface LineGroup {
 const SEVERITIES: readonly Severity[] = ['severe', 'liveness', 'minor']
 const percentOf = (share: number | null): number | null => (share === null ? null : share * 100)
 
-/**
- * Decisions of all students that were judged, and how many were as a well-playing node could have taken; null where
- * none could be judged.
- */
+/** Sums the decision counts of all students. Returns null if no decisions could be evaluated. */
 export function qualityTogether(reports: readonly Report[]): { offered: number; agreed: number } | null {
   const told = reports.flatMap(({ seats }) => seats.flatMap(({ quality }) => (quality === null ? [] : [quality])))
   return told.length === 0
@@ -41,7 +38,7 @@ export function qualityTogether(reports: readonly Report[]): { offered: number; 
       }
 }
 
-/** The figures of one cluster, or of several together, in groups. At least one report. */
+/** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
 export function figureGroups(reports: readonly Report[], words: ReportWords): LineGroup[] {
   const { customers, earned, errors, upShare, runningShare, leaderless, behind, queue, missedBeats, skewMs } =
     classOf(reports)
@@ -117,7 +114,7 @@ export function figureGroups(reports: readonly Report[], words: ReportWords): Li
   ]
 }
 
-/** The figures of one seat that are numbers. `mission`: whether it has customers, by the report it stands in. */
+/** Returns the numeric metrics of one seat of `report`. */
 export function seatLines(seat: SeatReport, report: Report, words: ReportWords): Line[] {
   const { seats: names, why } = words
   const { quality, behind } = seat
@@ -169,8 +166,8 @@ export function seatLines(seat: SeatReport, report: Report, words: ReportWords):
 }
 
 /**
- * A value for reading: `587 ms`, `15.4 s`, `95.1%`, `2`, `0.28`; what is not all is never rounded up to 100%. Null
- * where there is none.
+ * Formats a value, e.g. `587 ms`, `15.4 s`, `95.1%`, `2` or `0.28`. Never rounds up to 100%. Returns null for a missing
+ * value.
  */
 export function valueText({ value, unit }: Pick<Line, 'value' | 'unit'>): string | null {
   if (value === null) return null

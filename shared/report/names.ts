@@ -4,7 +4,7 @@ import { plainJson } from '../export/format.ts'
 import { classOf } from './class.ts'
 import type { Report, SeatReport } from './report.ts'
 
-/** A report with what its reader may know besides: who played. Null where nobody told. */
+/** A report, with what its viewer may know about the players. `recordingInfo` is null if that is unavailable. */
 export interface Named {
   report: Report
   about: RecordingAbout | null
@@ -16,8 +16,8 @@ export interface NamedSeat {
 }
 
 /**
- * Whose name the reader may read: the instructor everybody's, a student only their own, anybody else nobody's. It holds
- * whatever was told.
+ * Returns a node's player if the viewer may see the name. Instructors and links with names see all names, a student
+ * only their own, and others none. This applies even if the server sent more.
  */
 export function nameOf(about: RecordingAbout | null, node: NodeId): string | null {
   const told = about?.seats.find(one => one.node === node)
@@ -33,12 +33,10 @@ export function nameOf(about: RecordingAbout | null, node: NodeId): string | nul
   }
 }
 
-/** Whether the reader is a student, who reads of nobody else what they decided and how well. */
+/** Returns true if the viewer is a student, who may not see other students' decisions or their quality. */
 export const isStudents = ({ about }: Pick<Named, 'about'>): boolean => about?.viewer === 'student'
 
-/**
- * The seats that the reader may read about, with the names that they may read: all of them, or a student's own alone.
- */
+/** Returns the seats and names that the viewer may see: all seats, or only a student's own. */
 export function namedSeats(named: Named): NamedSeat[] {
   const { report, about } = named
   const isOwn = (id: NodeId): boolean =>
@@ -47,12 +45,12 @@ export function namedSeats(named: Named): NamedSeat[] {
   return isStudents(named) ? seats.filter(({ own }) => own) : seats
 }
 
-/** A report as JSON on one line; with the seats and names that the reader may read. */
+/** Serialises a report as single-line JSON, with only the seats and names that the viewer may see. */
 export function reportJson(named: Named): string {
   return plainJson(withNames(named))
 }
 
-/** The reports of a class as JSON on one line, with the figures of all together. At least one. */
+/** Serialises at least one report, and the combined metrics, as single-line JSON. */
 export function classJson(all: readonly Named[]): string {
   return plainJson({
     format: 'netsplit-class-report/1',

@@ -13,13 +13,14 @@ import type { Recording } from '../recording/format.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 
 /**
- * Par: what a cluster earns in which bots play well, from the first moment on, under the same faults at the same times.
- * What hit the leader hits the bots' leader. Only the luck of messages and customers differs from round to round.
+ * Computes the reference score: what correct bots score from the start of the round under the same faults at the same
+ * times. A fault that hit the leader is redirected to the bots' leader. Runs differ only in the random choices for
+ * messages and clients.
  */
 
-/** So many rounds are played for a par. */
+/** Number of runs for one reference score. */
 export const PAR_ROUNDS = 100
-/** In so many of a hundred of them the result lies between `low` and `high`: what is in there is luck. */
+/** The percentage of runs that score between `low` and `high`. Differences within that range are due to chance. */
 const MIDDLE_PERCENT = 80
 
 export interface Range {
@@ -30,17 +31,17 @@ export interface Range {
 }
 export interface Par extends Range {
   rounds: number
-  /** What each seat earns in those rounds. */
+  /** The score range of each seat. */
   seats: readonly Range[]
-  /** The median at each step of the round, as `watchCourse` tells them. */
+  /** The median at each sample of `watchScoreTimeline`. */
   course: readonly number[]
 }
 
 type ParRound = Earned & { course?: readonly number[] }
 
 /**
- * Where bots begin. To play well is also to put numbers right with which nobody can, such as R = W = 1, and those that
- * a mission leaves to be improved.
+ * Returns the bots' starting state. Correct play includes fixing unsafe parameters, such as R = W = 1, and tuning those
+ * that the mission leaves to be improved.
  */
 function startOfPar(origin: Origin): Origin {
   const { scenario, header } = origin
@@ -54,10 +55,12 @@ function startOfPar(origin: Origin): Origin {
     : broughtTo(origin, 0)
 }
 
-/** What round `n` earned, from 1. `origin`: the beginning of the round. */
+/**
+ * Returns a function that plays run `n`, counting from 1, and returns its score. `origin` is the start of the round.
+ */
 export function parRounds(origin: Origin): (n: number) => ParRound {
   const { nodes, seed, settings } = origin.header
-  // The nodes of a start position differ by what they begin with: none can take the place of another.
+  // Nodes of a start position have different initial states, so faults are not redirected.
   const led = leadersAtFaults(origin.scenario, settings.position === undefined ? (origin.facts ?? []) : [])
   const near = { ...startOfPar(origin), facts: null }
   const plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
@@ -77,7 +80,7 @@ export function parRounds(origin: Origin): (n: number) => ParRound {
   }
 }
 
-/** Plays all rounds of a par: each `next()` plays one. */
+/** Plays all runs, one per `next()`. */
 export function* parSteps(origin: Origin): Generator<void, Par | null, void> {
   const round = parRounds(origin)
   const earned: ParRound[] = []
@@ -88,19 +91,19 @@ export function* parSteps(origin: Origin): Generator<void, Par | null, void> {
   return parOf(earned)
 }
 
-/** The same from a recording of this version, which is played again first. */
+/** Replays a recording made by this version, and then plays all runs. */
 export function* parStepsOf(mission: Scenario, recording: Recording): Generator<unknown, Par | null, void> {
   return yield* parSteps(originOf(mission, yield* replaySteps(recording), 0))
 }
 
-/** The median of some results, and where most of them lie. */
+/** Returns the median and the middle range of the results. */
 function rangeOf(results: readonly number[]): Range {
   const inOrder = results.toSorted((a, b) => a - b)
   const at = (percent: number): number => nearestRank(inOrder, percent) ?? 0
   return { total: at(50), low: at((100 - MIDDLE_PERCENT) / 2), high: at((100 + MIDDLE_PERCENT) / 2) }
 }
 
-/** Par of these rounds; null for none. */
+/** Aggregates the runs. Returns null if there are none. */
 export function parOf(rounds: readonly ParRound[]): Par | null {
   const seats = rounds[0]?.seats
   return seats === undefined
@@ -114,8 +117,8 @@ export function parOf(rounds: readonly ParRound[]): Par | null {
 }
 
 /**
- * Par of the cluster in a recording, given as text, in one go; null where it cannot be played on as it went: made by
- * another version, or damaged.
+ * Computes the reference score for a recording's text synchronously. Returns null if it is damaged or from another
+ * version.
  */
 export function parOfText(text: string): Par | null {
   const recording = playableIn(text)

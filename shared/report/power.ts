@@ -10,7 +10,7 @@ interface Powers {
   at: { [node: NodeId]: Pick<SeatReport, 'upShare' | 'runningShare'> }
 }
 
-/** When nodes were crashed or paused, and when nobody led that ran, in a mission in which somebody does. */
+/** Measures how long nodes were crashed or paused and, if the mission has leaders, how long no leader was running. */
 export function watchPower(nodes: readonly NodeId[], scenario: Pick<Scenario, 'leading'>): Watch<Powers> {
   const power = new Map(
     nodes.map(id => [id, { up: true, paused: false, upMs: new OverTime(), runningMs: new OverTime() }]),
@@ -31,7 +31,7 @@ export function watchPower(nodes: readonly NodeId[], scenario: Pick<Scenario, 'l
     take(fact) {
       const one = fact.node === null ? undefined : power.get(fact.node)
       if (one !== undefined) {
-        // Who crashes is not paused any more: it begins anew.
+        // A crash also ends a pause.
         if (fact.kind === 'crashed') {
           one.up = false
           one.paused = false

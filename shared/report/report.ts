@@ -9,14 +9,13 @@ import type { FactNo, Level, NodeId, PlayedBy, SimMs } from '../sim/model/types.
 import type { QualityTold } from '../analysis/public-figures.ts'
 
 /**
- * The report of a round: plain JSON, exact over the whole of it. Durations are in simulated ms, shares go from 0 to 1,
- * and null means that there is nothing to say. It holds no student's name.
+ * The report of a round, as plain JSON with exact values over the whole round. Durations are simulated ms, shares are
+ * from 0 to 1, and null means no data. It contains no student names.
  */
 export const REPORT_FORMAT = 'netsplit-report/1'
 
 export interface Report {
   format: typeof REPORT_FORMAT
-  /** The mission, by id. */
   scenario: string
   cluster: string
   round: number
@@ -24,30 +23,29 @@ export interface Report {
   nodes: readonly NodeId[]
   level: Level
   endMs: SimMs
-  /** The round was brought to its end. */
+  /** Whether the round was played to its end. */
   closed: boolean
-  /** The facts are those that the recording vouches for. */
+  /** Whether the facts match the recording's digests. */
   trusted: boolean
-  /** By which versions of the simulation and of the mission it was recorded, and which reckoned this. */
+  /** The versions of the simulation and mission that recorded the round, and those that computed this report. */
   versions: Versions
-  /** Only the facts of the round were kept: decisions cannot be judged. */
+  /** Whether the report is based on cached facts, so that decisions could not be evaluated. */
   factsOnly: boolean
-  /** What is wrong with the recording, in words. */
+  /** A description of any damage to the recording. */
   damage: string | null
   figures: ClusterFigures
-  /** The mission's own figures. */
   mission: readonly MissionFigure[]
-  /** What became of each claim of the mission. */
+  /** The outcome of each invariant. */
   promises: readonly ({ claim: string } & Standing)[]
-  /** The worst first. */
+  /** Most severe first. */
   breaches: readonly BreachTold[]
   seats: readonly SeatReport[]
 }
 
-/** A percentile by its name, e.g. `99.9`. */
+/** Latencies by percentile, e.g. `99.9`. */
 export type Latencies = { readonly [P in `${(typeof PERCENTILES)[number]}`]: number | null }
 
-/** The most that was, and the mean over time. */
+/** A maximum and a time-weighted mean. */
 export interface Spread {
   most: number
   mean: number
@@ -55,45 +53,43 @@ export interface Spread {
 
 export interface ClusterFigures {
   customers: RequestFigures | null
-  /** What playing well was paid with, and how much of it. */
+  /** The cluster's points and their breakdown. */
   earned: Earned
   errors: { readonly [C in ErrorCause]: number }
   score: Score
-  /**
-   * Share of the time of all nodes in which they were not crashed, and in which they ran: neither crashed nor paused.
-   */
+  /** The shares of total node time spent not crashed, and spent neither crashed nor paused. */
   upShare: number
   runningShare: number
-  /** Time without a leader, by the mission's own figure where it has one; null where the mission has no leaders. */
+  /** Time without a leader, from the mission's own metric if it has one. Null if the mission has no leaders. */
   leaderless: { ms: number; share: number } | null
-  /** How far replicas were behind the one that was furthest, over all nodes; null where nothing is replicated. */
+  /** How far replicas were behind the most advanced one. Null if nothing is replicated. */
   behind: (Spread & { unit: string }) | null
-  /** Letters and requests that waited at a node, over all nodes. */
+  /** Messages and requests waiting at a node, over all nodes. */
   queue: Spread
-  /** The longest run of heartbeats to a node that were lost, none between them arrived; null where nobody beats. */
+  /** The longest run of consecutive lost heartbeats to one node. Null if the mission has no heartbeats. */
   missedBeats: number | null
   /** The largest difference between two clocks at any time. */
   skewMs: number
 }
 
-/** What customers asked for; null where the mission has none. */
+/** Metrics of client requests. */
 export interface RequestFigures {
   asked: number
-  /** Served, which is in time: who answers after the deadline reaches nobody. */
+  /** Served, and therefore on time: a reply after the deadline never reaches the client. */
   answered: number
-  /** Told that it failed. */
+  /** Answered with a failure. */
   refused: number
-  /** Not served, though the node asked could reach a majority for long enough. */
+  /** Not served, although the contacted node could reach a majority for long enough. */
   missed: number
-  /** Not served, and nobody could have: the node asked was cut off, crashed or paused. */
+  /** Not served because the contacted node was partitioned, crashed or paused. */
   excused: number
-  /** Neither answered nor given up when the round ended. */
+  /** Still pending when the round ended. */
   open: number
-  /** As the score has it: of those answered or missed, the share that was answered; null before the first. */
+  /** `answered / (answered + missed)`, as in the score. Null if both are 0. */
   inTimeShare: number | null
-  /** By nearest rank, exact. */
+  /** Exact percentiles, by nearest rank. */
   latencyMs: Latencies
-  /** How long each answer took, ascending. */
+  /** The latency of each reply, ascending. */
   tookMs: readonly number[]
 }
 
@@ -103,7 +99,7 @@ export interface MissionFigure {
   unit: Figure['unit']
   value: number | null
   objective: Figure['objective']
-  /** Null where nothing is asked of it, or there is nothing to say. */
+  /** Whether the objective was met. Null if there is no objective or no value. */
   met: boolean | null
 }
 
@@ -120,27 +116,24 @@ export interface BreachTold {
 export interface SeatReport {
   node: NodeId
   seat: number
-  /** Who played it, one after the other; times without a gap. */
+  /** Contiguous periods, each with its player. */
   spans: readonly { playedBy: PlayedBy; fromMs: SimMs; toMs: SimMs }[]
-  /** `both`: a bot stood in for the student for a while. */
+  /** `both` means that a bot stood in for the student for part of the round. */
   playedBy: PlayedBy | 'both'
   /** The help level at the end. */
   level: Level
-  /** The misconception that its rules hold at the end; null for none. */
+  /** The misconception that the node's rules follow at the end, if any. */
   belief: string | null
-  /** Actions that nobody's rule took: a student's own. */
+  /** The number of actions that the student took by hand. */
   decided: number
-  /** Actions that rules took: all of a bot's, and what a level does by itself. */
+  /** The number of actions that rules took: all of a bot's, and those that the help level automates. */
   byRule: number
-  /** Actions that physics refused. */
+  /** The number of actions that the simulation rejected. */
   refused: number
-  /** Null where no student sat, and where only facts were kept. */
+  /** Null if no student played the seat, or if the report is based on cached facts. */
   quality: QualityTold | null
   letters: { received: number; handled: number }
-  /**
-   * Requests that came to this node, and what became of them there. `unreachable`: customers who found it crashed or
-   * full.
-   */
+  /** Requests to this node and their outcomes here. `unreachable` counts those that found it crashed or full. */
   requests: {
     received: number
     answered: number
@@ -150,8 +143,8 @@ export interface SeatReport {
     unreachable: number
   }
   /**
-   * How long the customers waited whom this node answered, from when they first asked anywhere; null for each when it
-   * answered nobody.
+   * End-to-end latency of the requests that this node served, from the client's first attempt at any node. All null if
+   * it served none.
    */
   latencyMs: Latencies
   upShare: number
@@ -161,6 +154,6 @@ export interface SeatReport {
   missedBeats: number | null
   /** The largest offset of its clock from true time, with its sign. */
   offsetMs: number
-  /** Breaches in whose witness something stands that this node did, and the facts of it. */
+  /** Violations whose witness includes something that this node did, with those facts. */
   breaches: readonly { fact: FactNo; did: readonly FactNo[] }[]
 }

@@ -9,8 +9,8 @@ type AtNode = Pick<SeatReport, 'requests' | 'latencyMs'>
 const ascending = (values: readonly number[]): number[] => values.toSorted((a, b) => a - b)
 
 /**
- * What customers asked for and got, in all and at each node. Whose fault it was that one got nothing is for the score
- * to say.
+ * Counts client requests and their outcomes, in total and for each node. The score decides whether an unserved request
+ * counts against the cluster.
  */
 export function watchRequests(
   nodes: readonly NodeId[],
@@ -60,7 +60,7 @@ export function watchRequests(
           gaveUp++
           count(fact.node, 'expired')
           return
-        // It may have found nobody at all, and then this is the first that is heard of it.
+        // A request that reached no node may have no earlier fact.
         case 'unreached':
           asked.add(fact.request)
           gaveUp++

@@ -4,25 +4,25 @@ import type { FactNo, NodeId } from '../sim/model/types.ts'
 import type { SeatReport } from './report.ts'
 import type { Watch } from './watch.ts'
 
-/** What those who played a seat did themselves. */
+/** What the players of a seat did. */
 export type Doings = Pick<
   SeatReport,
   'spans' | 'playedBy' | 'level' | 'belief' | 'decided' | 'byRule' | 'refused' | 'letters' | 'breaches'
 >
 type Span = SeatReport['spans'][number]
 
-/** What a node did, of all that a witness may hold: it decided, spoke, answered or sent somebody on. */
+/** Returns true if a fact records something that a node did, as opposed to something that happened to it. */
 const isDeed = (fact: Fact): boolean =>
   fact.kind === 'acted' || fact.kind === 'sent' || fact.kind === 'replied' || fact.kind === 'redirected'
 
 /**
- * Who played each node, what they decided and handled, and which breaches they had a part in. `facts`: those of the
- * round, by number.
+ * Tracks who played each node, their actions, and the violations that they contributed to. `facts` holds all facts of
+ * the round, indexed by number.
  */
 export function watchSeats({ header, entries }: Recording, facts: readonly Fact[]): Watch<{ [node: NodeId]: Doings }> {
   const { nodes, settings } = header
-  // What a bot believes is no fact: nobody but the instructor may know. It stands in the settings, and in what came
-  // from outside.
+  // A bot's misconception is not in the facts, because only the instructor may know it. It comes from the settings and
+  // the inputs.
   const beliefs = new Map<number, string | null>(
     Object.entries(settings.beliefs).map(([seat, belief]) => [Number(seat), belief]),
   )

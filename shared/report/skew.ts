@@ -3,8 +3,9 @@ import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Watch } from './watch.ts'
 
 /**
- * How far clocks were apart, and from true time. Between two bends clocks drift evenly, so the extremes stand where one
- * is bent, before and after, and at the end; since clocks show whole ms, a difference may be one more in between.
+ * Measures the maximum skew between clocks and each clock's largest offset. Clocks drift linearly between adjustments,
+ * so it is enough to sample just before and after each one, and at the end. Clocks show whole ms, so the skew in
+ * between may be 1 ms larger.
  */
 export function watchSkew(
   nodes: readonly NodeId[],

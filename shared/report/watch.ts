@@ -3,13 +3,13 @@ import type { SimMs } from '../sim/model/types.ts'
 import type { Latencies, Spread } from './report.ts'
 import { PERCENTILES } from '../analysis/load.ts'
 
-/** One part of a report, as a fold: facts in order, then the time at which the round ended. */
+/** A fold that computes one part of a report. It receives the facts in order, and then the round's end time. */
 export interface Watch<R> {
   take(fact: Fact): void
   result(endMs: SimMs): R
 }
 
-/** A number that changes now and then: the most that it was, and its mean over time. */
+/** A piecewise-constant value that tracks its maximum and its time-weighted mean. */
 export class OverTime {
   most = 0
   #value = 0
@@ -35,7 +35,7 @@ export class OverTime {
   }
 }
 
-/** The same over several of them: the most of any, and the mean over all. */
+/** Returns the overall maximum and mean of several gauges. */
 export function spreadOf(all: readonly OverTime[], endMs: SimMs): Spread {
   const area = all.reduce((sum, one) => sum + one.areaUntil(endMs), 0)
   return {
@@ -44,9 +44,9 @@ export function spreadOf(all: readonly OverTime[], endMs: SimMs): Spread {
   }
 }
 
-/** A percentile of ascending values by nearest rank; null for none. */
+/** Returns the nearest-rank percentile of sorted values, or null if there are none. */
 export function nearestRank(ascending: readonly number[], percent: number): number | null {
-  // In tenths: 99.9% of 1000 is the 999th exactly, which floating point would make the 1000th.
+  // Use integer tenths: 99.9% of 1000 is exactly rank 999, which floating point would round up to 1000.
   const rank = Math.ceil((ascending.length * Math.round(percent * 10)) / 1_000)
   return ascending[Math.max(1, rank) - 1] ?? null
 }

@@ -1,6 +1,6 @@
 import type { ReportWords } from './words.ts'
 
-/** What the figures of a report are called, in Spanish. */
+/** The Spanish labels of a report. */
 export const reportWords: ReportWords = {
   groups: {
     customers: 'Clientes',

@@ -1,6 +1,6 @@
 import type { Words } from '../i18n/catalogue.ts'
 
-/** What the figures of a report are called, in English; another language is a catalogue of the same shape. */
+/** The English labels of a report. Other locales have the same shape. */
 export const reportWords = {
   groups: {
     customers: 'Customers',
@@ -40,7 +40,7 @@ export const reportWords = {
     liveness: 'Liveness breaches',
     minor: 'Minor breaches',
   },
-  /** Why a figure has no value. */
+  /** Reasons why a metric has no value. */
   why: {
     noCustomers: 'no customers in this mission',
     nobodyAnswered: 'nobody was answered',

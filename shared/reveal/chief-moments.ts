@@ -1,9 +1,12 @@
 import type { Moment } from './moments.ts'
 
-/** So many moments stand on the line of time. */
+/** Number of moments on the debrief's timeline. */
 const CHIEF_COUNT = 3
 
-/** What cost points comes first, the student's own before the cluster's; then slips and gambles; then good play. */
+/**
+ * Ranks moments: those that cost points first, the student's own before the cluster's, then mistakes and risks, then
+ * good play.
+ */
 function weightOf(moment: Moment): number {
   switch (moment.kind) {
     case 'decision':
@@ -21,14 +24,17 @@ function weightOf(moment: Moment): number {
   }
 }
 
-/** Moments of one sort teach the same. */
+/** Moments in the same category teach the same lesson. */
 function sortOf(moment: Moment): string {
   if (moment.kind === 'decision')
     return moment.verdict === 'unknowable' ? moment.verdict : `${moment.action} ${moment.verdict}`
   return 'key' in moment ? `key ${moment.key}` : moment.kind
 }
 
-/** The three moments that counted most, in the order of time. One like a chosen one, or near it, counts less. */
+/**
+ * Returns the most important moments in chronological order. A moment that is similar to a selected one, or close to it
+ * in time, is discounted.
+ */
 export function chiefMoments(moments: readonly Moment[]): Moment[] {
   const chosen: Moment[] = []
   const worth = (moment: Moment): number =>

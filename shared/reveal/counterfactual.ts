@@ -8,8 +8,9 @@ import type { Settings } from '../sim/model/types.ts'
 import { playAgain } from './play-again.ts'
 
 /**
- * A fork at a round's first moment, into another design of its mission (`Scenario.counterfactual`). Seed and faults are
- * the round's, so the same customers want the same things. Bots play it: what students did has no meaning there.
+ * Forks a round at its start into an alternative design of its mission (`Mission.counterfactual`). The seed and faults
+ * are unchanged, so the clients send the same requests. Bots play the fork, because the students' actions do not apply
+ * to the other design.
  */
 
 const isOfTheWorld = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
@@ -28,7 +29,10 @@ function* served(
 
 const sum = (one: Served, other: Served): Served => ({ right: one.right + other.right, wrong: one.wrong + other.wrong })
 
-/** What customers got in some rounds together, and in their forks into the `other` design. It yields often. */
+/**
+ * Totals the right and wrong answers in the given rounds and in their forks into the `alternative` design. Yields
+ * often.
+ */
 export function* counterfactualSteps(
   mission: Scenario,
   other: Scenario,

@@ -5,8 +5,9 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 
 /**
- * The search for a peer with a wrong idea. Most wrong ideas never show in a message: nobody is told whom a node
- * suspects. So in this exercise, and only here, the player reads lines from the diaries of all peers.
+ * Supports the exercise of finding the peer with a misconception. Most misconceptions never show in a message; for
+ * example, a node does not announce whom it suspects. In this exercise only, the player can therefore read lines from
+ * all peers' bot logs.
  */
 
 export interface DiaryEntry extends DiaryLine {
@@ -14,11 +15,14 @@ export interface DiaryEntry extends DiaryLine {
   node: NodeId
 }
 
-/** Simulated ms from any line to an ordinary one, and from a clue to the next clue. */
+/** Minimum simulated time from any line to an ordinary one, and between two clues. */
 const LINE_APART_MS = 6_000
 const CLUE_APART_MS = 25_000
 
-/** Watches all nodes but the player's. `take` is given each fact as it happens; `entries` grows. */
+/**
+ * Collects log lines from all nodes except the player's. Call `onFact` with each fact as it happens; it appends to
+ * `entries`.
+ */
 export function watchDiaries(
   scenario: Scenario,
   seat: number,
@@ -27,14 +31,14 @@ export function watchDiaries(
   return {
     entries,
     take(fact, sim) {
-      // When a timer goes off, all rules have had their turn at what came before.
+      // By the time a timer fires, all rules have handled the earlier events.
       if ((fact.kind !== 'acted' && fact.kind !== 'timer') || fact.node === sim.ids[seat]) return
       const at = sim.ids.indexOf(fact.node)
-      // A node that has just woken up has not caught up yet.
+      // A node that has just started running again has not caught up yet.
       if (fact.atMs === sim.world.nodes[at]?.runsSinceMs) return
       const line = scenario.diary?.(sim.self(at), fact.kind === 'acted' ? fact.action : null) ?? null
       if (line === null) return
-      // The number of its lines must not give a peer away.
+      // Take turns, so that the number of its lines does not give a peer away.
       if (!line.isClue && entries.slice(-(sim.ids.length >> 1)).some(({ node }) => node === fact.node)) return
       const before = entries.findLast(({ isClue }) => isClue || !line.isClue)
       if (before === undefined || fact.atMs - before.atMs >= (line.isClue ? CLUE_APART_MS : LINE_APART_MS))

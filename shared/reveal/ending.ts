@@ -3,7 +3,9 @@ import type { Closing, Ending } from '../sim/model/shown/position.ts'
 import type { Scenario } from '../sim/model/scenario.ts'
 import { playAgain } from './play-again.ts'
 
-/** How rounds that began at a start position ended, in the order of their recordings. It yields often. */
+/**
+ * Replays rounds that began at a start position and returns their endings, in the order of `recordings`. Yields often.
+ */
 export function* endingSteps(
   mission: Scenario,
   closing: Closing,
@@ -18,7 +20,7 @@ export function* endingSteps(
   return endings
 }
 
-/** Each way in which some rounds ended with how many did, the most common first. */
+/** Counts the rounds with each verdict, most common first. */
 export function verdictsOf(endings: readonly Ending[]): { verdict: string; rounds: number }[] {
   return [...new Set(endings.map(({ verdict }) => verdict))]
     .map(verdict => ({ verdict, rounds: endings.filter(one => one.verdict === verdict).length }))

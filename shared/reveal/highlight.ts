@@ -14,9 +14,9 @@ import { watchLeaderless } from '../chaos/leaderless.ts'
 import { watchSight } from './sight.ts'
 import { worthShowing } from '../analysis/worst-first.ts'
 
-/** The one moment of a round that a whole class looks at. It names no cluster and no student. */
+/** Selects the one moment of a round that the whole class discusses. It identifies no cluster or student. */
 
-/** A message that belongs to the moment, and when it counted. */
+/** A message involved in the moment, and the time at which it mattered. */
 interface Arrow {
   from: NodeId
   to: NodeId
@@ -28,7 +28,7 @@ const ARROWS_MAX = 6
 export type Highlight = { map: TrueMap } & (
   | { why: 'breach'; breach: FactOf<'breached'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
   | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
-  /** Nothing broke, and nobody leads: the node whose picture was furthest from the truth. */
+  /** No violation and no leaderless period: the node whose beliefs were furthest from the truth. */
   | { why: 'blind'; node: NodeId; sight: Sight }
 )
 
@@ -47,7 +47,7 @@ function* factsOf(scenario: Scenario, recording: Recording): Generator<void, Fac
   return facts
 }
 
-/** The messages of a witness, and those that its decisions answered: the last one between any two nodes. */
+/** Returns arrows for the messages that a witness refers to, with only the last for each pair of nodes. */
 function arrowsOf(witness: readonly Fact[], facts: readonly Fact[]): Arrow[] {
   const timesMs = new Map(witness.flatMap(fact => ('message' in fact ? [[fact.message, fact.atMs]] : [])))
   const arrows = facts.flatMap(fact =>
@@ -71,8 +71,8 @@ function* blindest(scenario: Scenario, recording: Recording): Generator<void, Hi
 }
 
 /**
- * Finds it in the recordings of all clusters: the worst breach, else the longest time without a leader, else the
- * greatest error of a node of the first cluster. Null for no recordings.
+ * Finds the highlight in the recordings of all clusters: the worst violation, else the longest period without a leader,
+ * else the greatest belief error in the first cluster. Returns null if there are no recordings.
  */
 export function* highlightSteps(
   scenario: Scenario,

@@ -14,65 +14,76 @@ import { watchEarned } from '../analysis/earned.ts'
 import { watchQuality } from '../analysis/decisions/decision-quality.ts'
 
 /**
- * The moments of a round that counted for one seat. A decision is judged twice: by what the node knew, and by what was
- * the case. So luck is called luck, and a sound decision that went wrong is no mistake.
+ * Finds the moments of a round that mattered for one seat. Each decision is evaluated twice: against what the node
+ * knew, and against the true state. This separates a lucky risk from a good decision, and a sound decision with a bad
+ * outcome from a mistake.
  */
 
 type Verdict = 'good' | 'unknowable' | 'luck' | 'mistake'
 
 export type Moment = {
   atMs: SimMs
-  /** Null for what was not the student's doing. */
+  /** Null if the student did not cause it. */
   verdict: Verdict | null
-  /** What the cluster paid for it, in points. */
+  /** The points that it cost the cluster. */
   cost: number
 } & (
   | { kind: 'decision'; action: string; review: Review; broke: string | null; isByRule: boolean }
-  /** Something waited for ten seconds. `key`: what a good rule would have pressed. */
+  /**
+   * The student ignored something for ten seconds. `buttonLabel` names the action that a correct rule would have taken.
+   */
   | { kind: 'passed'; what: string; key: string }
   /**
-   * A customer left this node. `hold`: what the ticket said last; null where the node stood still. `price`: what the
-   * mission takes off for that. `isByRule`: rules served the customers, and the screen had no tickets.
+   * A client timed out at this node. `hold` is the request's last status text, or null if the node was paused. `price`
+   * is the mission's penalty. `isByRule` means that rules served the clients and the screen showed no requests.
    */
   | { kind: 'left'; command: string; hold: string | null; key: string | null; price: number; isByRule: boolean }
-  /** The cluster lost `points` against par, while so many customers left, and so many of them `here`. */
+  /**
+   * The cluster lost `points` against the reference score while `unserved` clients timed out, `unservedHere` of them at
+   * this node.
+   */
   | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; here: number }
   | { kind: 'breach'; breach: FactOf<'breached'> }
 )
 
-/** Whether good rules would have done otherwise. */
+/** Returns true if correct rules would have acted differently. */
 export const isDoubtful = ({ verdict }: Moment): boolean => verdict === 'luck' || verdict === 'mistake'
 
 type Decided = Extract<Moment, { kind: 'decision' }>
 
-/** What follows a decision so soon at its node belongs to it: the write, the answer. In ms. */
+/**
+ * Facts at a node within this time after a decision, such as the write or the reply, are attributed to the decision.
+ */
 const FOLLOWS_MS = 200
-/** A key that came later than this before a customer left could not be pressed in time. In ms. */
+/** A student is not blamed for a button that became available less than this long before the client timed out. */
 const REACTION_MS = 6_000
-/** To leave a wrong key alone for so long is a decision. In ms. */
+/** Resisting a wrong action for this long counts as a decision. */
 const TEMPTS_MS = 10_000
 
 const verdictOf = (isSound: boolean, { fitted }: Review): Verdict =>
   isSound ? (fitted ? 'good' : 'unknowable') : fitted ? 'luck' : 'mistake'
 
-/** Whether the same thing was let pass within half a minute: five heartbeats of one suspect are one lapse. */
+/**
+ * Returns true if the same omission was reported in the last 30 s, so that five ignored heartbeats of one peer count
+ * once.
+ */
 const isTold = (moments: readonly Moment[], what: string, atMs: SimMs): boolean =>
   moments.some(one => one.kind === 'passed' && one.what === what && atMs - one.atMs < 30_000)
 
-/** What the key for an action says. Of answers that stand in a row it is the one that the action gives. */
+/** Returns the label of an action's button. For a choice, it is the label of the chosen option. */
 function keyOf({ actions }: Scenario, self: Self, action: Shape['action']): string {
   const spec = actions[action.kind]
   const [, word] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
   return (word === undefined ? undefined : spec?.option?.(self, String(word)).label) ?? spec?.label(self) ?? ''
 }
 
-/** Watches the customers who leave a seat unserved. */
+/** Emits a moment for each client that times out at a seat. */
 function watchLeft(
   scenario: Scenario,
   seat: number,
   tell: (moment: Moment) => void,
 ): Required<Pick<Onlooker, 'take' | 'look'>> {
-  /** By request: its ticket when it was last looked at, and since when a key could be pressed on it. */
+  /** By request: its text at the last sample, and since when its button has been available. */
   const tickets = new Map<number, { command: string; hold: string; key: string | null; sinceMs: SimMs }>()
   return {
     look(sim) {
@@ -112,7 +123,10 @@ function watchLeft(
   }
 }
 
-/** Watches for a wrong key that tempted for long. `result`: the first such moment, unless the key was pressed later. */
+/**
+ * Detects a wrong action that was tempting for a long time. `result` returns the first such moment, unless the student
+ * took the action later.
+ */
 function watchRestraint({ hindsight }: Scenario, seat: number) {
   let sinceMs: SimMs | null = null
   let resisted: Decided | null = null
@@ -138,7 +152,7 @@ function watchRestraint({ hindsight }: Scenario, seat: number) {
   }
 }
 
-/** Watches a seat for all its moments. `result` is asked once, at the end; it has them in the order of time. */
+/** Collects all moments of a seat. Call `result` once, at the end. It returns them in chronological order. */
 export function watchMoments(scenario: Scenario, round: RoundStart, seat: number): Onlooker & { result(): Moment[] } {
   let running: Simulation
   let others: Moment[] = []
@@ -147,7 +161,7 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
   const left = watchLeft(scenario, seat, moment => others.push(moment))
   const restraint = watchRestraint(scenario, seat)
   const decided = new Map<FactNo, Decided>()
-  /** Of the node's own facts: when each was, and what those said that asked for something. */
+  /** The time of each of the node's facts, and the prompts of those that called for an action. */
   const timesMs = new Map<FactNo, SimMs>()
   const said = new Map<FactNo, { what: string; key: string }>()
   const doubtful = (): Decision[] =>
@@ -176,14 +190,14 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
     if (playedBy !== 'student') return
     const self = sim.self(seat)
     if (fact.kind === 'timer' && level !== 'L3') restraint.atAlarm(fact.atMs, sim)
-    // At L3 the rules play with the student's numbers.
+    // At L3 the rules act with the student's parameters.
     if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
       const review = scenario.hindsight?.review(self, fact.action, truthOf(sim)) ?? null
       if (review !== null)
         decided.set(fact.n, {
           kind: 'decision',
           atMs: fact.atMs,
-          // A number that was set is judged by the figures.
+          // A parameter change is evaluated by the metrics instead.
           verdict:
             fact.rule === null && scenario.actions[fact.action.kind]?.now === undefined
               ? verdictOf(true, review)
@@ -226,7 +240,9 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
   }
 }
 
-/** What a fact asks of its student, in the words of the screen, and the key for it; null for nothing. */
+/**
+ * Returns the on-screen text of a fact that calls for an action, and the label of that action's button. Otherwise null.
+ */
 function askedBy(scenario: Scenario, level: Level, self: Self, fact: Fact): { what: string; key: string } | null {
   const event = eventOf(self, fact)
   if (event === null) return null

@@ -8,20 +8,19 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { Settings, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 
-/** So many times a round is looked at, once a second at most. */
+/** Maximum number of regular samples in a round. They are at least a second apart. */
 const LOOKS = 300
 
-/** Somebody who watches a round: of each fact as it happens, and of the world at rest now and then. */
+/** Observes a replay: each fact as it happens, and the world between events at each sample time. */
 export interface Onlooker {
   take?(fact: Fact, sim: Simulation): void
   look?(sim: Simulation): void
-  /** Times at which the world must be looked at too. */
   alsoAtMs?: readonly SimMs[]
 }
 
 /**
- * Plays a recording of this version for some onlookers, from 0 to its end, at which they look last. Each `next()` plays
- * until the next look. The last argument plays it with other settings and inputs than its own.
+ * Replays a recording made by this version, with a final sample at its end. Each `next()` runs to the next sample. The
+ * last argument overrides the recording's settings and inputs.
  */
 export function* playAgain(
   scenario: Scenario,

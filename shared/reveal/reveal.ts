@@ -20,7 +20,7 @@ import { watchMoments } from './moments.ts'
 import { watchSettled } from './settled-bets.ts'
 import { watchSight } from './sight.ts'
 
-/** What one student is shown when the fog lifts. Its sentences are in the language of the mission that made it. */
+/** One student's debrief. Its text is in the language of the mission that produced it. */
 export interface Reveal {
   node: NodeId
   endMs: SimMs
@@ -31,13 +31,13 @@ export interface Reveal {
   earned: Earned & { course: readonly number[] }
   /** Messages that were sent to the node, and how many of them were lost. */
   post: { sent: number; lost: number }
-  /** Customers of the cluster who left without an answer, and where they had waited. */
+  /** When and at which node each unanswered client of the cluster gave up. */
   unserved: readonly Pick<Fact, 'atMs' | 'node'>[]
-  /** The faults of the round as they were, as a plan with which it can be played once more. */
+  /** The faults that occurred, as a plan that reproduces them. */
   faults: readonly PlannedFault[]
 }
 
-/** Plays a finished round again for one seat; each `next()` plays a little. The recording must be of this version. */
+/** Builds a seat's debrief by replaying a finished round incrementally. The recording must be from this version. */
 export function* revealSteps(scenario: Scenario, recording: Recording, seat: number): Generator<void, Reveal, void> {
   const { header } = recording
   const endMs = endOf(recording)

@@ -9,17 +9,17 @@ export interface SettledBet {
   askedMs: SimMs
   question: string
   answer: string
-  /** Null where the round ended before the moment that the bet was about. */
+  /** Null if the round ended before the time that the bet was about. */
   outcome: { isWon: boolean; right: string; was: string } | null
 }
 
-/** Settles the bets of a seat while its round is played again. Bets that the mission does not have are left out. */
+/** Settles a seat's bets during a replay. Skips bets that the mission does not define. */
 export function watchSettled(
   scenario: Scenario,
   inputs: readonly Input[],
   seat: number,
 ): Onlooker & { result(): SettledBet[] } {
-  // A latecomer did not place the bets of the student before.
+  // Ignore bets placed by the seat's previous student.
   const from = inputs.findLastIndex(
     input => input.kind === 'seat' && input.seat === seat && input.reason === 'latecomer',
   )

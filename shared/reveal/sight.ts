@@ -9,25 +9,28 @@ import { fail } from '../sim/model/assert.ts'
 import { mapOf, truthOf } from './truth.ts'
 import { nodesWhere } from '../missions/from-above.ts'
 
-/** A node's map beside the truth: at the end of a round, and where the two differed most. */
+/** Compares a node's beliefs with the true state, at the end of a round and at the moment when they differed most. */
 
-/** A silence is felt from so many ms on. */
+/** A partition counts as a belief error once it has lasted this long. */
 const FELT_MS = 10_000
-/** A surprise of less weight is no error: news takes some seconds. */
+/** A surprise with less weight is not an error, because news normally takes a few seconds to arrive. */
 const ERROR_WEIGHT = 20
 
-/** What the node did not know: in the words of its mission, or one of the things that every mission has. */
+/** Something that the node did not know: either mission-specific, or one of the generic kinds. */
 type Blindness =
   | ({ kind: 'mission' } & Surprise)
-  /** Nobody reached it; it reached nobody; a cut hid living peers; a peer that it took for alive had crashed. */
+  /**
+   * `alone`: no peer could reach the node. `unheard`: it could reach no peer. `hidden`: a partition hid live peers.
+   * `dead`: a peer that it believed alive had crashed.
+   */
   | { kind: 'alone' | 'unheard' | 'hidden' | 'dead'; nodes: readonly NodeId[]; weight: number }
 
 export interface PeerSight {
   id: NodeId
   believed: PeerView
-  /** Null where it was never heard. */
+  /** Time since the last message from the peer. Null if there was none. */
   silentMs: number | null
-  /** The mission's sentence of what it held; null for a crashed one, unless a scene tells of it. */
+  /** The mission's description of the peer's true state. Null for a crashed peer, unless a scene describes it. */
   held: string | null
   differs: boolean
 }
@@ -35,7 +38,7 @@ export interface PeerSight {
 export interface Sight extends TrueMap {
   peers: readonly PeerSight[]
   error: Blindness | null
-  /** Since when some link of the node is closed, and how many of its messages, in and out, a cut has lost since. */
+  /** Since when a link of the node has been blocked, and how many messages to or from it the partition has dropped. */
   cut: { sinceMs: SimMs; lost: number } | null
 }
 
@@ -65,7 +68,7 @@ function errorOf(
 
 const sceneOf = (error: Blindness | null): Surprise['scene'] => (error?.kind === 'mission' ? error.scene : undefined)
 
-/** Of two errors that are about as great, the better picture is the one with a scene, or whose cut can be drawn. */
+/** Ranks snapshots by error weight, with a bonus for those with a scene or a partition to draw. */
 const worthOf = ({ error, cut }: Pick<Sight, 'error' | 'cut'>): number =>
   (error?.weight ?? 0) + (cut === null && sceneOf(error) === undefined ? 0 : 10)
 
@@ -89,8 +92,9 @@ function peersOf(scenario: Scenario, self: Self, truth: Truth, error: Blindness 
 }
 
 /**
- * Watches what a seat believed. `last`: at `endMs`; without peers where its node did not run then. `worst`: at its
- * greatest error, the latest of equal ones, but the first of a scene; null where it made none.
+ * Tracks a seat's beliefs during a replay. `last` is the snapshot at `endMs`, without peers if the node was not
+ * running. `worst` is the snapshot with the greatest error, or null if there was none. Ties go to the latest, except
+ * that the first snapshot of a scene wins.
  */
 export function watchSight(
   scenario: Scenario,
@@ -129,7 +133,7 @@ export function watchSight(
       )
       cut = isCut ? (cut ?? { sinceMs: nowMs, lost: 0 }) : null
       const error = runs ? errorOf(scenario, self, truth, nowMs - (cut?.sinceMs ?? nowMs), breaches) : null
-      // "You were elected" puzzles a student for whom a bot stood in: any error of their own comes first.
+      // Prefer errors made while the student played: one made by a stand-in bot would only confuse them.
       const worth = worthOf({ error, cut }) / (sim.world.nodes[seat]?.playedBy === 'student' ? 1 : 10)
       const isWorst =
         error !== null &&

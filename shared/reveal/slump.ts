@@ -3,13 +3,14 @@ import type { Moment } from './moments.ts'
 import type { Reveal } from './reveal.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
-/** A slump is looked for in a fifth of the round; one of fewer points is the luck of customers. */
+/** The search window is a fifth of the round. A loss below `POINTS_MIN` is attributed to random client arrivals. */
 const STEPS = COURSE_STEPS / 5
 const POINTS_LEAST = 4
 
 /**
- * The stretch in which a cluster fell furthest behind par by customers whom it did not serve. None where the cluster
- * ended within the luck of good bots. Wrong answers are left out: they are moments of their own.
+ * Returns the window, if any, in which unserved clients put the cluster furthest behind the bots' reference score.
+ * Returns none if the cluster finished within the range of correct bots. Skips windows with wrong answers, which are
+ * reported as separate moments.
  */
 export function slumps(
   { earned, endMs, moments, unserved, node }: Reveal,

@@ -4,7 +4,10 @@ import type { Scenario } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
 
-/** A simulation from above, now. It shares the world's own state: read it before the world moves on. */
+/**
+ * Returns the true current state of all nodes and links. It aliases the world, so read it before the simulation
+ * advances.
+ */
 export function truthOf(sim: Simulation): Truth {
   const { world, ids } = sim
   return {
@@ -22,15 +25,15 @@ export function truthOf(sim: Simulation): Truth {
   }
 }
 
-/** What is drawn of a cluster at one moment. */
+/** A snapshot of a cluster for drawing. */
 export interface TrueMap {
   atMs: SimMs
   nodes: readonly (Badge & { id: NodeId; state: TrueNode['state']; isBot: boolean })[]
-  /** Directions in which nothing arrives. */
+  /** Directed links that deliver nothing. */
   closed: readonly (readonly [from: NodeId, to: NodeId])[]
 }
 
-/** The map of a simulation now; it stays true when the world moves on. */
+/** Returns a snapshot of the cluster that stays valid when the simulation advances. */
 export function mapOf(scenario: Scenario, sim: Simulation): TrueMap {
   const truth = truthOf(sim)
   return {
@@ -50,5 +53,5 @@ export function mapOf(scenario: Scenario, sim: Simulation): TrueMap {
 export const isClosed = ({ closed }: TrueMap, from: NodeId, to: NodeId): boolean =>
   closed.some(link => link[0] === from && link[1] === to)
 
-/** Whether a link is closed in either direction. */
+/** Returns true if the link is blocked in either direction. */
 export const isParted = (map: TrueMap, a: NodeId, b: NodeId): boolean => isClosed(map, a, b) || isClosed(map, b, a)

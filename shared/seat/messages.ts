@@ -26,6 +26,6 @@ export interface ToSeat {
   step: { patch: Operation[]; seen: Seen[]; clockMs: number }
   /** The node was paused or has resumed. No reason is given. */
   frozen: { frozen: boolean }
-  /** The node has crashed. `backInMs` is the simulated time until it restarts, or null if that is not fixed. */
+  /** The node has crashed. `restartInMs` is the simulated time until it restarts, or null if that is not fixed. */
   crashed: { backInMs: number | null }
 }

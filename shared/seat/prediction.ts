@@ -34,7 +34,7 @@ export function predictionOf(plate: readonly PlateValue[]): Prediction | null {
 export const CRASH_QUESTIONS_FROM = 1_000
 
 /**
- * Converts a student's answer to the crash question into a `prediction` input. `told` is the last state that the page
+ * Converts a student's answer to the crash question into a `prediction` input. `lastState` is the state that the page
  * held, from which it built the question. Returns null if the node is up, there is no question, or the option does not
  * exist. The text is in English, like all text that the program writes into a recording.
  */

@@ -46,7 +46,7 @@ export class SeatView {
   #toldFrozen = false
   #toldDown = false
 
-  /** `seen` holds the node's earlier facts, for a view that is created in the middle of a round. */
+  /** `visibleFacts` holds the node's earlier facts, for a view that is created in the middle of a round. */
   constructor(cluster: Played, seat: number, seen: readonly Seen[] = []) {
     this.#cluster = cluster
     this.#seat = seat
@@ -161,8 +161,8 @@ export class SeatView {
 
   /**
    * Returns a snapshot of `self` for the page. Immutable values are shared with the world: the node's identity,
-   * requests, message bodies and the entries of `settled` lists. Unchanged values are shared with `told`, so that the
-   * diff can skip them by identity, however long a log is.
+   * requests, message bodies and the entries of immutable lists. Unchanged values are shared with `sentState`, so that
+   * the diff can skip them by identity, however long a log is.
    */
   #copyOf(self: Self, told: Self | null): Self {
     const letter = (one: Letter, at: number): Letter => {
@@ -217,9 +217,9 @@ function pressedAt(node: NodeWorld): Shape['action'][] {
 }
 
 /**
- * Returns a snapshot of `now`, made by `copy`, and the patch that turns `told` into it. Messages and requests that are
- * gone are removed first, because a diff by index would report all later ones as changed. `copy` receives `told`
- * without them and may share values with it.
+ * Returns a snapshot of `now`, made by `copy`, and the patch that turns `sentState` into it. Messages and requests that
+ * are gone are removed first, because a diff by index would report all later ones as changed. `copy` receives
+ * `sentState` without them and may share values with it.
  */
 export function patchOf(told: Self, now: Self, copy: (left: Self) => Self): { patch: Operation[]; self: Self } {
   const removed: Operation[] = []

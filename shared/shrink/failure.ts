@@ -16,8 +16,8 @@ export interface Round {
 }
 
 /**
- * The failure to preserve while shrinking. `claim`: an invariant was violated. `figure`: a metric missed its objective,
- * while the same run without misconceptions meets it. An objective that correct nodes also miss says nothing about a
+ * The failure to preserve while shrinking: either an invariant was violated, or a metric missed its objective while the
+ * same run without misconceptions meets it. An objective that correct nodes also miss says nothing about a
  * misconception.
  */
 export interface Failure {
@@ -41,7 +41,7 @@ export interface Shown {
  */
 const SLICE_MS = 1_000
 
-/** Runs a round in slices. Calls `look` after each slice and each input, and stops when it returns true. */
+/** Runs a round in slices. Calls `shouldStop` after each slice and each input, and stops when it returns true. */
 function play(
   scenario: Scenario,
   { seed, settings, inputs }: Round,

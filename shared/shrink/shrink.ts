@@ -33,8 +33,8 @@ export interface Shrunk {
 }
 
 /**
- * `runsMax` is the budget of simulation runs; the initial run happens even if it exceeds the budget. `enough` is called
- * before each attempt, and stops the search with the best result so far if it returns true.
+ * `runsMax` is the budget of simulation runs; the initial run happens even if it exceeds the budget. `shouldStop` is
+ * called before each attempt, and stops the search with the best result so far if it returns true.
  */
 export interface ShrinkOptions {
   runsMax: number
@@ -47,7 +47,7 @@ export const SHRINK_RUNS_MAX = 1_000
 /**
  * Minimizes a run while preserving a failure. It truncates the run after the failure, and then repeatedly removes
  * inputs (by delta debugging) and nodes, and reduces the duration, targets and randomness of the remaining faults,
- * until nothing changes. The result is no larger than the original in any dimension of `Size`. Returns null if the
+ * until nothing changes. The result is no larger than the original in any dimension of `RunSize`. Returns null if the
  * original does not show the failure. Throws `AssertionFailed` if the result's recording does not reproduce it.
  */
 export function shrink(scenario: Scenario, round: Round, failure: Failure, options: ShrinkOptions): Shrunk | null {

@@ -153,7 +153,9 @@ export function faultsDue(run: Run): void {
   )
 }
 
-/** Ends all faults in one step. Clock shifts remain unless their effect sets `returns`; `setClocks` resets them. */
+/**
+ * Ends all faults in one step. Clock shifts remain unless their effect sets `revertsOnEnd`; `resetClocks` clears them.
+ */
 export function endAll(run: Run): void {
   change(run, [...run.world.faults], 'halted')
 }

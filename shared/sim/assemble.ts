@@ -13,8 +13,8 @@ import { clusterOf } from './create.ts'
 import type { Roles } from './model/types.ts'
 
 /**
- * The dependencies of a simulation. `sink` receives every fact. `undigested` skips the digest, so that `digest()`
- * throws; it speeds up large batches of forks that are not recorded.
+ * The dependencies of a simulation. `sink` receives every fact. With `skipDigest`, `digest()` throws; it speeds up
+ * large batches of forks that are not recorded.
  */
 export interface Parts {
   scenario: Scenario

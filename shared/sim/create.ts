@@ -24,7 +24,9 @@ export function nodeIds(nodes: number): NodeId[] {
   return NODE_IDS.slice(0, nodes)
 }
 
-/** Returns the timings at the start of a round, including the cluster-wide parameters. `chosen` overrides defaults. */
+/**
+ * Returns the timings at the start of a round, including the cluster-wide parameters. `parameters` overrides defaults.
+ */
 export function timingsOf(
   { timings, choices = {} }: Pick<Scenario, 'timings' | 'choices'>,
   level: Level,
@@ -108,7 +110,7 @@ export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings
   return null
 }
 
-/** Returns an error message if `belief` is not one of the mission's misconceptions, otherwise null. */
+/** Returns an error message if `misconception` is not one of the mission's, otherwise null. */
 export const wrongBelief = (
   { id, misconceptions }: Pick<Scenario, 'id' | 'misconceptions'>,
   belief: string,
@@ -119,7 +121,7 @@ export const wrongBelief = (
 
 /**
  * Creates the world at time 0. Throws `AssertionFailed` if the settings are invalid, so validate external input with
- * `wrongSettings` first.
+ * `validateSettings` first.
  */
 export function createWorld(scenario: Scenario, seed: Seed, settings: Settings): World {
   const error = wrongSettings(scenario, seed, settings)

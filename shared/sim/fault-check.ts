@@ -80,8 +80,8 @@ export function wrongStart(
 }
 
 /**
- * Like `wrongStart`, for an input that was already accepted. It always permits lost writes, because older recordings
- * contain them in any mission and must replay unchanged.
+ * Like `validateFaultStart`, for an input that was already accepted. It always permits lost writes, because older
+ * recordings contain them in any mission and must replay unchanged.
  */
 export function wrongInput(
   fault: Fault,

@@ -34,7 +34,8 @@ export const SIM_VERSION = 6
 
 /**
  * One simulated cluster. Only `submit` and `runUntil` advance it, and the result does not depend on how often
- * `runUntil` is called. Facts go to the sink in order, as they happen. `resume` can continue from a clone of `world`.
+ * `runUntil` is called. Facts go to the sink in order, as they happen. `resumeSimulation` can continue from a clone of
+ * `world`.
  */
 export interface Simulation {
   readonly world: World

@@ -14,8 +14,8 @@ export interface RecordingAbout {
    */
   clusters: readonly { id: string; name: string; sameSeed: boolean }[]
   /**
-   * The player of each seat. `name` is null for a bot, or if the requester may not know it. `own` marks the requester's
-   * seat.
+   * The player of each seat. `name` is null for a bot, or if the requester may not know it. `isOwn` marks the
+   * requester's seat.
    */
   seats: readonly { node: NodeId; name: string | null; own: boolean }[]
 }

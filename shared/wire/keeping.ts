@@ -1,7 +1,7 @@
 /** HTTP types for the retention of classes. */
 
 /**
- * The response to `GET /api/privacy`: the number of days from a class's last use to its deletion. `keepWorkDays`
+ * The response to `GET /api/privacy`: the number of days from a class's last use to its deletion. `workRetentionDays`
  * applies to classes with submitted work.
  */
 export interface ServerKeeps {
@@ -14,8 +14,9 @@ export const KEEPS = ['usual', 'year', 'always'] as const
 export type Keep = (typeof KEEPS)[number]
 
 /**
- * The response to `GET /api/classes/CODE/keeping`, which requires the instructor's key. `PUT` on that path with `{ keep
- * }` sets the retention, and `POST /api/classes/CODE/back` restores an expired class. Both return this type too.
+ * The response to `GET /api/classes/CODE/keeping`, which requires the instructor's key. `PUT` on that path with `{
+ * retention }` sets the retention, and `POST /api/classes/CODE/back` restores an expired class. Both return this type
+ * too.
  */
 export interface ClassKeeping {
   /** Whichever of the server's two retention periods applies to this class. */

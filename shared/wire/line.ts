@@ -1,8 +1,8 @@
 import { z } from 'zod'
 
 /**
- * Returns a schema for one line of text with `least` to `most` characters. Before checking the length, it replaces
- * control characters, line breaks and bidirectional controls with a space and trims the result.
+ * Returns a schema for one line of text with `minLength` to `maxLength` characters. Before checking the length, it
+ * replaces control characters, line breaks and bidirectional controls with a space and trims the result.
  */
 export const line = (most: number, least = 1) =>
   z

@@ -46,7 +46,7 @@ export const Lobby = schema(
     paused: t.boolean(),
     /** A message that explains why the server paused the round by itself. Otherwise ''. */
     whyPaused: t.string(),
-    /** A `Readback`. */
+    /** A `RoundLoadState`. */
     readback: t.string(),
     speed: t.number(),
     /**
@@ -61,7 +61,7 @@ export const Lobby = schema(
     standInAfterS: t.number(),
     /** Whether one browser may take several seats. */
     sharedLaptops: t.boolean(),
-    /** The slide shown between rounds: a `Shown` as JSON, or '' for none. */
+    /** The slide shown between rounds: an `ActiveSlide` as JSON, or '' for none. */
     shown: t.string(),
     /** Number of connected students. */
     here: t.number(),

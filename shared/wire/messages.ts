@@ -25,8 +25,9 @@ import type { Refused } from './refused.ts'
 /** The options of `joinById(code, options)`. A student without a token is issued one; a token restores its seat. */
 export type JoinOptions =
   /**
-   * `load` identifies this page load. `returns` marks an automatic reconnect, which does not take the seat from another
-   * connected page. A new student sends `beside`, the token of a seat that the same browser already holds.
+   * `pageLoadId` identifies this page load. `isReconnect` marks an automatic reconnect, which does not take the seat
+   * from another connected page. A new student sends `existingToken`, the token of a seat that the same browser already
+   * holds.
    */
   | { role: 'student'; name: string; token?: string; load?: string; returns?: true; beside?: string }
   /**
@@ -62,7 +63,7 @@ export interface ToServer {
 
 export type HostCommand =
   /**
-   * Configures the next round. `minutes` is its wall-clock length and defaults to five. `sameLuck` gives all clusters
+   * Configures the next round. `minutes` is its wall-clock length and defaults to five. `sameSeed` gives all clusters
    * the same seed, so that they can be compared.
    */
   | {
@@ -99,7 +100,7 @@ export type HostCommand =
   /** Ends all faults and cancels all fault plans. */
   | { kind: 'halt'; cluster: number | null }
   /**
-   * Starts a fault plan in the current round, in addition to any that are running. With `instead`, it replaces them,
+   * Starts a fault plan in the current round, in addition to any that are running. With `replace`, it replaces them,
    * which is how a running plan is edited.
    */
   | { kind: 'run-plan'; cluster: number | null; plan: ChaosPlan; instead?: true }
@@ -120,11 +121,13 @@ export type HostCommand =
   | { kind: 'shared-laptops'; allowed: boolean }
   /** Shows one line of text on a student's screen, or on all screens if `student` is null. */
   | { kind: 'message'; student: string | null; text: string }
-  /** Asks the class a question, in any phase. A round pauses until `resume`. Only instructors receive `right`. */
+  /**
+   * Asks the class a question, in any phase. A round pauses until `resume`. Only instructors receive `correctAnswer`.
+   */
   | { kind: 'ask'; text: string; options: readonly string[]; right?: RightAnswer }
   /**
-   * Closes the vote, or discloses more about a closed one. It stays visible until `dismiss`. `shows` defaults to the
-   * votes.
+   * Closes the vote, or discloses more about a closed one. It stays visible until `dismiss`. `disclosure` defaults to
+   * the votes.
    */
   | { kind: 'close-question'; shows?: Disclosure }
   /** Opens a second vote on the same question. The first vote's results are then shown only with the second's. */
@@ -219,8 +222,8 @@ export interface ToClient extends ToSeat {
 }
 
 /**
- * A connected student who has had a pending decision for `forMs` of wall-clock time without acting. `letters` and
- * `requests` count the waiting messages and client requests. `rule` is the first rule that a bot would apply.
+ * A connected student who has had a pending decision for `idleMs` of wall-clock time without acting. The counts are of
+ * waiting messages and client requests. `rule` is the first rule that a bot would apply.
  */
 export interface IdleSeat {
   cluster: number

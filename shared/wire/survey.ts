@@ -3,10 +3,10 @@ import type { Sitting, SurveyTime } from '../classroom/asking/sittings.ts'
 /** A student's view of the pre- or post-course survey, whichever was opened last. */
 export type SurveyTold =
   | { stage: 'open'; time: SurveyTime; hasAnswered: boolean }
-  /** The post-course survey is closed. `right` holds the correct option for each question. */
+  /** The post-course survey is closed. `correctOptions` has one entry for each question. */
   | { stage: 'solved'; right: readonly number[] }
 
-/** An instructor's view of one survey. `sums` is null while it is open, or if too few students answered. */
+/** An instructor's view of one survey. `counts` is null while it is open, or if too few students answered. */
 export interface SittingTold {
   open: boolean
   answered: number

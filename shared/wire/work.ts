@@ -12,7 +12,7 @@ export type ItemKind = (typeof ITEM_KINDS)[number]
 
 /**
  * Something assigned to a class. `name` is the id of the worksheet or of the round's mission. `occasion` distinguishes
- * repeated assignments of it (see `occasionOf`). Both match `ITEM_WORD`.
+ * repeated assignments of it (see `formatOccasion`). Both match `ITEM_NAME_PATTERN`.
  */
 export interface Item {
   kind: ItemKind
@@ -39,7 +39,7 @@ export type Occasion = { round: number } | { homework: string }
 
 export const occasionOf = (when: Occasion): string => ('round' in when ? `r${when.round}` : `h${when.homework}`)
 
-/** Parses the result of `occasionOf`. Returns null for any other string. */
+/** Parses the result of `formatOccasion`. Returns null for any other string. */
 export function readOccasion(occasion: string): Occasion | null {
   if (/^r(0|[1-9]\d{0,5})$/.test(occasion)) return { round: Number(occasion.slice(1)) }
   return /^h./.test(occasion) ? { homework: occasion.slice(1) } : null
@@ -60,7 +60,7 @@ export const MARK_LEVELS = ['not-yet', 'minimum', 'target', 'excellent'] as cons
 export type MarkLevel = (typeof MARK_LEVELS)[number]
 
 /**
- * A grade. `of` is the `n` of the graded submission. `line` is the feedback, or '' for none. All times in this file are
+ * A grade. `submissionNumber` is the `n` of the graded submission. `feedback` may be empty. All times in this file are
  * Unix ms.
  */
 export interface Mark {
@@ -141,8 +141,8 @@ export interface OwnWork {
 }
 
 /**
- * A student's write, with optimistic concurrency control. `base` is the latest revision that the page has seen.
- * `writer` identifies the page and `count` numbers its writes, so that a retry is applied only once and a page that
+ * A student's write, with optimistic concurrency control. `baseRevision` is the latest revision that the page has seen.
+ * `writer` identifies the page and `writeSeq` numbers its writes, so that a retry is applied only once and a page that
  * missed a response does not conflict with itself.
  */
 export interface Write {
@@ -155,12 +155,12 @@ export interface Write {
 }
 
 /**
- * `kept`: the write was persisted. `newer`: another page has written since `base`, so the write was rejected and
- * `piece` is the current version.
+ * `kept`: the write was persisted. `newer`: another page has written since `baseRevision`, so the write was rejected
+ * and `piece` is the current version.
  */
 export type Written = { outcome: 'kept'; piece: OwnHead } | { outcome: 'newer'; piece: OwnPiece }
 
-/** A request to grade submission number `of`. A null `level` removes the grade. */
+/** A request to grade a submission. A null `level` removes the grade. */
 export interface WantedMark {
   of: number
   level: MarkLevel | null

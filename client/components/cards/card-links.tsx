@@ -7,12 +7,12 @@ import './card-links.css'
 
 interface CardLinksProps {
   ids: readonly CardId[]
-  /** On the page of the cards itself. Elsewhere a card opens in a new tab, so that a round or a class goes on. */
+  /** True on the cards page itself. Elsewhere a card opens in a new tab, so that the round or class continues. */
   isHere?: boolean
   hasGlossary?: boolean
 }
 
-/** A line of links to cards; nothing where there are none. It loads no card. */
+/** Renders a row of links to concept cards, or nothing if `ids` is empty. Does not load the cards. */
 export function CardLinks({ ids, isHere = false, hasGlossary = false }: CardLinksProps) {
   if (ids.length === 0) return null
   return (
@@ -35,10 +35,10 @@ export function CardLinks({ ids, isHere = false, hasGlossary = false }: CardLink
   )
 }
 
-/** The cards that are for a mission, by its id, and the glossary. */
+/** Links to a mission's concept cards and to the glossary. `mission` is the mission's id. */
 export const MissionCards = ({ mission }: { mission: string }) => (
   <CardLinks ids={cardsOfMission(mission)} hasGlossary />
 )
 
-/** The cards that explain a term of a mission's glossary. */
+/** Links to the concept cards that explain a glossary term. */
 export const TermCards = ({ term }: { term: string }) => <CardLinks ids={cardsOfTerm(term, language)} />

@@ -6,7 +6,7 @@ import { Icon } from '../icon.tsx'
 import { Cited } from './cited.tsx'
 import './card-notes.css'
 
-/** What the lecturer has beside a card: what to say, what to ask, the answer, replies, and sources. */
+/** The instructor's notes for a card: talking point, question, answer, replies to common remarks, and sources. */
 export function CardNotes({ id }: { id: CardId }) {
   const { say, ask, answer, heard, sources } = cardOf(id)
   return (

@@ -2,10 +2,10 @@ import { CANVAS } from '#shared/lesson/cards/picture.ts'
 import { spanned, TABLE } from '#shared/lesson/cards/table.ts'
 import type { CardTable } from '#shared/lesson/cards/table.ts'
 
-/** A length of the picture's canvas as a share of the card's width. */
+/** Converts a length on the picture's canvas to `cqw`, a percentage of the card's width. */
 const share = (px: number): string => `${(100 * px) / CANVAS.width}cqw`
 
-/** The table of a card that compares. The picture above it names its columns to the eye. */
+/** The table of a comparison card. The picture above it provides the visible column headings. */
 export function ComparingTable({ columns, groups }: CardTable) {
   const widths = [TABLE.group, TABLE.row, ...columns.map(() => TABLE.column)]
   return (

@@ -3,13 +3,13 @@ import type { SourceId } from '#shared/lesson/reading/sources.ts'
 
 interface CitedProps {
   id: SourceId
-  /** The place in it, or what it is cited for; '' for the whole. */
+  /** The section or page, or what the source is cited for. Empty for the whole source. */
   where: string
-  /** The address of that place, where it has one of its own. */
+  /** The URL of that section, if it has its own. */
   url?: string | undefined
 }
 
-/** A source with its full title, which leads to it in a new tab where it can be read freely. */
+/** Renders a citation. The title links to the source if it is freely available. */
 export function Cited({ id, where, url = sources[id].url }: CitedProps) {
   const { authors, year, title } = sources[id]
   return (

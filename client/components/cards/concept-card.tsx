@@ -8,8 +8,8 @@ import { PictureMark } from './picture-mark.tsx'
 import './concept-card.css'
 
 /**
- * One idea, one picture, one question. It is as wide as its box and 16:9, in the theme that holds where it stands;
- * `data-theme="light"` round it shows it as the wall does.
+ * A concept card: one idea, one picture and one question. It fills its container's width at 16:9 and inherits the
+ * theme. Wrap it in `data-theme="light"` to match the projector view.
  */
 export function ConceptCard({ id }: { id: CardId }) {
   const { idea, ask, summary, table } = cardOf(id)

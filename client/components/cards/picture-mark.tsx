@@ -8,7 +8,7 @@ import { Fog, Hatch, Tear } from './textures.tsx'
 
 type Of<Kind> = Extract<CardMark, { kind: Kind }>
 
-/** One mark of a card's picture, drawn by what draws it in the game. */
+/** Renders one shape of a card's picture, with the same components that the game uses. */
 export function PictureMark({ mark }: { mark: CardMark }) {
   switch (mark.kind) {
     case 'box':
@@ -53,13 +53,13 @@ export function PictureMark({ mark }: { mark: CardMark }) {
   }
 }
 
-/** `NodeGlyph` at this size has a node of this radius, its outer ring at that, and its middle there. */
+/** The geometry of a `NodeGlyph` at `size`: node radius, outer ring radius and centre. */
 const GLYPH = { size: 102, radius: 28, ringRadius: 36, middle: [51, 54] } as const
 const SMALL_GLYPH_SIZE = 22
 
 function Node({ at, letter, radius = GLYPH.radius, state, leads, ring }: Of<'node'>) {
   if (letter === '') {
-    // As small as in a row of the cockpit, where a node is all ring.
+    // The small form of the instructor view's rows, where the ring fills the glyph.
     const size = radius * 2.2
     return (
       <g transform={`translate(${at[0] - size / 2} ${at[1] - size / 2}) scale(${size / SMALL_GLYPH_SIZE})`}>
@@ -85,8 +85,8 @@ function Node({ at, letter, radius = GLYPH.radius, state, leads, ring }: Of<'nod
 }
 
 /**
- * The outline of a packet at a size, with its two halves moved apart by `apart` each: so a new glyph gives a new slip.
- * It reads the absolute commands M, L, H, V and A.
+ * Scales a packet's SVG path by `size` and moves its left and right halves outwards by `offset` each, to make room for
+ * a label. Supports the absolute commands M, L, H, V and A.
  */
 function drawnOut(outline: string, size: number, apart: number): string {
   return outline.replaceAll(/([MLHVA])([^A-Za-z]+)/g, (_all, command: string, given: string) => {
@@ -103,7 +103,7 @@ function drawnOut(outline: string, size: number, apart: number): string {
 }
 
 function Slip({ at, family, words, width, height, hollow, back }: Of<'slip'>) {
-  // For its size a hexagon is higher than a tag or a ticket; and the flat end of a tag is nearer than its point.
+  // At equal size a hexagon is taller than a tag or a ticket. A tag's flat end is nearer its centre than its point is.
   const size = height / (family === 'order' ? 1.2 : 0.92)
   const shift = family === 'answer' ? size * 0.07 : 0
   return (

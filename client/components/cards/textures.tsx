@@ -2,16 +2,14 @@ import { useId } from 'preact/hooks'
 import type { CardMark } from '#shared/lesson/cards/picture.ts'
 import { tornLine, tornRing } from '../stage/torn.ts'
 
-/** The textures of the stage as lines and dots, which stay sharp on any wall and in a PDF. */
-
 const DOT_STEP = 9
-/** Dots grow to these widths with their distance from what is known. */
+/** Dot widths, by increasing distance from the fog's edge. */
 const DOT_WIDTHS = [1.6, 2.8, 4] as const
 const HATCH_STEP = 9
-/** A tear's teeth are so much larger than on the map of a round. */
+/** Scale of a tear's teeth relative to those on a round's map. */
 const TEAR_SCALE = 1.5
 
-/** What nobody knows: a halftone that thins out towards its edges and its clearings. */
+/** Draws the unknown as a halftone that thins out towards its edges and clearings. Vector dots stay sharp in a PDF. */
 export function Fog({ at: [left, top], width, height, clearings }: Extract<CardMark, { kind: 'fog' }>) {
   const paths = DOT_WIDTHS.map(() => '')
   for (let row = 0, y = top + 2; y < top + height; row++, y += DOT_STEP * 0.75)
@@ -34,7 +32,7 @@ export function Fog({ at: [left, top], width, height, clearings }: Extract<CardM
   )
 }
 
-/** A time in which something is broken. */
+/** Draws a hatched rectangle, which marks the duration of a fault. */
 export function Hatch({ at: [x, y], width, height }: Extract<CardMark, { kind: 'hatch' }>) {
   const strokes = Array.from(
     { length: Math.ceil((width + height) / HATCH_STEP) },
@@ -50,7 +48,7 @@ export function Hatch({ at: [x, y], width, height }: Extract<CardMark, { kind: '
   )
 }
 
-/** A cut: two torn edges that match, void and hatch between. */
+/** Draws a partition as two matching torn edges with a hatched gap. */
 export function Tear({ mark }: { mark: Extract<CardMark, { kind: 'tear' | 'tear-ring' }> }) {
   const hatch = useId()
   const place = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE })

@@ -1,9 +1,7 @@
 import { texts } from '../../texts/common.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-/**
- * Stands where a class would be if the network let the game through: what to ask for, in words that can be handed on.
- */
+/** Replaces the class when the network blocks the connection. Includes a request to forward to an administrator. */
 export function Blocked({ to }: { to: 'student' | 'instructor' }) {
   const { title, why, ask, request, waits, test } = texts.blocked
   return (

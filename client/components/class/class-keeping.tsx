@@ -15,19 +15,19 @@ const dateOf = new Intl.DateTimeFormat(language, { dateStyle: 'long' })
 
 export interface ClassKeepingProps {
   code: string
-  /** The key of whoever opened the class; another one is told that it has no say. */
+  /** The primary instructor's key. The server refuses any other. */
   secret: string
-  /** The class is gone. Called even if this is on no page any more: with an open class its pages end. */
+  /**
+   * Called after the class is deleted, even if this component has unmounted: deleting an open class closes its pages.
+   */
   onDeleted: () => void
-  /** The class was deleted by date, and is back. */
+  /** Called after a class that had expired is restored. */
   onBack?: () => void
-  /** Stands in its place once the class was deleted elsewhere: there is nothing left to decide. */
+  /** Rendered instead if the class has been deleted elsewhere. */
   children?: ComponentChildren
 }
 
-/**
- * How long a class is kept, and how it or its names are deleted: asked once more, in words that say what will be gone.
- */
+/** Shows and sets how long a class is retained, and deletes the class or its student names after a confirmation. */
 export function ClassKeeping({ code, secret, onDeleted, onBack, children }: ClassKeepingProps) {
   const [keeping, setKeeping] = useState<Keeping | null>(null)
   const [refused, setRefused] = useState('')
@@ -69,7 +69,7 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
     leave()
     onBack?.()
   }
-  // What was pressed is gone: the keyboard goes on from what is said.
+  // The focused button disappears, so move the focus to the status text.
   const leave = (): void => {
     setAsking(null)
     status.current?.focus()
@@ -150,7 +150,7 @@ function untilWords({ deletedAtMs, backUntilMs, doubt, open, named }: Keeping): 
   return named ? until : `${until} ${texts.nameless}`
 }
 
-/** The keyboard starts at the way out. */
+/** Asks for confirmation. The cancel button has the initial focus. */
 function Sure({
   what,
   open,

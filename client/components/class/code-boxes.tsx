@@ -3,12 +3,12 @@ import { CODE_LENGTH } from '#shared/classroom/limits.ts'
 import { cleanCode, leftOut } from '#shared/classroom/class-code.ts'
 import type { LeftOut } from '#shared/classroom/class-code.ts'
 
-/** Two groups of three are easier to read off a wall than six in a row. */
+/** Splits a class code into two groups of three, which are easier to read from a projector. */
 export const spaced = (code: string): string => `${code.slice(0, 3)} ${code.slice(3)}`
 
 export interface CodeBoxesProps {
   value: string
-  /** `lost`: what was typed and stands in no code. */
+  /** `discarded` describes typed characters that cannot occur in a code. */
   onChange: (code: string, lost: LeftOut | null) => void
   onComplete?: (code: string) => void
   label?: string
@@ -17,7 +17,7 @@ export interface CodeBoxesProps {
   describedBy?: string
 }
 
-/** One real text field behind six boxes: paste, autofill and a phone's keyboard work as they always do. */
+/** A single text field drawn as six boxes, so that paste, autofill and on-screen keyboards work normally. */
 export function CodeBoxes({
   value,
   onChange,
@@ -27,7 +27,7 @@ export function CodeBoxes({
   autoFocus = false,
   describedBy,
 }: CodeBoxesProps) {
-  /** What an input method is putting together. A field that is changed meanwhile gets every letter twice. */
+  /** The text of an IME composition in progress. Changing the field meanwhile would duplicate every character. */
   const [composed, setComposed] = useState<string | null>(null)
   const take = (field: HTMLInputElement, isComposing: boolean): void => {
     const code = cleanCode(field.value)

@@ -6,13 +6,13 @@ import { Button } from '../controls.tsx'
 export interface CopyLinkProps {
   label: string
   url: string
-  /** What else can be done with it, beside its button. */
+  /** More controls, placed beside the copy button. */
   children?: ComponentChildren
 }
 
 /**
- * Copies what stands in a field, and says how that went. Without https a browser has no clipboard to write to: then it
- * is marked, and the old command tried.
+ * Copies a field's value and returns a status text. The Clipboard API needs HTTPS, so this falls back to selecting the
+ * text and calling `execCommand`.
  */
 async function copyOf(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<string> {
   field?.select()
@@ -26,7 +26,7 @@ async function copyOf(field: HTMLInputElement | HTMLTextAreaElement | null): Pro
   return done ? texts.copyLink.copied : texts.copyLink.select
 }
 
-/** An address to be copied. */
+/** A URL with a copy button. */
 export function CopyLink({ label, url, children }: CopyLinkProps) {
   const field = useRef<HTMLInputElement>(null)
   const [said, setSaid] = useState('')
@@ -52,15 +52,14 @@ export function CopyLink({ label, url, children }: CopyLinkProps) {
 export interface CopyTextProps {
   label: string
   text: string
-  /** What the button says. */
   copy: string
-  /** Lines of the box; absent: those of the text. */
+  /** Height of the box in lines. Defaults to the number of lines in `text`. */
   rows?: number
-  /** What else can be done with it, beside its button. */
+  /** More controls, placed beside the copy button. */
   children?: ComponentChildren
 }
 
-/** Some lines of text to be copied. */
+/** Multi-line text with a copy button. */
 export function CopyText({ label, text, copy, rows = text.split('\n').length, children }: CopyTextProps) {
   const field = useRef<HTMLTextAreaElement>(null)
   const [said, setSaid] = useState('')

@@ -5,7 +5,7 @@ import { useLoaded } from '../hooks/use-loaded.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
 import { useSteps } from '../hooks/use-steps.ts'
 
-/** A mission's own "what if" about some rounds, and its answer once they are played again; nothing without one. */
+/** Shows the mission's what-if question, if it has one, and the answer once the recordings have been re-simulated. */
 export function Counterfactual({ scenario, recordings }: { scenario: Scenario; recordings: readonly Recording[] }) {
   const { counterfactual } = scenario
   const other = useLoaded(() => counterfactual?.load(), [counterfactual])
@@ -18,7 +18,7 @@ export function Counterfactual({ scenario, recordings }: { scenario: Scenario; r
   )
 }
 
-/** The same of rounds that the server keeps, by their ids. */
+/** A `Counterfactual` for recordings that are fetched from the server by id. */
 export function CounterfactualOfRounds({ scenario, ids }: { scenario: Scenario; ids: readonly string[] }) {
   const recordings = useRecordings(ids)
   return recordings === null || recordings.length === 0 ? null : (

@@ -7,8 +7,8 @@ import { Notice } from '../slips.tsx'
 import { keepsNothing } from '../../link/storage/attempt.ts'
 
 /**
- * The ways back to the classes whose keys this browser holds, and a warning if it can hold no more. `page`: the
- * cockpit's address, '' on its own page. `Beside`: another way into each.
+ * Lists the classes whose instructor keys this browser has saved, and warns if storage is unavailable. `page` is the
+ * URL of the instructor view, or '' on that page itself. `ExtraLink` is rendered beside each class.
  */
 export function HeldList({ page = '', Beside }: { page?: string; Beside?: ComponentType<HeldClass> }) {
   const held = heldClasses()
@@ -34,7 +34,7 @@ export function HeldList({ page = '', Beside }: { page?: string; Beside?: Compon
   )
 }
 
-/** Warns an instructor whose browser keeps nothing; else shows nothing. */
+/** Warns the instructor if the browser cannot store the class's key. */
 export function KeyNotKept() {
   const [isSo] = useState(keepsNothing)
   return isSo ? <Notice kind="error">{texts.keyNotKept}</Notice> : null

@@ -7,7 +7,7 @@ export interface QrCodeProps {
   label?: string
 }
 
-/** A code for a phone's camera, dark on white in both themes. */
+/** A QR code, dark on white in both themes. */
 export function QrCode({ text, sizePx = 96, label = texts.codeFor(text) }: QrCodeProps) {
   const { data, size } = encode(text, { border: 2 })
   const path = data.map((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : '')).join('')).join('')

@@ -9,20 +9,20 @@ import { pathTo } from '../../link/page/paths.ts'
 const texts = common.rounds
 
 export interface RoundListProps {
-  /** The class, and a key of it: an instructor's, or the token of a seat. */
+  /** The class code. `secret` is an instructor key or a seat token. */
   code: string
   secret: string
-  /** What a mission is called, by its id; absent where the page does not know. */
+  /** Looks up a mission's title by id. Omit it if the page has no titles. */
   missionTitle?: (id: string) => string | undefined
-  /** Rounds from this one on are left out: the page shows them elsewhere. */
+  /** Omits this round and later ones, which the page shows elsewhere. */
   before?: number
-  /** Stands above the list, if there is one. */
+  /** Rendered above the list, unless the list is empty. */
   head?: ComponentChildren
-  /** Stands in its place while there is none. */
+  /** Rendered instead of an empty list. */
   children?: ComponentChildren
 }
 
-/** The rounds that a class has played, the latest first, each with the ways to its replays and reports. */
+/** Lists the rounds of a class, latest first, with links to each cluster's replay and report. */
 export function RoundList({ code, secret, missionTitle, before = Infinity, head, children }: RoundListProps) {
   const [rounds, setRounds] = useState<readonly PlayedRound[] | 'silent' | 'deleted' | null>(null)
   const [tries, setTries] = useState(0)

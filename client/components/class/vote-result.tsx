@@ -5,15 +5,15 @@ import './vote-result.css'
 
 export interface VoteResultProps {
   question: AskedQuestion
-  /** Says of each answer how sure those were who chose it. */
+  /** Shows, for each option, the confidence of the students who chose it. */
   withConfidence?: boolean
-  /** Leaves out why the right answer is right, where it stands elsewhere. */
+  /** Omits the explanation of the correct answer. */
   withoutWhy?: boolean
 }
 
 /**
- * How a class voted, as far as this page was told: one vote, or two side by side, with the right answer and why. Its
- * size follows the font's.
+ * Shows the result of a class vote, or of two votes side by side, with the correct answer and its explanation if the
+ * page has received them. Scales with the font size.
  */
 export function VoteResult({ question, withConfidence = false, withoutWhy = false }: VoteResultProps) {
   const { first, right } = question
@@ -67,7 +67,7 @@ export function VoteResult({ question, withConfidence = false, withoutWhy = fals
 }
 
 interface BarProps {
-  /** Of its vote, where there are two. */
+  /** The name of the vote, if there are two. */
   name: string | null
   tally: Votes
   option: number
@@ -75,7 +75,7 @@ interface BarProps {
   withConfidence: boolean
 }
 
-/** A share of its own vote: not as many may have answered both times. */
+/** Shows an option's share of one vote. The two votes can have different totals. */
 function Bar({ name, tally, option, isOwn, withConfidence }: BarProps) {
   const { count = 0, confidence = null } = tally[option] ?? {}
   const all = tally.reduce((sum, one) => sum + one.count, 0)

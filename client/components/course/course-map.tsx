@@ -12,8 +12,8 @@ import './course.css'
 
 const layout = layOut(stops)
 /**
- * The cells, in px, that have room for a stop with its question on one line, and on two. In a smaller one the question
- * is left to the line below the map.
+ * Smallest cell sizes, in px, that fit a mission with its question on one line and on two. In smaller cells the
+ * question appears only in the summary below the map.
  */
 const roomyCells = [
   { width: 300, height: 58 },
@@ -22,16 +22,16 @@ const roomyCells = [
 
 export interface CourseMapProps {
   progress: Progress
-  /** The id of the mission that is chosen. */
+  /** The id of the selected mission. */
   chosen: string
-  /** How long a mission takes here. */
+  /** Returns a mission's duration on this page. */
   minutesOf: (stop: Stop) => number
   onChoose: (stop: Stop) => void
 }
 
 /**
- * The missions by the lesson's parts, each to the right of what it needs. They are one group of radio buttons: the
- * arrow keys walk through them in the order of the course.
+ * Draws the missions grouped by course part, each to the right of its prerequisites. They form one radio group, which
+ * the arrow keys traverse in course order.
  */
 export function CourseMap(props: CourseMapProps) {
   const { progress, chosen } = props
@@ -92,7 +92,7 @@ function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMa
   )
 }
 
-/** What a mission builds on, and whether that was played. */
+/** Describes a mission's prerequisites and whether they have been played. */
 function needsWords({ needs }: Stop, { played }: Progress): string {
   const names = (ids: readonly string[]): string =>
     ids
@@ -104,7 +104,7 @@ function needsWords({ needs }: Stop, { played }: Progress): string {
   return missing.length === 0 ? texts.needsPlayed(names(needs)) : texts.needsFirst(names(missing))
 }
 
-/** The line below the map: which mission is chosen, and what it needs. */
+/** Shows the selected mission and its prerequisites below the map. */
 export function ChosenLine({ stop, progress }: { stop: Stop; progress: Progress }) {
   const { name, question } = wordsOf(stop)
   const next = nextStop(stops, progress)

@@ -3,7 +3,7 @@ import { keepCourse, keptCourse } from '../../link/storage/course.ts'
 import { COURSES } from '../../model/course/ready-courses.ts'
 import type { Course } from '../../model/course/ready-courses.ts'
 
-/** The ready course that this browser follows: the whole of it, until somebody chooses. */
+/** The preset course that is selected in this browser. Defaults to the full term. */
 export const followed = signal<Course>(COURSES.find(course => course === keptCourse()) ?? 'term')
 
 export function follow(course: Course): void {

@@ -3,13 +3,13 @@ import { stops } from '../../localized/course.ts'
 import { nextStop } from '../../model/course/ready-courses.ts'
 import type { Progress } from '../../model/course/ready-courses.ts'
 
-/** Played is lit, the next one is yellow, and the rest lies in the fog. */
+/** A mission's place in the student's progress, which sets the colour of its icon. */
 export type Light = 'played' | 'next' | 'ahead'
 
 export const lightOf = (stop: Stop, progress: Progress): Light =>
   progress.played.has(stop.id) ? 'played' : stop === nextStop(stops, progress) ? 'next' : 'ahead'
 
-/** A mission's sign on a tile; without a stop, the bare tile. */
+/** A mission's icon on a tile, or an empty tile if no mission is given. */
 export function MissionMark({ stop, light }: { stop?: Stop; light: Light }) {
   return (
     <svg class={`mission-mark is-${light}`} viewBox="-23 -23 46 46" aria-hidden="true">

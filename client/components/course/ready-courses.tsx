@@ -4,7 +4,7 @@ import type { Course, Progress } from '../../model/course/ready-courses.ts'
 import { texts } from '../../texts/course.ts'
 import { lightOf, MissionMark } from './mission-mark.tsx'
 
-/** The ready courses with their missions, and what the colours of the map mean. */
+/** Lists the preset courses with their missions, and the map's legend. */
 export function ReadyCourses({ progress, onFollow }: { progress: Progress; onFollow: (course: Course) => void }) {
   return (
     <div class="course-ready">

@@ -3,7 +3,7 @@ import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { stopOf, wordsOf } from '../../localized/course.ts'
 import { language } from '../../texts/language.ts'
 
-/** What all pages say alike of an exercise. None of it needs its mission loaded. */
+/** Formats homework exercises for all pages, without loading their missions. */
 
 const moment = new Intl.DateTimeFormat(language, {
   weekday: 'short',
@@ -13,7 +13,7 @@ const moment = new Intl.DateTimeFormat(language, {
   minute: '2-digit',
 })
 
-/** A time in ms since 1970, where the reader is: a last day ends at another hour for a student abroad. */
+/** Formats a Unix time in ms in the reader's time zone, in which a deadline may fall at a different hour. */
 export const momentText = (atMs: number): string => moment.format(atMs)
 
 export function exerciseTitle({ mission }: WantedExercise): string {

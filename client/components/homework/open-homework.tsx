@@ -12,7 +12,7 @@ import { texts as sheetTexts } from '../../texts/sheet.ts'
 import { exerciseTitle, momentText } from './exercise-words.ts'
 import './open-homework.css'
 
-/** So many marks are listed; the list of all sheets has the others. */
+/** Most grades listed here. The list of all worksheets shows the rest. */
 const MARKS_MAX = 2
 
 interface Seat {
@@ -20,16 +20,16 @@ interface Seat {
   token: string
 }
 
-/** A seat travels in an address only where the browser does not keep it. */
+/** Returns the URL fragment that carries the seat token, or '' if the browser has stored the token. */
 const seatPart = ({ code, token }: Seat): string => (keptSeat(code)?.token === token ? '' : location.hash)
 
-/** A sheet of a homework stands beside its round. */
+/** Returns a worksheet's URL. A homework's worksheet is on the page of its exercise. */
 const pathOf = (seat: Seat, { sheet, occasion }: MarkedSheet): string =>
   'round' in occasion
     ? sheetPath({ code: seat.code, sheet, occasion }) + seatPart(seat)
     : pathTo(exercisePath(seat.code, { id: occasion.homework }))
 
-/** The homework that the student with this token can do, and their latest marks; nothing where there is neither. */
+/** Lists a student's open homework and latest grades. Renders nothing if there are neither. */
 export function OpenHomework({ own, ...seat }: Seat & { own: OwnWork }) {
   const [open, marked] = [homeworkOf(own, Date.now()), markedSheets(own).slice(0, MARKS_MAX)]
   if (open.length + marked.length === 0) return null
@@ -58,8 +58,8 @@ export function OpenHomework({ own, ...seat }: Seat & { own: OwnWork }) {
 }
 
 /**
- * For the top bar after a round of `mission`, which is in view whatever lies below: the round's worksheet and the next
- * homework until they are handed in, and the latest mark. No mark is spelled out: neighbours read along.
+ * Links for the top bar after a round of `mission`: the round's worksheet and the next homework until they are
+ * submitted, and the latest grade. The grade itself is not displayed, because neighbours can see the screen.
  */
 export function WorkKeys({ own, mission, ...seat }: Seat & { own: OwnWork; mission: string }) {
   const sheet = sheetToDo(own, mission)

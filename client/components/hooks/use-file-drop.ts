@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks'
 
-/** Files that are dropped anywhere on the page are taken, instead of the browser leaving for them. */
+/** Passes files dropped anywhere on the page to `onFile`, and stops the browser from navigating to them. */
 export function useFileDrop(onFile: (file: File, ...more: File[]) => void): void {
   const latest = useRef(onFile)
   latest.current = onFile

@@ -1,9 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 
-/**
- * Runs something when the page has nothing better to do: whoever types first sees their letters first. Returns how to
- * call it off.
- */
+/** Runs a callback when the browser is idle, so that it does not delay typing. Returns a function that cancels it. */
 export function idly(run: () => void): () => void {
   if ('requestIdleCallback' in window) {
     const asked = requestIdleCallback(run, { timeout: 1_000 })
@@ -13,7 +10,7 @@ export function idly(run: () => void): () => void {
   return () => clearTimeout(timer)
 }
 
-/** False at first; true as soon as the page has nothing better to do than to draw what can wait. */
+/** Returns false until the browser first becomes idle. Use it to defer rendering that can wait. */
 export function useIdle(): boolean {
   const [isIdle, setIdle] = useState(false)
   useEffect(() => idly(() => setIdle(true)), [])

@@ -1,8 +1,9 @@
 import { useLayoutEffect } from 'preact/hooks'
 
 /**
- * Hears the keys that are commands to a page: pressed alone and anew, with no sheet open, and not typed into a field.
- * It listens from the moment at which the page is drawn; a frame later is too late on a slow laptop.
+ * Calls `onKey` for keyboard shortcuts. Ignores Ctrl, Alt and Meta combinations, auto-repeat, typing in a field, and
+ * keys pressed while a dialog is open. Uses a layout effect, because attaching a frame later misses keys on a slow
+ * laptop.
  */
 export function useKeys(hear: (event: KeyboardEvent) => void): void {
   useLayoutEffect(() => {

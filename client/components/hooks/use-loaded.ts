@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 
-/** What `load` brings, anew when `inputs` change. Null until it is here, and if it fails: the page does without. */
+/** Returns the result of `load`, and reloads when `inputs` change. Returns null while loading and after a failure. */
 export function useLoaded<T>(load: () => Promise<T> | undefined, inputs: readonly unknown[]): T | null {
   const [loaded, setLoaded] = useState<T | null>(null)
   useEffect(() => {

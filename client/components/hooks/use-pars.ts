@@ -4,7 +4,7 @@ import type { ParAsked, ParTold } from '../../workers/par-worker.ts'
 import { recordingText } from '../../link/api/recording-text.ts'
 import { watchWorker } from '../../link/page/updates.ts'
 
-/** Par of each recording of a round, by its id, as they come: reckoned beside the page, one after the other. */
+/** Computes the par of each recording in a worker, one at a time. Returns the results so far, by recording id. */
 export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
   const [pars, setPars] = useState<ReadonlyMap<string, Par>>(new Map())
   const asked = ids.join()

@@ -4,7 +4,7 @@ import type { Asked } from '../../link/api/http.ts'
 import { poll } from '../../link/api/polling.ts'
 import type { Polled, Polling } from '../../link/api/polling.ts'
 
-/** What `ask` brings of a class, kept up to date as `poll` says. Without a key nothing is asked. */
+/** Polls `fetchValue` for a class, as described at `poll`. Sends no request if the key is empty. */
 export function usePolled<T>(
   ask: (access: Access) => Promise<Asked<T>>,
   { code, key }: Access,

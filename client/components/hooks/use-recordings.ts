@@ -3,7 +3,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { playableIn } from '#shared/recording/replay.ts'
 import { recordingText } from '../../link/api/recording-text.ts'
 
-/** Finished rounds from the server; null until all are here. What cannot be played as it went is left out. */
+/** Fetches recordings by id. Returns null until all have arrived, and omits those that cannot be replayed exactly. */
 export function useRecordings(ids: readonly string[]): readonly Recording[] | null {
   const asked = ids.join()
   const [got, setGot] = useState<{ asked: string; recordings: Recording[] } | null>(null)

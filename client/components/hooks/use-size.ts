@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { RefObject } from 'preact'
 
-/** The size of an element in CSS pixels, kept up to date; 0 by 0 before it is there. */
+/** Tracks an element's size in CSS pixels. Returns 0 by 0 until the element is mounted. */
 export function useSize(place: RefObject<Element | null>): { width: number; height: number } {
   const [size, setSize] = useState({ width: 0, height: 0 })
   useLayoutEffect(() => {

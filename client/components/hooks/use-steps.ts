@@ -2,8 +2,8 @@ import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import { inSlices } from '../../model/what-if/in-slices.ts'
 
 /**
- * The result of long work, which is done in slices while the page lives. Null until it is there, and where `stepsOf`
- * gives none. The work begins anew when `inputs` change. `sliceMs`: see `inSlices`.
+ * Runs a long computation in time slices and returns its result. Returns null until it finishes, or if `createSteps`
+ * returns null. Restarts when `inputs` change and aborts on unmount.
  */
 export function useSteps<R>(
   stepsOf: () => Generator<unknown, R, void> | null,

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 
-/** Draws the component anew every so often, in ms: for ages and countdowns, which nobody announces. */
+/** Re-renders the component at an interval, for elapsed times and countdowns. */
 export function useTick(everyMs: number): void {
   const [, setCount] = useState(0)
   useEffect(() => {

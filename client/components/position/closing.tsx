@@ -8,9 +8,9 @@ import { useRecordings } from '../hooks/use-recordings.ts'
 import { useSteps } from '../hooks/use-steps.ts'
 import './closing.css'
 
-/** The end of a round that began at a start position: its picture, its question, and the answer. */
+/** The summary of a round that began at a start position: its picture, its question and the answer. */
 
-/** How these rounds ended; null until they are played again. */
+/** Replays the recordings and returns how each ended. Returns null until the replays finish. */
 export const useEndings = (
   mission: Scenario,
   closing: Closing,
@@ -18,7 +18,9 @@ export const useEndings = (
 ): Ending[] | null =>
   useSteps(() => (recordings === null ? null : endingSteps(mission, closing, recordings)), [closing, recordings])
 
-/** The position from above. What a node lost in a round is struck out; `own`: the student's node. */
+/**
+ * Draws the start position as a table with a row for each node. Entries that a node lost in the round are struck out.
+ */
 export function PositionPicture({
   picture: { legend, lost, rows },
   lostFrom = {},
@@ -68,7 +70,7 @@ export function PositionPicture({
   )
 }
 
-/** For one student, of the own round. */
+/** The summary of a student's own round. */
 export function OwnClosing({
   mission,
   position: { title, closing },
@@ -95,7 +97,7 @@ export function OwnClosing({
   )
 }
 
-/** In how many clusters it ended in which way. Of one cluster alone the whole story is told. */
+/** Lists how many clusters ended with each verdict. For a single cluster, shows the full explanation. */
 export function Verdicts({ endings }: { endings: readonly Ending[] }) {
   return (
     <ul class="closing-round">
@@ -116,7 +118,7 @@ export function Verdicts({ endings }: { endings: readonly Ending[] }) {
   )
 }
 
-/** For the instructor, of the rounds that the server keeps under these ids. */
+/** The instructor's summary of the recordings with these ids. */
 export function ClassClosing({
   mission,
   position: { title, closing },

@@ -3,14 +3,14 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 interface Props {
   mission: Positioned
-  /** The id of the one that is chosen; undefined: the mission's beginning. */
+  /** The id of the selected position, or undefined for the mission's normal start. */
   value: string | undefined
   words: { label: string; beginning: string }
   class?: string
   onChange: (id: string | undefined, position: Position | undefined) => void
 }
 
-/** Where the next round begins; nothing in a mission that has no start positions. */
+/** Selects the start position of the next round. Renders nothing if the mission has none. */
 export function PositionField({ mission, value, words, class: name, onChange }: Props) {
   if (mission.positions === undefined) return null
   return (

@@ -5,8 +5,8 @@ import { NotYours, OriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'
 
 /**
- * The body of a worksheet, to be read: what was given beside what was written. `work` is from `readWork`. `isMarking`:
- * with corrections or good answers, where the sheet has them.
+ * Renders a worksheet read-only: the given data beside the answers. `work` must come from `readWork`. `isGrading` adds
+ * corrections or model answers, if the worksheet has them.
  */
 export function FilledSheet({ work, isMarking = false }: { work: SheetWork; isMarking?: boolean }) {
   const { Paper } = sheetView(work.sheet)

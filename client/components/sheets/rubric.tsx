@@ -7,7 +7,7 @@ import { sheetWords } from '../../localized/sheets.ts'
 import { texts } from '../../texts/sheet.ts'
 import { Icon } from '../icon.tsx'
 
-/** What a sheet needs for minimum, target and excellent. */
+/** Shows what a worksheet needs for the levels minimum, target and excellent. */
 export function Rubric({ sheet }: { sheet: SheetId }) {
   const { rubric } = sheetWords(sheet)
   return (
@@ -22,7 +22,7 @@ export function Rubric({ sheet }: { sheet: SheetId }) {
   )
 }
 
-/** What can be counted on a sheet, each with whether it is met. `isMarking`: and how much of it is right. */
+/** Lists a worksheet's countable criteria and whether each is met. `isGrading` adds counts of correct answers. */
 export function Counted({ work, isMarking = false }: { work: SheetWork; isMarking?: boolean }) {
   const { counts } = sheetWords(work.sheet)
   return (

@@ -4,7 +4,10 @@ import { sheetWords } from '../../localized/sheets.ts'
 import { OriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'
 
-/** The body of a worksheet, to write in. `work` is from `beginWork` or `readWork`; `onChange` hears each keystroke. */
+/**
+ * Renders a worksheet's editable body. `work` must come from `beginWork` or `readWork`. Calls `onChange` on each
+ * keystroke.
+ */
 export function SheetForm({ work, onChange }: { work: SheetWork; onChange: (work: SheetWork) => void }) {
   const { Form } = sheetView(work.sheet)
   return (

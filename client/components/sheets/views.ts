@@ -19,5 +19,5 @@ const views: readonly SheetView[] = [
   reflectionView,
 ]
 
-/** How a worksheet is drawn. */
+/** Returns a worksheet's components. Throws if it has none. */
 export const sheetView = (id: SheetId): SheetView => views.find(one => one.id === id) ?? fail(`${id} has no view`)

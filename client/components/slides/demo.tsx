@@ -3,7 +3,7 @@ import { missionNow } from '../../localized/missions.ts'
 import { demoScenes } from '../../model/cluster/demo.ts'
 import { Stage } from '../stage/stage.tsx'
 
-/** A cluster of bots from above, as far into its round as the slide is old. */
+/** Shows the true state of a cluster of bots. Simulated time equals the time that the slide has been visible. */
 export function DemoStage({ scenario, forMs }: { scenario: string; forMs(): number }) {
   const mission = missionNow(scenario)
   const sceneAt = useMemo(() => (mission === null ? null : demoScenes(mission)), [mission])

@@ -14,20 +14,20 @@ import { KeyTerms } from './terms.tsx'
 import './slides.css'
 
 export interface SlideViewProps {
-  /** The results of a round are no picture of their own: the wall draws them. */
+  /** Excludes round results, which the projector view draws itself. */
   slide: Exclude<Slide, { kind: 'result' }>
-  /** Of the class. */
+  /** The class code. */
   code: string
-  /** For how long it has been shown by now, in ms. */
+  /** Returns how long the slide has been visible. */
   forMs(): number
-  /** How many have handed in, where it is a sheet and that is known. */
+  /** Null if the slide is not a worksheet or the count is unknown. */
   handedIn: number | null
 }
 
-/** A sheet's title in the page's language; its id where this version has no such sheet. */
+/** Returns a worksheet's title in the page's language, or its id if this version does not know it. */
 export const titleOfSheet = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
 
-/** The largest box of 16:9 that fits the place which it is given, light in every theme. */
+/** The largest 16:9 box that fits its container. Always uses the light theme. */
 export function SlideBox({ children }: { children: ComponentChildren }) {
   return (
     <div class="slide-place">
@@ -38,7 +38,7 @@ export function SlideBox({ children }: { children: ComponentChildren }) {
   )
 }
 
-/** What a class is shown between rounds, alike on the wall and in the cockpit. It fills a `SlideBox`. */
+/** Renders a slide between rounds, in both the projector view and the instructor view. Fills a `SlideBox`. */
 export function SlideView({ slide, code, forMs, handedIn }: SlideViewProps) {
   switch (slide.kind) {
     case 'card':
@@ -122,7 +122,7 @@ function SheetSlide({ slide: { sheet, question }, leftMs, handedIn }: SheetSlide
   )
 }
 
-/** The simulation and the stage are loaded when bots are to play. */
+/** Loads the simulation and the stage only when a demo slide is shown. */
 function Demo(props: { scenario: string; forMs(): number }) {
   const parts = useLoaded(() => import('./demo.tsx'), [])
   return (

@@ -4,10 +4,10 @@ import { readingWords } from '../../localized/reading.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/slides.ts'
 
-/** The missions whose glossaries have those key terms that the lesson's own has not. */
+/** The missions whose glossaries define the key terms that the lesson's glossary lacks. */
 const MISSIONS = ['quorum-store', 'election']
 
-/** The terms that classes ask for most, from the glossary. */
+/** A slide with the glossary terms that classes ask about most. */
 export function KeyTerms() {
   const ofMissions = Object.fromEntries(MISSIONS.map(id => [id, missionNow(id)?.lesson.glossary ?? {}]))
   const glossary = glossaryOf(readingWords.terms, ofMissions, language)

@@ -1,4 +1,4 @@
-/** The mark: a node's ring torn in two, the right half slipped. */
+/** The logo is a node's ring torn in two along these points, with the right half displaced. */
 const seam = '19,-2 15.5,8 20,13 12.5,19.5 17,24 13,34'
 
 export function Mark({ sizePx = 28 }: { sizePx?: number }) {
@@ -27,7 +27,7 @@ export interface WordmarkProps {
   sizePx?: number
 }
 
-/** One word on two baselines, with the mark. `sizePx` is the height of the mark. */
+/** The logo with the product name on two baselines. `sizePx` is the logo's height. */
 export function Wordmark({ sizePx = 30 }: WordmarkProps) {
   return (
     <span class="wordmark" role="img" aria-label="Netsplit" style={{ fontSize: `${sizePx * 0.8}px` }}>

@@ -5,12 +5,12 @@ import { idly } from '../hooks/use-idle.ts'
 
 export interface FogPanelProps {
   children?: ComponentChildren
-  /** Clearings as shares of width and height; the radius as a share of the smaller side. */
+  /** Areas without fog. `x` and `y` are fractions of the width and height, `radius` of the smaller side. */
   clearings?: readonly {
     x: number
     y: number
     radius: number
-    /** The share of the radius that is fully clear. */
+    /** The fraction of the radius that is fully clear. */
     lit?: number
     stretch?: number
   }[]
@@ -18,7 +18,7 @@ export interface FogPanelProps {
 
 const middle = [{ x: 0.5, y: 0.5, radius: 0.5 }] as const
 
-/** Still dots behind a page that waits: join and lobby. Drawn once a size. */
+/** A static dotted background for the join and lobby pages. Repainted only on resize. */
 export function FogPanel({ children, clearings = middle }: FogPanelProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {

@@ -15,11 +15,11 @@ export interface PacketGlyphProps {
   label?: string
 }
 
-/** The colour of what is written on a packet. */
+/** Returns the CSS colour of the text on a packet. */
 export const packetInk = (family: PacketFamily, hollow: boolean): string =>
   `var(--${hollow ? family : family === 'ask' ? 'on-ask' : family === 'customer' ? 'stage' : 'on-packet'})`
 
-/** Shape says the family, letter the kind, hollow says no. */
+/** Draws a message. The shape shows its family, the character its type, and a hollow shape a rejection. */
 export function PacketGlyph({ family, letter, hollow = false, sizePx = 24, dim = false, label }: PacketGlyphProps) {
   const colour = `var(--${family})`
   const spoken = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
@@ -66,7 +66,7 @@ export interface NodeGlyphProps {
   label?: string
 }
 
-/** A node as SVG, for panels and tiles. `sizePx` is the width of the whole drawing. */
+/** Draws a node as SVG, for panels and tiles. `sizePx` is the width of the whole drawing. */
 export function NodeGlyph(props: NodeGlyphProps) {
   const { letter, shape = 'circle', fill = 'empty', state = 'ok', own = false, sizePx = 64 } = props
   const dotted = isDotted({ state })
@@ -189,7 +189,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
 
 export interface MiniTopologyProps {
   nodes: readonly Pick<StageNode, 'id' | 'shape' | 'fill' | 'pennant' | 'state'>[]
-  /** Draw the tear after this many nodes. */
+  /** The number of nodes before the partition. */
   cutAfter?: number | null
 }
 

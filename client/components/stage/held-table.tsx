@@ -4,18 +4,17 @@ import { heldPlaces } from '../../model/cluster/held.ts'
 import { texts } from '../../texts/cockpit.ts'
 import './held-table.css'
 
-/** So many columns of numbers leave most of the room to the stage. */
+/** Most numeric columns that fit the narrow layout. */
 const NARROW_PLACES_MAX = 6
 
 interface Props {
-  /** Its id. */
   mission: string
   nodes: readonly NodeId[]
-  /** By seat. */
+  /** Indexed by seat. */
   badges: readonly Badge[]
 }
 
-/** What all nodes truly hold, a row a node, beside the stage; nothing in a mission whose badges do not tell. */
+/** Shows the data that each node really stores, one row per node. Renders nothing if the badges do not include it. */
 export function HeldTable({ mission, nodes, badges }: Props) {
   if (badges.every(({ held }) => held === undefined)) return null
   const places = heldPlaces(badges)

@@ -4,7 +4,7 @@ import type { Mark } from '#shared/sim/model/shown/drawing.ts'
 export const classes = (base: string, ...states: (string | false | undefined)[]): string =>
   [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')
 
-/** A mark that needs neither a mission nor a stage. Its page loads `style/marks.css`. */
+/** Renders a drawing shape that needs neither a mission nor a stage. The page must load `style/shapes.css`. */
 export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' }> }) {
   if (mark.kind === 'line')
     return (
@@ -43,7 +43,7 @@ export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' 
       const { radius, from, to } = mark
       const at = (turn: number): string =>
         `${x + radius * Math.sin(2 * Math.PI * turn)} ${y - radius * Math.cos(2 * Math.PI * turn)}`
-      // In two halves: one arc cannot close a ring.
+      // Draw two halves, because one SVG arc cannot form a full circle.
       const halves = [(from + to) / 2, to].map(turn => `A${radius} ${radius} 0 0 1 ${at(turn)}`)
       return (
         <path class={classes('mark-arc', mark.tone)} d={`M${at(from)}${halves.join('')}`} stroke-width={mark.width} />

@@ -9,23 +9,25 @@ import { classes, Marked } from './marked.tsx'
 import { frameOf, layoutNodes } from '../../stage/layout.ts'
 import type { Spot } from '../../stage/scene.ts'
 
-/** On a large screen a drawing grows no more than the words around it can bear. */
+/** Limits a drawing's size on large screens, relative to the surrounding text. */
 const SCALE_MAX = 1.5
-/** A thread ends so far above its node, in px. One to a node above ends where the words of that node do. */
+/**
+ * Gap between a connector's end and its node. A connector to a node above the drawing ends below that node's labels.
+ */
 const TIE_GAP_PX = 14
 
 interface Props {
   scenario: Scenario
   self: Self
-  /** The customer whose ticket is hot. */
+  /** The selected client request. */
   request: OpenRequest | null
-  /** The letter whose card is hot. */
+  /** The selected inbox message. */
   letter: Letter | undefined
-  /** What the mission's chart shows, where it may be known: it takes the place of the node's own drawing. */
+  /** Data for the mission's chart, if the viewer may see it. The chart replaces the node's own drawing. */
   charted?: Json | undefined
 }
 
-/** The mission's drawing, between the nodes of the stage on which it lies. */
+/** Renders the mission's drawing on top of the stage, between the nodes. */
 export function MissionDrawing({ scenario, self, request, letter, charted }: Props) {
   const place = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(place)

@@ -5,11 +5,11 @@ import { Icon } from '../icon.tsx'
 
 const families = ['beat', 'ask', 'answer', 'order'] as const
 
-/** The families of messages that a mission has, in one order everywhere. */
+/** Returns the message families that a mission uses, in a fixed order. */
 export const familiesOf = ({ messages }: Pick<Scenario, 'messages'>): (typeof families)[number][] =>
   families.filter(family => Object.values(messages).some(spec => spec.family === family))
 
-/** What the shapes on a stage mean: the packets that the mission has, and a bot. */
+/** The legend of the stage: the mission's message shapes and the bot icon. */
 export function PacketLegend({ mission }: { mission: Pick<Scenario, 'messages'> | null }) {
   return (
     <>

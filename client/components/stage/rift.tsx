@@ -1,6 +1,4 @@
-/**
- * A cut as a piece of its own: two torn edges that match, void and hatch between. Its width is a third of its height.
- */
+/** Draws a partition as two matching torn edges with a hatched gap. Its width is a third of its height. */
 export function Rift({ heightPx = 90, label }: { heightPx?: number; label?: string }) {
   const spoken =
     label === undefined ? { 'aria-hidden': 'true' as const } : { role: 'img' as const, 'aria-label': label }

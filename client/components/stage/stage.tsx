@@ -4,11 +4,11 @@ import type { Spot, StageCut, StageHandle, StageNode, StageOptions, StageScene }
 import { texts } from '../../texts/common.ts'
 
 export interface StageProps {
-  /** Asked for again and again; the picture follows what it returns. */
+  /** Returns the current scene. Called repeatedly. */
   scene: () => StageScene
-  /** A node was picked, and where it stands; null as long as the picture is not there. */
+  /** Called when a node is picked. `position` is null until the canvas has loaded. */
   onPick?: (id: string, spot: Spot | null) => void
-  /** A packet was picked on its way, by its key. */
+  /** Called with the key of an in-flight packet that is picked. */
   onCatch?: (key: string) => void
   onDrawCut?: (sides: [string[], string[]]) => void
   onAimCut?: (sides: [string[], string[]] | null) => void
@@ -17,7 +17,7 @@ export interface StageProps {
   label?: string
 }
 
-/** What a screen reader hears of a node: its letter, its state in words, and the labels. */
+/** Describes a node for screen readers: its id, state and labels. */
 function nodeWords(node: StageNode): string {
   const state = node.state === 'ok' ? null : texts.stage.states[node.state]
   return [
@@ -38,7 +38,10 @@ const rendererOf = (search: string): NonNullable<StageOptions['renderer']> => {
   return asked === 'canvas' || asked === 'webgl' ? asked : 'auto'
 }
 
-/** The stage: drawn by Phaser, which loads by itself; labels and the spoken twin are plain DOM and there at once. */
+/**
+ * Draws the cluster with Phaser, which is loaded lazily. The labels and the accessible node list are plain DOM and do
+ * not wait for it.
+ */
 export function Stage({
   scene,
   onPick,
@@ -57,7 +60,7 @@ export function Stage({
   const [nodes, setNodes] = useState<StageNode[]>(() => scene().nodes)
   const [cuts, setCuts] = useState<StageCut[]>([])
   const [failure, setFailure] = useState(false)
-  /** The node whose entry in the list has the keyboard: a ring shows it on the picture. */
+  /** The node whose list entry has the keyboard focus. It gets a ring on the canvas. */
   const [focused, setFocused] = useState<string | null>(null)
   const ringed = focused === null ? undefined : spots[focused]
 
@@ -90,7 +93,7 @@ export function Stage({
         if (!gone) setFailure(true)
       })
     const timer = setInterval(refresh, 500)
-    // The drawing has its new size only when it has seen the change too.
+    // Wait a frame, so that the canvas has handled the resize too.
     const observer = new ResizeObserver(() => {
       requestAnimationFrame(refresh)
     })
@@ -104,7 +107,7 @@ export function Stage({
     }
   }, [theme])
 
-  // Before the page shows that a line can be drawn, it can.
+  // A layout effect, so that drawing works by the time the page offers it.
   useLayoutEffect(() => {
     handle.current?.setCutDrawing(cutDrawing)
   }, [cutDrawing])

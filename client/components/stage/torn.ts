@@ -3,10 +3,10 @@ interface Place {
   y: number
 }
 
-/** How far the n-th tooth of a tear stands out, in px. */
+/** Returns the offset of a tear's n-th tooth, in px. */
 const tooth = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
 
-/** The middle of a tear between two places, as an SVG path. */
+/** Returns the SVG path of a jagged line between two points. */
 export function tornLine([from, to]: readonly [Place, Place]): string {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
   const x = (to.x - from.x) / length
@@ -15,7 +15,7 @@ export function tornLine([from, to]: readonly [Place, Place]): string {
   return `M${Array.from({ length: teeth + 1 }, (_, n) => `${from.x + (x * length * n) / teeth + y * tooth(n)} ${from.y + (y * length * n) / teeth - x * tooth(n)}`).join('L')}`
 }
 
-/** The same, closed round a place. */
+/** Returns the SVG path of a jagged circle around a point. */
 export function tornRing({ x, y }: Place, radius: number): string {
   const teeth = 2 * Math.round(radius / 5)
   return `M${Array.from({ length: teeth }, (_, n) => `${x + Math.cos((2 * Math.PI * n) / teeth) * (radius + tooth(n))} ${y + Math.sin((2 * Math.PI * n) / teeth) * (radius + tooth(n))}`).join('L')}z`

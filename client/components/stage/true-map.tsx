@@ -12,7 +12,10 @@ import './true-map.css'
 
 type Spots = Record<NodeId, Spot>
 
-/** The tears that one node meets: a ring where it is cut off alone, a line through a partition, else one a link. */
+/**
+ * Returns the tears that separate a node from its peers: a ring if it is isolated, one line for a full partition,
+ * otherwise one per link.
+ */
 function tearsAt(map: TrueMap, id: NodeId, spots: Spots, width: number, height: number): string[] {
   const ids = map.nodes.map(node => node.id)
   const spot = spots[id]
@@ -28,7 +31,7 @@ function tearsAt(map: TrueMap, id: NodeId, spots: Spots, width: number, height: 
   )
 }
 
-/** A node's glyph with its middle and its radius at a spot. */
+/** Draws a node's glyph with a given centre and radius. */
 export function NodeAt({ spot: { x, y, r }, ...glyph }: NodeGlyphProps & { spot: Spot }) {
   const sizePx = (r * 102) / 28
   return (
@@ -39,8 +42,8 @@ export function NodeAt({ spot: { x, y, r }, ...glyph }: NodeGlyphProps & { spot:
 }
 
 /**
- * A cluster as it really was, standing still. With an `own` node only its links are drawn. What is sent into a closed
- * link ends at a cross. `children` are drawn on top. The page says in words what the picture shows.
+ * Draws a static picture of a cluster's true state. With `ownNode`, draws only that node's links. A blocked link ends
+ * at a cross, and `children` are drawn on top. The picture is hidden from screen readers, so the page must describe it.
  */
 export function TrueMapPicture({
   map,

@@ -9,7 +9,7 @@ import { Button, Segmented } from '../controls.tsx'
 import { Sheet } from '../sheet.tsx'
 import './save-tables.css'
 
-/** A table that can be saved. `file`: its name, without an ending. `refusal`: why not now. */
+/** A table that can be saved as CSV. `file` is its name without the extension. */
 export interface TableFile {
   title: string
   file: string
@@ -27,14 +27,14 @@ type DialectId = keyof typeof dialects
 const DIALECT_IDS = Object.keys(dialects) as DialectId[]
 const storageKey = 'netsplit-spreadsheet'
 
-/** What the reader chose last time, else what the browser's languages suggest. */
+/** Returns the CSV dialect that was chosen last time, or the one that the browser's locale suggests. */
 function firstDialect(): DialectId {
   const kept = attempt(() => localStorage.getItem(storageKey), null)
   const { separator, point } = dialectOf(spreadsheetLocale())
   return DIALECT_IDS.find(id => id === kept) ?? (point === ',' ? 'comma' : separator === ';' ? 'swiss' : 'point')
 }
 
-/** A sheet over the page that saves tables as CSV, one a file, in the way of the reader's spreadsheet. */
+/** A dialog that saves each table as a CSV file, in the dialect of the user's spreadsheet. */
 export function SaveTables({ tables, onClose }: { tables: readonly TableFile[]; onClose: () => void }) {
   const [chosen, setChosen] = useState(firstDialect)
   const dialect = dialects[chosen]

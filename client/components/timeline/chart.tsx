@@ -5,24 +5,21 @@ import 'uplot/dist/uPlot.min.css'
 interface ChartSeries {
   label: string
   values: readonly (number | null)[]
-  /** A dash tells lines apart without colour; absent: solid. */
+  /** A dash pattern, to distinguish lines without colour. Solid by default. */
   dash?: readonly number[]
   bold?: boolean
 }
 export interface ChartProps {
-  /** What a screen reader hears of it, in a sentence. */
+  /** A sentence that describes the chart to screen readers. */
   label: string
   times: readonly number[]
   series: readonly ChartSeries[]
-  /** Times at which something broke: thin lines. */
+  /** Drawn as thin vertical lines. */
   marks?: readonly number[]
   theme: 'dark' | 'light'
 }
 
-/**
- * Curves over time on a canvas, in the page's own colours; drawn anew when their numbers differ. It takes the size of
- * its place.
- */
+/** A time-series chart on a canvas, in the page's colours. Fills its container and redraws when the data changes. */
 export function Chart({ label, times, series, marks = [], theme }: ChartProps) {
   const place = useRef<HTMLDivElement>(null)
   const chart = useRef<uPlot | null>(null)

@@ -5,21 +5,20 @@ export interface TimelineBand extends TimeBand {
   edit?: BandEdit
 }
 
-/** What can be done to a band: it is moved, by hand or by arrows, taken away, and chosen. */
+/** The operations on an editable band. */
 export interface BandEdit {
   chosen: boolean
   choose(): void
-  /** By so much, in ms. */
   move(byMs: number): void
   remove(): void
 }
 
-/** A pointer that moved less, in px, pressed. */
+/** A shorter pointer movement counts as a click. */
 const pressPx = 4
 
 /**
- * One fault on the timeline. A planned one may be dragged; by keyboard arrows move it a second, with Shift ten, and
- * Delete takes it away.
+ * One fault on the timeline. A planned fault can be dragged, moved with the arrow keys (1 s, or 10 s with Shift) and
+ * removed with Delete.
  */
 export function Band({
   band,

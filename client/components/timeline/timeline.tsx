@@ -10,26 +10,27 @@ import { Band } from './timeline-band.tsx'
 
 export interface TimelineProps {
   durationMs: number
-  /** Where the part begins that is shown, of a round that is shown in parts; `durationMs` is the part's. */
+  /** Start of the visible range, for a round that is shown in parts. `durationMs` is then the length of that range. */
   fromMs?: number
-  /** How far the keys go; to the end of what is shown where it is left out. */
+  /** The latest time that the keyboard can seek to. Defaults to the end of the visible range. */
   endMs?: number
-  /** Moments that somebody marked: what they are is said by their sign. */
+  /** Bookmarked instants, each drawn as its icon. */
   marks?: readonly { key: string; atMs: number; label: string; icon: IconName }[]
   bands: readonly TimelineBand[]
   breaches?: readonly { key: string; atMs: number; label: string }[]
   cursorMs?: number | null
-  /** The part shown below, as a bracket. */
+  /** The range that a detail view shows, drawn as a bracket. */
   window?: { fromMs: number; toMs: number } | null
   ticks?: readonly { atMs: number; label: string }[]
-  /** Makes the cursor a slider: arrows a second, Page keys ten. */
+  /** Makes the cursor a slider. The arrow keys move it by 1 s, Page Up and Page Down by 10 s. */
   onSeek?: (atMs: number) => void
   /**
-   * A breach's mark was pressed; without it the cursor goes there, and where there is nowhere to go it is a mark alone.
+   * Called when a violation's marker is clicked. Defaults to seeking there. Without either handler the marker is not a
+   * button.
    */
   onBreach?: (key: string) => void
   label?: string
-  /** Rows of bands; what overlaps more than that shares the last one. */
+  /** Most rows of bands. Further overlapping bands share the last row. */
   rowsMost?: number
   children?: ComponentChildren
 }
@@ -48,14 +49,16 @@ function BreachGlyph() {
 }
 
 const tickWidthPx = 44
-/** Of ticks at even distances every one, every second, fifth and so on, as there is room for their words. */
+/** Keeps every n-th of a list of evenly spaced ticks, so that their labels do not overlap. */
 function readable<T extends { atMs: number }>(ticks: readonly T[], msPerPx: number): readonly T[] {
   const apartMs = (ticks[1]?.atMs ?? 0) - (ticks[0]?.atMs ?? 0)
   const every = apartMs <= 0 ? 1 : ([1, 2, 5, 10, 20, 30].find(count => count * apartMs >= tickWidthPx * msPerPx) ?? 60)
   return ticks.filter(({ atMs }) => Math.round(atMs / Math.max(1, apartMs)) % every === 0)
 }
 
-/** Hatched = ran, dashed = planned, crack = breach, yellow = cursor, bracket = window. */
+/**
+ * A round's timeline. Hatched bands are faults that ran, dashed bands are planned faults, and cracks are violations.
+ */
 export function Timeline({
   durationMs,
   fromMs = 0,

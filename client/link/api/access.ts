@@ -2,16 +2,15 @@ import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { askServer } from './http.ts'
 import type { Asked, Question } from './http.ts'
 
-/** A class, and a key of it: a seat's token, an instructor's key, or '' for none. */
+/** A class code and a credential: a seat token, an instructor key, or '' for none. */
 export interface Access {
   code: string
   key: string
 }
 
-/** Whoever asks of a class waits no longer than this, unless they say so. In ms. */
 const ANSWER_MS_MAX = 10_000
 
-/** Asks once for what lies at `path` below a class, and shows the key. Never rejects. */
+/** Sends one request to `path` under the class's API URL, with the key as a bearer token. Never rejects. */
 export const askClass = <T>(
   { code, key }: Access,
   path: string,

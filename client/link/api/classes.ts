@@ -3,10 +3,13 @@ import { askServer } from './http.ts'
 import { texts } from '../../texts/common.ts'
 import { PHASES } from '#shared/classroom/phase.ts'
 
-/** What the two pages that have no room yet ask of the server by HTTP. No SDK here: the join page must stay light. */
+/**
+ * HTTP requests of the pages that have not joined a room yet. Do not import the Colyseus SDK here: the join page must
+ * stay small.
+ */
 const answerMsMax = 10_000
 
-/** Opens a class. Throws an error whose message is a sentence for the page. */
+/** Creates a class. Throws an error whose message can be shown to the user. */
 export async function openClass(title: string): Promise<OpenedClass> {
   const told = await askServer<OpenedClass>('/api/classes', { method: 'POST', body: { title }, answerMsMax })
   if (!told.ok) throw new Error(told.reason)
@@ -14,7 +17,9 @@ export async function openClass(title: string): Promise<OpenedClass> {
   return told.value
 }
 
-/** What the class with this code is, or null if there is none. Throws a sentence for the page when nobody can tell. */
+/**
+ * Returns a class's summary, or null if it does not exist. Other failures throw an error that can be shown to the user.
+ */
 export async function glance(code: string): Promise<ClassGlance | null> {
   const told = await askServer<ClassGlance>(`/api/classes/${encodeURIComponent(code)}`, { answerMsMax })
   if (!told.ok && !told.gone) throw new Error(told.reason)

@@ -4,17 +4,20 @@ import type { Asked } from './http.ts'
 import { askWork } from './work.ts'
 import type { Access } from './access.ts'
 
-/** The homework that a class was set, by HTTP. It is handed in as all work is. Nothing here rejects. */
+/** The HTTP API for a class's homework. Submissions go through `work.ts`. No function here rejects. */
 
 const pathOf = (id: string): string => `/homework/${encodeURIComponent(id)}`
 
-/** For whoever has its address: `key` may be empty. With a seat's token, wrong guesses of the network do not count. */
+/**
+ * Fetches an exercise. `key` may be empty, but a seat token exempts the request from the network's limit on wrong
+ * guesses.
+ */
 export const openExercise = (access: Access, id: string): Promise<Asked<OpenedExercise>> => askWork(access, pathOf(id))
 
-/** For a student. */
+/** Fetches the student's own pass for an exercise. */
 export const askOwnPass = (access: Access, id: string): Promise<Asked<OwnPass>> => askWork(access, `${pathOf(id)}/pass`)
 
-// An instructor's.
+// Requests that need an instructor key.
 
 export const setExercise = (access: Access, body: WantedExercise): Promise<Asked<Exercise>> =>
   askWork(access, '/homework', { method: 'POST', body })
@@ -22,7 +25,7 @@ export const setExercise = (access: Access, body: WantedExercise): Promise<Asked
 export const changeExercise = (access: Access, id: string, body: ExerciseChange): Promise<Asked<Exercise>> =>
   askWork(access, pathOf(id), { method: 'PUT', body })
 
-/** Refused once something of it was handed in. */
+/** Deletes an exercise. The server refuses once there is a submission. */
 export const withdrawExercise = (access: Access, id: string): Promise<Asked<Exercise>> =>
   askWork(access, pathOf(id), { method: 'DELETE' })
 

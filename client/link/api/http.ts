@@ -5,22 +5,21 @@ import { pathTo } from '../page/paths.ts'
 import { proxyFault } from './proxy-fault.ts'
 
 /**
- * What came of it, or a sentence that says why nothing did. `gone`: the server has nothing by this name, or no more.
- * `passing`: the server did not say no; it is away or busy, and the same may work later.
+ * A response's value, or an error sentence. `isNotFound`: the resource does not exist, or no longer does.
+ * `isTransient`: the server is unreachable or busy, so a retry may succeed.
  */
 export type Asked<T> = { ok: true; value: T } | { ok: false; reason: string; gone: boolean; passing?: true }
 
 export interface Question {
   method?: 'GET' | 'POST' | 'PUT' | 'DELETE'
-  /** As JSON. */
+  /** Sent as JSON. */
   body?: object
-  /** The keys that are shown. */
+  /** Extra headers, such as credentials. */
   headers?: Record<string, string>
-  /** Whoever asks waits no longer than this. */
   answerMsMax: number
 }
 
-/** Asks the page's own server for something by HTTP. Never rejects. */
+/** Sends a JSON request to the page's own server. Never rejects. */
 export async function askServer<T>(
   path: string,
   { method = 'GET', body, headers = {}, answerMsMax }: Question,
@@ -35,7 +34,7 @@ export async function askServer<T>(
     const fault = await proxyFault(answer)
     if (fault !== null) return { ok: false, reason: fault, gone: false, passing: true }
     const text = await answer.text()
-    // Our own server's answer, of the type that it is written with.
+    // The response comes from our own server, so its type is trusted.
     const said = text === '' ? null : (JSON.parse(text) as T & { error?: string })
     return answer.ok
       ? { ok: true, value: said as T }

@@ -2,15 +2,13 @@ import { signal } from '@preact/signals'
 import { basePath } from '../page/paths.ts'
 import { askServer } from './http.ts'
 
-/**
- * Where students reach this server in its networks, the likeliest first. None while the page's own address has to do.
- */
+/** The URLs at which students can reach this server, most likely first. Empty if only the page's own URL is known. */
 export const origins = signal<readonly string[]>([])
 
-/** The address of the start page, to be handed to others; without a slash at its end. */
+/** Returns the URL of the start page for sharing with others, without a trailing slash. */
 export const ownAddress = (): string => origins.value[0] ?? location.origin + basePath
 
-/** Whether a host's name leads everybody to their own machine. */
+/** Tests whether a hostname refers to the local machine. */
 export const isLocal = (host: string): boolean =>
   /^(?:(?:.+\.)?localhost|\[::1?\]|127(?:\.\d+){3}|0\.0\.0\.0)$/.test(host)
 
@@ -18,8 +16,8 @@ const askEveryMs = 3_000
 let isFollowing = false
 
 /**
- * A page opened as localhost asks the server for addresses that others can open, from now on. A laptop changes its
- * network on the way to the classroom, and no event tells a page so.
+ * On a page opened as localhost, starts polling the server for addresses that other machines can reach. A laptop
+ * changes networks on the way to the classroom, and no event reports that.
  */
 export function followOrigins(): void {
   if (isFollowing || !isLocal(location.hostname)) return
@@ -36,5 +34,5 @@ export function followOrigins(): void {
 
 export const bare = (origin: string): string => origin.replace(/^https?:\/\//, '')
 
-/** The address that leads to a class. */
+/** Returns the URL for joining a class. */
 export const joinUrl = (code: string): string => `${ownAddress()}/?code=${code}`

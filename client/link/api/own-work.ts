@@ -3,5 +3,8 @@ import { askClass } from './access.ts'
 import type { Access } from './access.ts'
 import type { Asked } from './http.ts'
 
-/** What a student has to do, has written and has got back. Apart from `work.ts`, since the play page needs no more. */
+/**
+ * Fetches a student's assignments, submissions and grades. Separate from `work.ts`, because the play page needs only
+ * this.
+ */
 export const askOwnWork = (access: Access): Promise<Asked<OwnWork>> => askClass(access, '/work/own')

@@ -1,8 +1,8 @@
 import type { Asked } from './http.ts'
 
 /**
- * `value`: the latest that the server told, the same object while nothing changes; null until it is here, and after a
- * no. `trouble`: why the latest question had no answer; null when it had one.
+ * `value` is the latest response, and stays the same object while it is unchanged. It is null before the first response
+ * and after a refusal. `errorText` says why the latest request failed, or is null.
  */
 export interface Polled<T> {
   value: T | null
@@ -10,15 +10,15 @@ export interface Polled<T> {
 }
 
 export interface Polling {
-  /** Asks now, also after a no. Resolves when the answer has been told. */
+  /** Polls now, even after a refusal. Resolves once the result has been applied. */
   refresh: () => Promise<void>
-  /** Nothing is asked or told any more. */
+  /** Stops polling and discards pending responses. */
   stop: () => void
 }
 
 /**
- * Asks now, every `everyMs` while the page is seen, and when it is seen again; tells what has changed. After a no it
- * does not ask again by itself: the server counts wrong keys.
+ * Polls immediately, every `intervalMs` while the page is visible, and when it becomes visible again. Calls `onChange`
+ * when the state changes. Pauses after a refusal, because the server counts wrong keys.
  */
 export function poll<T>(ask: () => Promise<Asked<T>>, everyMs: number, tell: (polled: Polled<T>) => void): Polling {
   let known: Polled<T> = { value: null, trouble: null }
@@ -28,7 +28,7 @@ export function poll<T>(ask: () => Promise<Asked<T>>, everyMs: number, tell: (po
   async function refresh(): Promise<void> {
     const mine = ++begun
     const told = await ask()
-    // An answer that was overtaken is older than what is shown.
+    // Ignore a response that a later one has overtaken.
     if (mine < shown) return
     shown = mine
     isRefused = !told.ok && told.passing !== true

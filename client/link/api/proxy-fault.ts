@@ -1,7 +1,10 @@
 import { BUILD_HEADER, HOST_SEEN_HEADER } from '#shared/wire/headers.ts'
 import { texts } from '../../texts/common.ts'
 
-/** Gateways and login proxies refuse in JSON too. The server's own refusal has its status again, and a sentence. */
+/**
+ * Gateways and login proxies also send JSON errors. The server's own errors repeat the status in `code` and have an
+ * `error` string.
+ */
 async function looksOurs(answer: Response): Promise<boolean> {
   if (answer.headers.get('content-type')?.includes('json') !== true) return false
   if (answer.ok || answer.status >= 500) return true
@@ -13,14 +16,14 @@ async function looksOurs(answer: Response): Promise<boolean> {
 }
 
 /**
- * What a proxy has done to a request for JSON, in a sentence; null for an answer that the server meant. A proxy's 401
- * or 404 must not pass for the server's: the page would forget its seat, or take its class for deleted.
+ * Returns an error sentence if a proxy altered or answered a JSON request, otherwise null. A proxy's 401 or 404 must
+ * not be mistaken for the server's: the page would forget its seat or consider its class deleted.
  */
 export async function proxyFault(answer: Response): Promise<string | null> {
   const { status, headers } = answer
   const seen = headers.get(HOST_SEEN_HEADER)
   if (seen !== null) return texts.proxy.changesHost(location.host, seen)
-  // Some proxies drop headers that they do not know.
+  // Some proxies drop unknown headers.
   const isOurs = headers.has(BUILD_HEADER) || status === 204 || (await looksOurs(answer))
   return isOurs ? null : status >= 500 ? texts.proxy.noServer(status) : texts.proxy.inItsPlace(status)
 }

@@ -4,7 +4,7 @@ import { pathTo } from '../page/paths.ts'
 import { heldClass, holdClass } from '../storage/held-classes.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
-/** At the end of a link to a report: it opens at the reader's own seat. */
+/** URL fragment that opens a report at the reader's own seat. */
 export const OWN_SEAT = '#own'
 
 const answerMsMax = 8_000
@@ -13,8 +13,8 @@ const WAIT = 429
 const holdsMore = (batches: number): boolean => keysHeld(batches)[KEYS_HEADER] !== undefined
 
 /**
- * What the server tells this browser of a recording, by its own id or a link's; null when it tells nothing. Where keys
- * are refused, because somebody of the same network guessed too often, it is asked again as anybody would.
+ * Fetches a recording's metadata by its id or a share id. Returns null on failure. If the server refuses the keys,
+ * because of too many wrong guesses from this network, retries without them.
  */
 export async function askAbout(id: string): Promise<RecordingAbout | null> {
   const ask = (headers: { [KEYS_HEADER]?: string }): Promise<Response> =>
@@ -22,7 +22,7 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
       headers: { ...headers },
       signal: AbortSignal.timeout(answerMsMax),
     })
-  // All at once: another question may change the order of the keys meanwhile.
+  // Read all batches up front, because a concurrent request may reorder the keys.
   const batches = [keysHeld()]
   while (holdsMore(batches.length)) batches.push(keysHeld(batches.length))
   try {
@@ -30,10 +30,10 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
       const shown = await ask(batches[batch] ?? {})
       const answer = shown.status === WAIT ? await ask({}) : shown
       if (!answer.ok) return null
-      // Our own server's answer, of the type that it is written with.
+      // The response comes from our own server, so its type is trusted.
       const about = (await answer.json()) as RecordingAbout
       const held = heldClass(about.classCode ?? '')
-      // An old class comes to the front, where all other questions about it find its key.
+      // Move an old class to the front, so that later requests send its key in the first batch.
       if (batch > 0 && held !== undefined) holdClass(held)
       if (about.viewer !== 'anyone' || batch + 1 === batches.length) return about
     }
@@ -42,7 +42,10 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
   }
 }
 
-/** The keys to show for a recording. Of more than a server looks at, that of its class comes to the front first. */
+/**
+ * Returns the key headers for a recording. If there are more keys than the server checks, first moves the key of the
+ * recording's class to the front.
+ */
 export async function keysFor(id: string): Promise<{ [KEYS_HEADER]?: string }> {
   if (holdsMore(1)) await askAbout(id)
   return keysHeld()

@@ -1,11 +1,11 @@
 import { pathTo } from '../page/paths.ts'
 
-/** After so long, in ms, a server that did not answer or was busy is asked again. */
+/** Delay before retrying when the server is unreachable or busy. */
 const againMs = 2_000
 
 /**
- * The text of a recording, or of the facts that were kept of it; null where the server has none, or when `signal` ends
- * the waiting.
+ * Fetches a recording, or its stored facts, as text, and retries transient failures. Returns null if the server has
+ * none or `signal` aborts.
  */
 export async function recordingText(id: string, signal: AbortSignal, part: '' | '/facts' = ''): Promise<string | null> {
   while (!signal.aborted) {

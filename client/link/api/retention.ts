@@ -3,7 +3,7 @@ import { askClass } from './access.ts'
 import { askServer } from './http.ts'
 import type { Asked } from './http.ts'
 
-/** How long the server keeps a class, and how whoever opened it deletes it. `key`: the host's own. */
+/** Requests that read and set a class's retention, and delete it. `key` is the primary instructor's key. */
 
 const answerMsMax = 20_000
 

@@ -3,7 +3,7 @@ import { askServer } from './http.ts'
 import type { Asked, Question } from './http.ts'
 import { keysHeld } from '../storage/keys-held.ts'
 
-/** The links to a recording, as its instructor makes and revokes them. */
+/** Requests with which an instructor lists, creates and revokes a recording's share links. */
 
 const answerMsMax = 8_000
 

@@ -3,5 +3,5 @@ import { askClass } from './access.ts'
 import type { Access } from './access.ts'
 import type { Asked } from './http.ts'
 
-/** The questions before and after of a class, open or closed, for one of its instructors. Never rejects. */
+/** Fetches the pre- and post-surveys of an open or closed class. Needs an instructor key. Never rejects. */
 export const askSittings = (access: Access): Promise<Asked<SittingsTold>> => askClass(access, '/survey')

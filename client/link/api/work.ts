@@ -17,55 +17,55 @@ import { askClass } from './access.ts'
 import type { Access } from './access.ts'
 import type { Asked, Question } from './http.ts'
 
-/** Students' work and its marks, by HTTP: of an open class and of one that has ended. Nothing here rejects. */
+/** The HTTP API for student work and grades, in open and closed classes. No function here rejects. */
 
-/** A write is sent again for so long, in ms: a server that died is back by then, or another one has its classes. */
+/** How long a write is retried. By then a crashed server has restarted, or another has taken over its classes. */
 const TRYING_MS = 60_000
-/** The first wait before another try, in ms; it doubles up to the second. */
+/** The first retry delay. It doubles up to `BACKOFF_MS_MAX`. */
 const WAIT_MS_MIN = 250
 const WAIT_MS_MAX = 4_000
 
-/** Asks below `/work` of a class, once. */
+/** Sends one request to a path under the class's `/work`. */
 export const askWork = <T>(
   access: Access,
   path: string,
   sent: Pick<Question, 'method' | 'body'> = {},
 ): Promise<Asked<T>> => askClass(access, `/work${path}`, sent)
 
-/** Asks until the server has said yes or no, or the time is over. Only for what does no harm when it is done twice. */
+/** Retries transient failures until `windowMs` has passed. Only for idempotent requests. */
 export async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_MS): Promise<Asked<T>> {
   const untilMs = performance.now() + forMs
   for (let waitMs = WAIT_MS_MIN; ; waitMs = Math.min(2 * waitMs, WAIT_MS_MAX)) {
     const told = await asking()
     if (told.ok || told.passing !== true || performance.now() + waitMs > untilMs) return told
-    // Forty pages that lost their server in the same moment do not come back in the same moment.
+    // Add jitter, so that pages that lost the server together do not retry together.
     await new Promise(wake => {
       setTimeout(wake, waitMs * (0.5 + Math.random() / 2))
     })
   }
 }
 
-// A student's own.
+// Requests of a student.
 
-/** Puts a name on the list of a class, for somebody who has no seat in it. Keep the token: `keepSeat`. */
+/** Adds a student who has no seat to the roster. The caller must store the returned token. */
 export const enrol = (code: string, name: string): Promise<Asked<GivenSeat>> =>
   askWork({ code, key: '' }, '/students', { method: 'POST', body: { name } })
 
-/** Of an item for which nothing was written yet: revision 0, and no content. */
+/** Fetches the student's work on an item. If there is none yet, it has revision 0 and no content. */
 export const askOwnPiece = (access: Access, item: Item): Promise<Asked<OwnPiece>> =>
   askWork(access, `/own/${itemKey(item)}`)
 
 export interface PieceWriter {
-  /** Keeps a draft. Tried once: the next one takes its place. */
+  /** Saves a draft. Not retried, because the next save supersedes it. */
   save(content: Json): Promise<Asked<Written>>
-  /** Hands in, and tries again for a minute while the server is away. */
+  /** Submits the work. Retries for a minute while the server is unreachable. */
   handIn(content: Json): Promise<Asked<Written>>
 }
 
 /**
- * Writes one piece, one write after the other. `revision`: that of the content which the page began with. After the
- * outcome `newer` the writer stays behind, and every write is answered so: to go on, with either content, make a new
- * one with the revision that was told.
+ * Creates a writer that sends one piece's writes in order. `revision` is that of the content that the page loaded.
+ * After the outcome `newer` (a conflict), every later write gets that outcome too. To continue with either version,
+ * create a new writer with the revision in the response.
  */
 export function pieceWriter(access: Access, item: Item, revision: number): PieceWriter {
   const writer = Array.from(crypto.getRandomValues(new Uint32Array(2)), part => part.toString(36)).join('-')
@@ -90,7 +90,7 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
   }
 }
 
-// An instructor's.
+// Requests that need an instructor key.
 
 const pathOf = ({ student, item }: Pick<HandedPiece, 'student' | 'item'>): string =>
   `/handed/${itemKey(item)}/${encodeURIComponent(student)}`
@@ -100,21 +100,21 @@ export const askClassWork = (access: Access): Promise<Asked<ClassWork>> => askWo
 export const askPiece = (access: Access, piece: Pick<HandedPiece, 'student' | 'item'>): Promise<Asked<ReadPiece>> =>
   askWork(access, pathOf(piece))
 
-/** Tries again for a minute while the server is away. */
+/** Grades a submission. Retries for a minute while the server is unreachable. */
 export const markPiece = (
   access: Access,
   piece: Pick<HandedPiece, 'student' | 'item'>,
   body: WantedMark,
 ): Promise<Asked<Marked>> => insist(() => askWork(access, `${pathOf(piece)}/mark`, { method: 'PUT', body }))
 
-/** Hands in for a student what came as a file or a code. It is checked as their own would be. */
+/** Submits work on a student's behalf, from a file or a code. The server validates it like any other submission. */
 export const putIn = (access: Access, item: Item, body: PutIn): Promise<Asked<HandedPiece>> =>
   insist(() => askWork(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
 
-/** A new token for a student who has lost theirs. The old one opens nothing any more. */
+/** Issues a new token to a student who lost theirs, and invalidates the old one. */
 export const renewSeat = (access: Access, student: string): Promise<Asked<GivenSeat>> =>
   askWork(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
 
-/** Takes students off the list, with all their work. Who is not on it any more is no mistake. */
+/** Removes students from the roster, with all their work. Ignores students who are already gone. */
 export const takeOff = (access: Access, students: readonly string[]): Promise<Asked<object>> =>
   askWork(access, '/students', { method: 'DELETE', body: { students } })

@@ -1,18 +1,20 @@
-/** How the tab that holds a student's seat tells the tabs of worksheets what the class does. No server takes part. */
+/**
+ * Publishes the state of a class from the tab that holds a student's seat to worksheet tabs, over a `BroadcastChannel`.
+ */
 
 export interface ClassNews {
-  /** What needs the student now; null for nothing. */
+  /** What needs the student's attention now, if anything. */
   calls: 'question' | 'round' | null
-  /** The sheets that the class is shown. */
+  /** The worksheets that the class is being shown. */
   sheets: readonly string[]
-  /** When the time for them is over, by the server's clock, in ms since 1970; null where they have none. */
+  /** Their deadline, as Unix time on the server's clock. Null if they have none. */
   untilMs: number | null
 }
 
-/** `ask`: a tab has begun to listen. Null: the class's tab is gone. */
+/** `ask` announces a new subscriber. Null means that the class's tab has closed. */
 type Said = ClassNews | null | 'ask'
 
-/** Null in a browser that has no such channels, or forbids them. */
+/** Returns null if the browser lacks or forbids `BroadcastChannel`. */
 function channelOf(code: string, hear: (said: Said) => void): { say(said: Said): void; close(): void } | null {
   try {
     const channel = new BroadcastChannel(`netsplit-class-${code}`)
@@ -23,7 +25,7 @@ function channelOf(code: string, hear: (said: Said) => void): { say(said: Said):
   }
 }
 
-/** For the class's tab. The latest news is told again to each tab that begins to listen. */
+/** Creates the publisher for the class's tab. It resends the latest status to each new subscriber. */
 export function classTeller(code: string): { tell(news: ClassNews | null): void; close(): void } {
   let latest: ClassNews | null = null
   const channel = channelOf(code, said => {
@@ -38,7 +40,10 @@ export function classTeller(code: string): { tell(news: ClassNews | null): void;
   }
 }
 
-/** For another tab. `hear` gets null when the class's tab goes, and nothing without one. Returns how to stop. */
+/**
+ * Subscribes to a class's status and returns a function that unsubscribes. `onStatus` receives null when the class's
+ * tab closes, and is never called if there is no such tab.
+ */
 export function hearClass(code: string, hear: (news: ClassNews | null) => void): () => void {
   const channel = channelOf(code, said => {
     if (said !== 'ask') hear(said)

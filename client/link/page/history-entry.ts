@@ -1,24 +1,24 @@
 import { attempt } from '../storage/attempt.ts'
 
 /**
- * What this page's entry in the browser's history remembers. It outlives a reload even where storage is blocked, and
- * does not travel with a copied address.
+ * The state in this page's history entry. It survives a reload even if storage is blocked, and is not part of a copied
+ * URL.
  */
 interface Entry {
-  /** The token of the seat that is played here. */
+  /** The token of the seat that this page plays. */
   seat?: string
-  /** When the page last loaded itself anew, in ms since 1970. */
+  /** Unix time of the last automatic reload. */
   reloadedAtMs?: number
 }
 
 export const historyEntry = (): Entry => (history.state ?? {}) as Entry
 
-/** False when the browser does not keep it. */
+/** Merges `changes` into the history state. Returns false if the browser refuses. */
 export const keepInEntry = (more: Entry): boolean =>
   attempt(() => {
     history.replaceState({ ...historyEntry(), ...more }, '')
     return true
   }, false)
 
-/** Changes what the address bar shows. Nothing is loaded, and nothing forgotten. */
+/** Changes the URL in the address bar, without navigating or losing the history state. */
 export const showAddress = (address: string | URL): void => history.replaceState(history.state, '', address)

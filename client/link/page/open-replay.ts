@@ -1,16 +1,19 @@
 import { HANDED_OVER, handOver } from '../storage/hand-over.ts'
 import { pathTo } from './paths.ts'
 
-/** A server that is there answers sooner, in ms. */
+/** Timeout of the check that the server is reachable. */
 const answerWithinMs = 4_000
 
-/** Opens the replay of a recording that only this page has, as text. `hash` says where. Null, or why it did not. */
+/**
+ * Opens the replay of a recording that exists only in this page. `hash` selects the position. Returns null on success,
+ * otherwise the reason for the failure.
+ */
 export async function openReplay(text: string, hash: string): Promise<'tooLarge' | 'noNetwork' | null> {
   if (!handOver(text)) return 'tooLarge'
-  // A tab of its own, which takes along what was handed over: this one keeps the result. It is opened before anything
-  // is waited for, or the browser takes it for one that nobody asked for.
+  // The new tab inherits the recording through session storage, and this tab keeps its result. Open it before any
+  // `await`, or the browser blocks it as a pop-up.
   const tab = window.open('about:blank')
-  // The page for it comes from the server.
+  // The replay page itself comes from the server.
   const there = await fetch(pathTo('/replay'), {
     method: 'HEAD',
     cache: 'no-store',

@@ -1,13 +1,16 @@
-/** Where the pages stand. A school may serve them below a path, as in `school.example/netsplit/`. */
+/** Builds URLs for an installation that may be served under a path, such as `school.example/netsplit/`. */
 
 const home = typeof document === 'undefined' ? null : document.querySelector<HTMLLinkElement>('link[rel="home"]')
 
-/** `/netsplit`, or '' at the top, as the server wrote it into the page. Read once: a page may change its address. */
+/**
+ * The base path that the server wrote into the page: `/netsplit`, or '' at the root. Read once, because a page may
+ * change its URL.
+ */
 export const basePath = home === null ? '' : new URL(home.href).pathname.replace(/\/$/, '')
 
-/** The address of one of our own paths, such as `/play?code=ABC234`, for a link or a request. */
+/** Prefixes an application path, such as `/play?code=ABC234`, with the base path. */
 export const pathTo = (path: string): string => basePath + path
 
-/** This page's path as the server knows it, such as `/replay/ID`. */
+/** Returns this page's path without the base path, such as `/replay/ID`. */
 export const ownPath = (): string =>
   `${location.pathname}/`.startsWith(`${basePath}/`) ? location.pathname.slice(basePath.length) : location.pathname

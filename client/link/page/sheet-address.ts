@@ -2,19 +2,19 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { Occasion } from '#shared/wire/work.ts'
 import { pathTo } from './paths.ts'
 
-/** What the address of `/sheet` says. */
+/** The query parameters of `/sheet`. */
 export interface SheetAddress {
-  /** Without it, nothing can be handed in. */
+  /** The class code. Without it nothing can be submitted. */
   code?: string | undefined
-  /** Without it, the list of all. */
+  /** Without it the page lists all worksheets. */
   sheet?: SheetId | undefined
-  /** Without it, the one that the student has begun, or else now. */
+  /** Defaults to the occasion that the student has started, otherwise the current one. */
   occasion?: Occasion | undefined
-  /** The round is the one that this tab has handed over (`handOver`). */
+  /** Whether to use the recording that this tab stored with `handOverRecording`. */
   isHanded?: boolean
-  /** Which of its questions the class is to answer, from 1. */
+  /** The question that the class is to answer, counted from 1. */
   question?: number | undefined
-  /** When the time for it is over, by the server's clock, in ms since 1970. It is shown; nothing closes then. */
+  /** The deadline, as Unix time on the server's clock. It is displayed but not enforced. */
   untilMs?: number | undefined
 }
 

@@ -3,19 +3,19 @@ import { proxyFault } from '../api/proxy-fault.ts'
 import { historyEntry, keepInEntry } from './history-entry.ts'
 import { pathTo } from './paths.ts'
 
-/** A page that was open while the server was updated loads itself anew. Its address leads back to its seat or class. */
+/** Reloads a page that was open while the server was updated. The page's URL leads back to its seat or class. */
 
-/** Two servers of different versions may answer in turn, and a file may stay missing: no page reloads in a circle. */
+/** Prevents a reload loop when servers of different versions answer in turn, or a file stays missing. */
 const reloadEveryMsMin = 30_000
 const askEveryMs = 3_000
 
-/** None while developing. */
+/** The page's build id. Undefined in development. */
 const build =
   typeof document === 'undefined' ? undefined : document.querySelector<HTMLMetaElement>('meta[name="build"]')?.content
 
 let isLeaving = false
 
-/** Says whether the page is on its way out. */
+/** Reloads unless the page did so recently. Returns whether it is reloading. */
 function reload(): boolean {
   const sinceMs = Math.abs(Date.now() - (historyEntry().reloadedAtMs ?? 0))
   if (sinceMs >= reloadEveryMsMin && keepInEntry({ reloadedAtMs: Date.now() })) {
@@ -25,7 +25,7 @@ function reload(): boolean {
   return isLeaving
 }
 
-/** Loads the page anew if this answer comes from a server with other pages; says whether it does. */
+/** Reloads the page if the response comes from a different build. Returns whether it is reloading. */
 export function reloadIfOutdated({ headers }: Response): boolean {
   const served = headers.get(BUILD_HEADER)
   return build !== undefined && served !== null && served !== build && reload()
@@ -34,7 +34,9 @@ export function reloadIfOutdated({ headers }: Response): boolean {
 let isWaiting = false
 let loadingAhead = 0
 
-/** Loads what is needed only later. If it fails nobody's round is interrupted: whoever needs it asks again. */
+/**
+ * Preloads code that is needed later. A failure is ignored and triggers no reload, so that it cannot interrupt a round.
+ */
 export async function loadAhead(load: () => Promise<unknown>): Promise<void> {
   loadingAhead++
   await load().catch(() => undefined)
@@ -42,8 +44,8 @@ export async function loadAhead(load: () => Promise<unknown>): Promise<void> {
 }
 
 /**
- * A file of the page did not come: an update took it away, or the network lost it and the browser will not ask again.
- * Loads the page anew as soon as the server answers. Any sooner, the browser's own error would take the page's place.
+ * Handles a file that failed to load, because an update removed it or a network error occurred that the browser will
+ * not retry. Reloads once the server responds: reloading earlier would show the browser's error page.
  */
 export function reloadForMissingFile(): void {
   if (isWaiting || loadingAhead > 0) return
@@ -56,7 +58,10 @@ export function reloadForMissingFile(): void {
   void ask()
 }
 
-/** A worker whose file did not come tells only whoever started it, by an event without a message. */
+/**
+ * Reloads the page if a worker's script fails to load, which the browser reports only as an error event without a
+ * message.
+ */
 export function watchWorker(worker: Worker): Worker {
   worker.addEventListener('error', ({ message }) => {
     if (message) return

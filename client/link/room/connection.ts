@@ -18,30 +18,31 @@ export { openClass } from '../api/classes.ts'
 export { elapsedAt, leftAt } from './lobby-view.ts'
 export type { LobbyView } from './lobby-view.ts'
 
-/** `lost`: comes back by itself. `refused`: does not; `refusal` says why. */
+/** A `lost` connection reconnects automatically. A `refused` one does not, and `refusal` says why. */
 type LinkState = 'connecting' | 'live' | 'lost' | 'refused'
 
+/** A page's connection to its class's room. */
 export interface Link {
   readonly state: ReadonlySignal<LinkState>
   readonly refusal: ReadonlySignal<string | null>
   readonly refusedBy: ReadonlySignal<RefusedBy | null>
-  /**
-   * The server answers by HTTP, and the line does not open: something on the way blocks it. The page goes on trying.
-   */
+  /** The server responds over HTTP but the WebSocket does not open, so the network is blocking it. Retries continue. */
   readonly blocked: ReadonlySignal<boolean>
-  /** The server answers, and can let nobody in at the moment: its disk is full, say. */
+  /** The server responds but cannot admit anybody now, for example because its disk is full. */
   readonly busy: ReadonlySignal<boolean>
-  /** What a proxy did to the last try, in a sentence; else null. The page goes on trying. */
+  /** Describes how a proxy interfered with the last attempt, or null. Retries continue. */
   readonly proxyFault: ReadonlySignal<string | null>
-  /** The real network, there and back; null until measured. */
+  /** Round-trip time of the real network. Null until measured. */
   readonly rttMs: ReadonlySignal<number | null>
   readonly lobby: ReadonlySignal<LobbyView | null>
-  /** Numbered, sent again after a reconnection until the room answers; never rejects. */
+  /** Sends a numbered request, and resends it after each reconnect until the room responds. Never rejects. */
   request<K extends Asking>(type: K, body: Bodies[K]): Promise<Answer>
   resync(): void
-  /** An instructor asks what a node knows; the room answers with `looked`. Unnumbered: it is asked again soon. */
+  /**
+   * Requests a node's state for an instructor. The room responds with `looked`. Not resent, because the caller polls.
+   */
   look(cluster: number, seat: number): void
-  /** An instructor asks how many names are like a student's; the room answers with `alike`. */
+  /** Asks, for an instructor, how many names resemble a student's. The room responds with `alike`. */
   askAlike(student: string): void
   close(): void
 }
@@ -49,35 +50,32 @@ export interface Link {
 const retryMsLeast = 300
 const retryGrowth = 1.6
 /**
- * Whoever has a seat is back in it within five seconds of the server or the network, and the instructor, on whom all
- * others wait, within three.
+ * Longest retry delay. A student is back within five seconds after the server or network recovers. The instructor, for
+ * whom everybody waits, is back within three.
  */
 const retryMsMost = { student: 3_000, host: 1_500 } as const
-/** A whole class may wake up in one instant: the pages spread their joins over so long. */
+/** Spreads the joins of a class whose laptops all wake at once. */
 const wakeSpreadMs = 250
 /**
- * After a wake-up the old socket must answer so soon, or within twice what an answer took before; else it is left for a
- * new one.
+ * After a wake-up the old socket is replaced unless it responds within this time, or twice the last RTT if that is
+ * longer.
  */
 const wakeAnswerMsMax = 1_500
-/** Wake-ups within so long are one: a lid that opens is told several times. */
+/** Wake-ups within this time count as one. Opening a lid fires several events. */
 const sameWakeMs = 1_000
-/** A join that was begun this long before a wake-up may wait for an answer that went to another network. */
+/** A join this old at a wake-up may be waiting for a response that went to the previous network. */
 const staleJoinMs = 1_000
 const pingIntervalMs = 2_000
-/** A socket can look open for minutes after the network is gone; this many pings without a pong say so sooner. */
+/** A socket can look open for minutes after the network is gone. This many unanswered pings detect that sooner. */
 const pingsUnansweredMax = 3
-/** A restarting server has no classes for a moment; one that still knows none after so many tries has lost ours. */
+/** A restarting server briefly has no classes. After this many attempts the class is considered gone. */
 const noClassTriesMax = 6
-/**
- * A server that restarts may leave one line shut, and a slow network one waiting; so many in a row are the network's
- * doing.
- */
+/** Consecutive WebSocket failures that indicate a blocking network. A restart or a slow network can cause one. */
 const shutTriesMin = 2
 
 /**
- * Keeps one page in its class: joins, measures the link, comes back after every interruption with the token that
- * `options` gives, and says when that is hopeless. `on` hears every message that is not the link's own business.
+ * Connects a page to its class. Measures the round-trip time, reconnects after any interruption with the token from
+ * `options`, and reports permanent refusals. Passes incoming messages to `handlers`.
  */
 export function connect(
   code: string,
@@ -99,19 +97,19 @@ export function connect(
   let tries = 0
   let noClassTries = 0
   let shutTries = 0
-  /** The join that is on its way. Two at once would put each other out of the seat. */
+  /** The join in progress. Two concurrent joins would displace each other from the seat. */
   let joining: { sinceMs: number; isNew: boolean; giveUp: AbortController } | null = null
-  /** By the wall clock, which goes on while a laptop sleeps. */
+  /** Wall-clock time, which keeps running while a laptop sleeps. */
   let probedMs = -Infinity
-  /** Names this page to the room, which knows by it whether a line that hangs is its own. */
+  /** Identifies this page load, so that the room can recognise a stale connection as this page's own. */
   const load = Math.random().toString(36).slice(2, 10)
   let retryTimer: ReturnType<typeof setTimeout> | undefined
   let wakeTimer: ReturnType<typeof setTimeout> | undefined
   let pingsSent = 0
-  /** When each ping that has no pong yet was sent. */
+  /** Send times of the unanswered pings, by ping number. */
   const unanswered = new Map<number, number>()
   let role: JoinOptions['role'] = 'student'
-  /** Counts connections: what an earlier one still says is not heard. */
+  /** Numbers the connection attempts, so that events from an earlier one are ignored. */
   let generation = 0
 
   const requests = makeRequests((type, message) => wire?.send(type, message))
@@ -150,7 +148,7 @@ export function connect(
     if (verdict !== null && !onItsWay) return refuse(verdict.by, verdict.text)
     state.value = 'lost'
     const waitMs = Math.min(retryMsMost[role], retryMsLeast * retryGrowth ** tries++)
-    // A whole class comes back at once after a restart: spread it.
+    // Add jitter, because a whole class reconnects at once after a restart.
     retryTimer = setTimeout(open, waitMs * (0.5 + Math.random() / 2))
   }
 
@@ -169,7 +167,7 @@ export function connect(
     const current = (): boolean => mine === generation && !closed
     const early: (() => void)[] = []
     role = asked.role
-    // What arrives while the join is still being resolved waits for the wire, so that an answer can be sent.
+    // Queue messages that arrive before the join resolves, so that their handlers can send replies.
     const inOrder = (act: () => void): void => {
       if (!current()) return
       if (wire === null) early.push(act)
@@ -189,7 +187,7 @@ export function connect(
         lineWaits: () => {
           if (!current()) return
           if (shutTries + 1 >= shutTriesMin) blocked.value = true
-          // One that waits is slow so far: it takes at least this long.
+          // The time spent waiting is a lower bound on the latency.
           else rttMs.value = performance.now() - join.sinceMs
         },
       },
@@ -236,7 +234,7 @@ export function connect(
     if (type === 'pong' && 'n' in message) {
       const sentAtMs = unanswered.get(message.n)
       if (sentAtMs !== undefined) rttMs.value = performance.now() - sentAtMs
-      // Whatever was sent before it is on its way back too, or nobody needs it.
+      // Earlier pings no longer matter.
       for (const n of [...unanswered.keys()]) if (n <= message.n) unanswered.delete(n)
     }
     hear(type, message)
@@ -253,16 +251,16 @@ export function connect(
   const woke = (): void => {
     if (closed) return
     if (wire !== null) return probe()
-    // Who has no seat yet may have been given one on the way: begun again, the class would have them twice. Such a join
-    // ends by itself.
+    // Do not restart a first join: the server may already have assigned a seat, and the student would appear twice.
+    // That join times out by itself.
     if (joining !== null && (joining.isNew || performance.now() - joining.sinceMs < staleJoinMs)) return
     leave()
     tries = 0
     retryTimer = setTimeout(open, Math.random() * wakeSpreadMs)
   }
   /**
-   * Asks a socket that looks open whether it is. What it still says may have come before the sleep: only the answer
-   * counts.
+   * Pings a socket that looks open. Only the pong counts, because other messages may have been buffered before the
+   * sleep.
    */
   const probe = (): void => {
     if (Date.now() - probedMs < sameWakeMs) return

@@ -4,7 +4,7 @@ import { connect } from './connection.ts'
 import type { Link } from './connection.ts'
 import { isCode } from '#shared/classroom/class-code.ts'
 
-/** `#CODE.SECRET` or `#CODE`; null for anything else. */
+/** Parses `#CODE.SECRET` or `#CODE`. Returns null for anything else. */
 export function readHash(hash: string): { code: string; secret: string | null } | null {
   const [code = '', ...rest] = hash.replace(/^#/, '').split('.')
   const secret = rest.join('.')
@@ -12,7 +12,7 @@ export function readHash(hash: string): { code: string; secret: string | null } 
 }
 
 export interface HostLink extends Link {
-  /** Asks the room; resolves to null, or to why nothing changed. */
+  /** Sends a command. Resolves to null on success, otherwise to the reason for the refusal. */
   command(command: HostCommand): Promise<string | Refused | null>
 }
 
@@ -21,7 +21,7 @@ export function hostLink(
   secret: string,
   on: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
 ): HostLink {
-  // A page of its own each time it is loaded: a tab that was duplicated does not push the other one out.
+  // A new id for each page load, so that a duplicated tab does not displace the original.
   const device = Math.random().toString(36).slice(2, 10)
   const link = connect(code, () => ({ role: 'host', secret, device }), on)
   return {

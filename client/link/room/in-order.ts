@@ -1,10 +1,10 @@
-/** Handlers of messages, by their names. */
+/** Message handlers by message type. */
 type Handlers = { [name: string]: (message: never) => void }
 
 /**
- * The same handlers, of which some messages first need something that takes time: what comes after such a message waits
- * for it, and is heard in the order in which it came. `needs`: what a message waits for, which never rejects; null for
- * nothing.
+ * Wraps handlers so that a message can wait for an asynchronous prerequisite. Later messages queue behind it and are
+ * handled in arrival order. `getPrerequisite` returns a promise that never rejects, or null if there is nothing to wait
+ * for.
  */
 export function inOrder<H extends Handlers>(
   handlers: H,
@@ -26,7 +26,7 @@ export function inOrder<H extends Handlers>(
     void needed.then(() => {
       busy = false
       handlers[name]?.(message)
-      // One of them may have to wait itself: those behind it line up again, in their order.
+      // A queued message may block in turn. Those behind it are then queued again, in order.
       for (const next of waiting.splice(0)) next()
     })
   }

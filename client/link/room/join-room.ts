@@ -12,19 +12,19 @@ export interface Wire {
   close(): void
 }
 
-/** What a connection tells whoever opened it. After `closed` it says nothing more. */
+/** The events of a socket. None follows `closed`. */
 export interface WireEvents {
   message<K extends keyof ToClient>(type: K, message: ToClient[K]): void
   lobby(state: Lobby): void
   closed(code: number, reason: string): void
-  /** The server has answered by HTTP some seconds ago, and the line is not open yet. */
+  /** The HTTP part of the join succeeded some seconds ago, but the WebSocket has not opened. */
   lineWaits(): void
 }
 
-/** A join that failed. `code`: an HTTP status, a close code, or null when nobody answered. */
+/** A failed join. `code` is an HTTP status, a close code, or null if there was no response. */
 export class DialError extends Error {
   readonly code: number | null
-  /** The server answered by HTTP, but the line to it did not open. */
+  /** The HTTP part of the join succeeded, but the WebSocket did not open. */
   readonly lineShut: boolean
   constructor(message: string, code: number | null, lineShut = false) {
     super(message)
@@ -33,13 +33,13 @@ export class DialError extends Error {
   }
 }
 
-/** A join that a proxy has spoilt. Its message says how, for people. */
+/** A join that failed because of a proxy. The message can be shown to the user. */
 export class ProxyError extends Error {}
 
-/** `givenUp`: nobody waits for it any more; it must leave no connection behind. */
+/** Opens a socket to a class's room. If `signal` aborts, it must leave no connection open. */
 export type Dial = (code: string, options: JoinOptions, events: WireEvents, givenUp: AbortSignal) => Promise<Wire>
 
-/** Every message a room may send. A new one in `ToClient` must be named here too. */
+/** Every message type that a room may send. Must list all keys of `ToClient`. */
 const kinds: { readonly [K in keyof ToClient]: true } = {
   ack: true,
   nack: true,
@@ -73,15 +73,18 @@ const kinds: { readonly [K in keyof ToClient]: true } = {
 const isKind = (name: string): name is keyof ToClient => Object.hasOwn(kinds, name)
 
 const answerMsMax = 8_000
-/** Whoever answers by HTTP opens a line as fast; when it takes so long, something on the way holds it up. */
+/**
+ * A WebSocket normally opens as fast as an HTTP response arrives. A delay this long means that the network is stalling
+ * it.
+ */
 const lineSlowMs = 3_000
 
-/** The room is on the page's own origin; in development Vite stands before it. */
+/** Returns the Colyseus endpoint: the page's own origin, behind Vite's proxy in development. */
 export const endpoint = (): string => location.origin + (import.meta.env.DEV ? '/colyseus' : basePath)
 
 /**
- * Joins the room of a class at a server. The SDK is fetched at the first call. Throws a `DialError` or a
- * `ProxyError`.
+ * Creates a function that joins a class's room at `endpoint`. It loads the SDK on first use, and throws a `DialError`
+ * or a `ProxyError`.
  */
 export const dialAt =
   (endpoint: () => string): Dial =>
@@ -94,8 +97,8 @@ export const dialAt =
     let late: ReturnType<typeof setTimeout> | undefined
     const client = new (class extends Client {
       /**
-       * The SDK makes the room as soon as HTTP has answered, and begins with its line. It waits for that as long as the
-       * browser does, and hands it to nobody before it is open.
+       * The SDK creates the room after the HTTP response and then opens its WebSocket. It sets no timeout and does not
+       * expose the room until the socket is open, so the timers are attached here.
        */
       protected override createRoom<T>(name: string): Room<unknown, T> {
         const room: Room<unknown, T> = super.createRoom<T>(name)
@@ -104,13 +107,13 @@ export const dialAt =
         slow = setTimeout(() => {
           if (!room.connection.isOpen) events.lineWaits()
         }, lineSlowMs)
-        // Browsers open one line to a server at a time: one that hangs would keep the next try waiting for minutes.
+        // Browsers open one WebSocket per server at a time, so a hanging one would block the next attempt for minutes.
         late = setTimeout(letGo, answerMsMax)
         return room
       }
     })(endpoint(), {
       async fetchFn(url, init) {
-        // The oldest browsers that we serve lack `AbortSignal.any`.
+        // The oldest supported browsers lack `AbortSignal.any`.
         const either = new AbortController()
         const timer = setTimeout(() => either.abort(), answerMsMax)
         givenUp.addEventListener('abort', () => {
@@ -120,7 +123,7 @@ export const dialAt =
         givenUp.throwIfAborted()
         const answer = await fetch(url, { ...init, signal: either.signal })
         const fault = await proxyFault(answer)
-        // The SDK would hand on no more of an error than its message.
+        // Remember the error, because the SDK passes on only its message.
         if (fault !== null) throw (byProxy = new ProxyError(fault))
         if (reloadIfOutdated(answer)) throw new Error(texts.link.noAnswer)
         return answer
@@ -132,7 +135,7 @@ export const dialAt =
     })
     const room = await Promise.race([joining, leftAlone])
       .catch((error: unknown) => {
-        // A join that comes through after all must not leave a second connection behind.
+        // If the join succeeds after all, leave, so that no second connection stays open.
         void joining.then(
           room => room.leave(false),
           () => undefined,
@@ -147,7 +150,7 @@ export const dialAt =
         clearTimeout(slow)
         clearTimeout(late)
       })
-    // Coming back is this project's own business (`connect.ts`): only the seat token survives a restart of the server.
+    // `connection.ts` reconnects instead of the SDK, because only the seat token survives a server restart.
     room.reconnection.enabled = false
     for (const kind of Object.keys(kinds))
       if (isKind(kind)) room.onMessage<never>(kind, (message: never) => events.message(kind, message))
@@ -164,5 +167,5 @@ export const dialAt =
     }
   }
 
-/** Joins at the page's own server. */
+/** Joins a room on the page's own server. */
 export const dial: Dial = dialAt(endpoint)

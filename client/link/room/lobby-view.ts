@@ -7,11 +7,11 @@ import type { Phase, Readback } from '#shared/classroom/phase.ts'
 
 export interface LobbyCluster {
   name: string
-  /** `role`: as a briefing tells it. */
+  /** `role` is the seat's role in the mission's briefing. */
   seats: { node: string; student: string; name: string; here: boolean; playedBy: string; role?: string }[]
 }
 
-/** What everybody in the class knows, as plain values. `readAtMs`: the page's own clock when `elapsedMs` was read. */
+/** The public state of a class, as plain values. `readAtMs` is the page's clock at the time `elapsedMs` was read. */
 export interface LobbyView {
   title: string
   code: string
@@ -23,7 +23,7 @@ export interface LobbyView {
   minutes: number
   sameLuck: boolean
   chosen: { readonly [name: string]: number }
-  /** The start position; absent: the mission's beginning. */
+  /** The start position. Undefined for the mission's normal start. */
   position?: string | undefined
   paused: boolean
   whyPaused: string
@@ -35,15 +35,15 @@ export interface LobbyView {
   sharedLaptops: boolean
   scoresLive: boolean
   standInAfterS: number
-  /** Absent: nothing is shown but the phase of the class. */
+  /** What the class is being shown. If absent, the phase decides. */
   shown?: Shown
   clusters: LobbyCluster[]
   readAtMs: number
 }
 
 /**
- * Makes a plain view of the room's state. `before` keeps the time of reading while the timer's own fields stay as they
- * were.
+ * Converts the Colyseus room state to a plain object. Keeps `readAtMs` from `previous` while the timer's fields are
+ * unchanged.
  */
 export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null): LobbyView {
   const same =
@@ -91,12 +91,12 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
   }
 }
 
-/** The round's timer now, in simulated ms: it runs at the room's speed unless paused. */
+/** Returns the round's elapsed simulated time, extrapolated at the room's speed unless paused. */
 export function elapsedAt(lobby: LobbyView, nowMs: number): number {
   const running = lobby.phase === 'round' && !lobby.paused
   return Math.min(lobby.durationMs, lobby.elapsedMs + (running ? (nowMs - lobby.readAtMs) * lobby.speed : 0))
 }
 
-/** What is left of the round by the wall's clock, in ms, at the speed that the world has. */
+/** Returns the wall-clock time left in the round, at the current speed. */
 export const leftAt = (lobby: LobbyView, nowMs: number): number =>
   (lobby.durationMs - elapsedAt(lobby, nowMs)) / lobby.speed

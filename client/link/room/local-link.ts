@@ -23,49 +23,49 @@ import type { Link, LobbyView } from './connection.ts'
 import type { Answer, Asking, Bodies } from './requests.ts'
 import { sleptMs } from './wake-events.ts'
 
-/** A round that this page plays by itself: what the room is elsewhere. */
+/** A round that runs in the page, without a server. */
 export interface LocalRound {
   scenario: Scenario
   seed: Seed
   settings: Settings
   steps: readonly PlanStep[]
-  /** Who is at the page. */
+  /** The local player's seat. */
   seat: number
   name: string
-  /** What the cluster is called. */
+  /** The cluster's name. */
   cluster: string
-  /** What was played of it before the page was loaded anew. It then waits there, paused. */
+  /** The progress before a reload. The round resumes there, paused. */
   played?: PlayedSoFar
 }
 
-/** The inputs of a round up to a time, in simulated ms. */
+/** The inputs of a round up to a simulated time. */
 export interface PlayedSoFar {
   inputs: readonly Input[]
   untilMs: number
 }
 
-/** An input without its time: it happens now. */
+/** An input without `atMs`. It takes effect at the current time. */
 type Now = Input extends infer One ? (One extends Input ? Omit<One, 'atMs'> : never) : never
 
 export interface LocalLink extends Link {
   readonly sim: Simulation
-  /** All inputs so far, of which a recording is made. */
+  /** All inputs so far, from which a recording can be built. */
   readonly inputs: readonly Input[]
   readonly lobby: ReadonlySignal<LobbyView>
   submit(input: Now): void
   pause(on: boolean): void
   end(): void
-  /** Plays the rest of the round at once, in which the student does nothing. */
+  /** Simulates the rest of the round at once, with no further actions by the student. */
   runOut(): void
 }
 
 const timerMsMost = 1_000
-/** Figures are told this often at most, in wall ms. */
+/** Shortest wall-clock interval between metrics messages. */
 const FIGURES_MS = 500
 
 /**
- * Runs a round in the page, and tells the student at one seat what a room would tell, and no more. It begins at once.
- * `onFact` sees every fact, as the instructor would.
+ * Starts a round in the page and sends one seat exactly the messages that a room would send. `onFact` receives every
+ * fact, as the instructor would.
  */
 export function localLink(
   round: LocalRound,
@@ -158,18 +158,18 @@ export function localLink(
     plan.took(input)
   }
 
-  /** A laptop may sleep without a word while its clock goes on. Nobody played meanwhile, so that time is left out. */
+  /** Skips the time that the laptop slept. The clock kept running, but nobody could play. */
   function skipSleep(): void {
     const hasSlept = pace.running && now() - ranMs > sleptMs
     ranMs = now()
     if (!hasSlept) return
     pace.set(sim.world.nowMs, ranMs)
-    // The page's clocks have run ahead.
+    // Resynchronise the page, whose clocks have run ahead.
     view.tellAll(page)
     tell()
   }
 
-  /** Runs the world to where it should be by now, with what is planned on the way. */
+  /** Advances the simulation to the current time, applying the fault plan on the way. */
   function run(): void {
     skipSleep()
     const target = Math.min(durationMs, Math.floor(pace.at(now())))
@@ -182,7 +182,7 @@ export function localLink(
     if (closed) return
     run()
     view.flush(page)
-    // As in a class: at L3 the student watches them, at every level they come at the end.
+    // As in a class, metrics are live at L3 and are sent at the end at every level.
     if (sim.world.ended || (settings.level === 'L3' && (now() - figuresMs >= FIGURES_MS || !pace.running))) {
       figuresMs = now()
       page.send('figures', figures.at(sim.world.nowMs))
@@ -214,12 +214,13 @@ export function localLink(
     run()
     const read = actionOf({ scenario, sim }, seat, action)
     if (!read.ok) return { ok: false, reason: read.refusal }
-    // In the very millisecond in which it was read: whoever checks a homework reads it there again.
+    // Submit at the instant at which the action was parsed, because homework verification parses it again at that
+    // instant.
     putNow({ kind: 'act', seat, action: read.action })
     return { ok: true }
   }
 
-  /** Of all questions only that of the own crash is asked here. */
+  /** Answers the only question of a local round: the prediction about the node's own crash. */
   const answer = (given: { option: number; confidence: number }): Answer => {
     run()
     const input = view.told === null ? null : foreseen({ scenario, sim }, seat, view.told, given)
@@ -236,7 +237,9 @@ export function localLink(
     return { ok: true }
   }
 
-  /** The plan puts its own inputs in again: so it knows how long it has waited for a leader. */
+  /**
+   * Replays recorded inputs. The plan re-creates its own inputs, so that it knows how long it has waited for a leader.
+   */
   function playAgain({ inputs: before, untilMs }: PlayedSoFar): void {
     for (const input of before) {
       if (input.kind === 'fault' || input.kind === 'halt') continue
@@ -250,7 +253,7 @@ export function localLink(
   }
 
   if (round.played === undefined) pace.run(now())
-  // Whoever made this link has it in hand before the first word comes.
+  // Defer the first message until the caller has the connection.
   queueMicrotask(() => {
     if (round.played !== undefined) playAgain(round.played)
     page.send('welcome', { token: '', student: '1', nextSeq: 1 })

@@ -2,7 +2,7 @@ import { CLOSED, REFUSED } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { inOwnWords } from '../../texts/said.ts'
 
-/** Why a page cannot come back by itself. */
+/** The reasons why a page cannot reconnect automatically. */
 export type RefusedBy =
   | 'noClass'
   | 'replaced'
@@ -19,7 +19,7 @@ export interface Refusal {
   text: string
 }
 
-/** What Colyseus and the server answer when there is no such room. */
+/** The codes with which Colyseus and the server report a missing room. */
 const noClassCodes: readonly number[] = [404, 520, 521, 522, REFUSED.noClass]
 
 const codes: { readonly [code: number]: RefusedBy } = {
@@ -28,7 +28,7 @@ const codes: { readonly [code: number]: RefusedBy } = {
   [CLOSED.flood]: 'flood',
   [CLOSED.ended]: 'ended',
   [REFUSED.replaced]: 'replaced',
-  // Whoever made room for somebody else is not known any more, and may join again.
+  // An evicted student's token is no longer known, but the student may join again.
   [CLOSED.gaveWay]: 'badToken',
   [REFUSED.ended]: 'ended',
   [REFUSED.seated]: 'seated',
@@ -38,13 +38,13 @@ const codes: { readonly [code: number]: RefusedBy } = {
   [REFUSED.malformed]: 'malformed',
 }
 
-/** Said by the page itself, so that the words are the same however the refusal came about. */
+/** The page's own texts, so that a refusal reads the same whether it came from a join or a closed socket. */
 const { noClass, replaced, removed, ended, badToken } = texts.link
 const sentences: { readonly [By in RefusedBy]?: string } = { noClass, replaced, removed, ended, badToken }
 
 /**
- * Judges a failed join or a closed connection: a refusal, or null when another try may help (nobody answered, the
- * server restarts, too many tried at once). `reason` is the server's own sentence.
+ * Classifies a failed join or a closed connection. Returns a refusal, or null if a retry may help (no response, a
+ * restart, rate limiting). `reason` is the server's text.
  */
 export function refusalOf(code: number | null, reason: string): Refusal | null {
   if (code === null) return null

@@ -3,12 +3,12 @@ import type { Refused } from '#shared/wire/refused.ts'
 import { texts } from '../../texts/common.ts'
 
 export type Asking = 'act' | 'play' | 'answer' | 'survey' | 'bet' | 'command'
-/** `reason`: in the page's language, or what the world has against it. */
+/** `reason` is localised text, or the simulation's structured refusal. */
 export type Answer = { ok: true } | { ok: false; reason: string | Refused }
-/** Requests without an answer; a page has no need for more, and a dead link must not pile them up. */
+/** Limits the requests that can pile up on a dead connection. */
 export const OPEN_REQUESTS_MAX = 64
 
-/** Requests without their numbers. */
+/** Request bodies by type, without the sequence number. */
 export type Bodies = { [K in Asking]: Omit<ToServer[K], 'seq'> }
 
 interface Open {
@@ -19,23 +19,23 @@ interface Open {
 }
 
 export interface Requests {
-  /** Numbers a request, sends it if there is a link, and keeps it until it is answered. */
+  /** Queues a request until it gets a response, and sends it now if connected. */
   add(type: Asking, body: Bodies[Asking]): Promise<Answer>
   /**
-   * The room has said hello and which number is free: everything unanswered is sent again, in order, under its old
-   * number.
+   * Takes the room's next free sequence number and resends all pending requests, in order and with their original
+   * numbers.
    */
   welcomed(nextSeq: number): void
   answered(seq: number, answer: Answer): void
-  /** No link now: what is added waits. */
+  /** Holds back new requests until the next welcome. */
   parted(): void
-  /** The link will not come back. */
+  /** Fails all pending and future requests. */
   giveUp(reason: string): void
 }
 
 /**
- * Numbered requests. A number belongs to one request for ever: sent twice, the room applies it once and answers twice,
- * and the second answer finds nobody waiting.
+ * Creates a queue of numbered requests. A request keeps its sequence number when resent, so the room applies it once. A
+ * duplicate response is ignored.
  */
 export function makeRequests(send: (type: Asking, message: ToServer[Asking]) => void): Requests {
   let open: Open[] = []

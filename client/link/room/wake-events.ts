@@ -1,14 +1,14 @@
 const tickMs = 1_000
 /**
- * A page that did nothing for so long has slept, or was held back in the background. Told by the wall clock: the page's
- * own may stand still meanwhile.
+ * A gap this long means that the page slept or was throttled in the background. Measured on the wall clock, because
+ * `performance.now()` may stop during sleep.
  */
 export const sleptMs = 5_000
 
 /**
- * Calls `hear` whenever the line may be another one than before: the computer woke up, found a network, or changed it,
- * or somebody looks at the page again. A socket says nothing of it for many seconds. Often several of these come at
- * once. Returns what ends it.
+ * Calls `listener` whenever the connection may have gone stale: the computer woke up, came online, or the page became
+ * visible. A socket takes many seconds to notice. Several calls often arrive together. Returns a function that stops
+ * listening.
  */
 export function onWake(hear: () => void): () => void {
   let lastMs = Date.now()

@@ -21,20 +21,20 @@ export interface WallKey {
   key: string
 }
 /**
- * `wrong`, `deleted`: asking again helps nothing. `tooMany`, `lost`: it is tried again. `gone`: the class is over, and
- * may still be deleted.
+ * `wrong` and `deleted` are final. `tooMany` and `lost` are retried. `gone` means that the class is closed and may yet
+ * be deleted.
  */
 type WallState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
 
-/** `#CODE.KEY`; null for anything else. */
+/** Parses `#CODE.KEY`. Returns null for anything else. */
 function readWallHash(hash: string): WallKey | null {
   const [code = '', key = ''] = hash.replace(/^#/, '').split('.')
   return isCode(code.toUpperCase()) && key !== '' ? { code: code.toUpperCase(), key } : null
 }
 
 /**
- * The key from the address, which does not stay there: a projector shows it to everybody. A reload finds it in this
- * tab.
+ * Reads the key from the URL and moves it to session storage, because the projector shows the URL to everybody. After a
+ * reload, reads it from there.
  */
 export function takeWallKey(): WallKey | null {
   const asked = readWallHash(location.hash)
@@ -45,7 +45,7 @@ export function takeWallKey(): WallKey | null {
 
 export interface WallLink {
   readonly view: ReadonlySignal<WallView | null>
-  /** When the view came, on the page's own clock. */
+  /** When the view arrived, by `performance.now()`. */
   readonly readAtMs: ReadonlySignal<number>
   readonly state: ReadonlySignal<WallState>
   close(): void
@@ -53,14 +53,17 @@ export interface WallLink {
 
 const stateOf = (status: number): WallState => (status === 403 ? 'wrong' : status === 429 ? 'tooMany' : 'lost')
 
-/** Asks for the wall twice a second, less often while nobody looks. The last picture stays when the server is gone. */
+/**
+ * Polls the projector view twice a second, and less often in a hidden tab. Keeps the last view while the server is
+ * unreachable.
+ */
 export function wallLink({ code, key }: WallKey): WallLink {
   const view = signal<WallView | null>(null)
   const state = signal<WallState>('connecting')
   const readAtMs = signal(0)
   let timer: ReturnType<typeof setTimeout> | undefined
   let closed = false
-  // A class that is over has no wall any more, like one that was deleted.
+  // The endpoint gives the same response for a closed class and a deleted one.
   const howGone = async (): Promise<WallState> => ((await isDeleted(code)) ? 'deleted' : 'gone')
   const ask = async (): Promise<WallState> => {
     try {
@@ -71,7 +74,7 @@ export function wallLink({ code, key }: WallKey): WallLink {
       if (reloadIfOutdated(answer) || (await proxyFault(answer)) !== null) return 'lost'
       if (answer.status === REFUSED.noClass) return await howGone()
       if (!answer.ok) return stateOf(answer.status)
-      // Our own server's answer, of the type that it is written with.
+      // The response comes from our own server, so its type is trusted.
       const next = (await answer.json()) as WallView
       readAtMs.value = performance.now()
       view.value = next

@@ -1,4 +1,4 @@
-/** A browser may forbid storage, or hand out none; then the page works until it is closed. */
+/** Returns the result of `operation`, or `fallback` if it throws. Pages must work in browsers that block storage. */
 export const attempt = <T>(act: () => T, otherwise: T): T => {
   try {
     return act()
@@ -7,7 +7,7 @@ export const attempt = <T>(act: () => T, otherwise: T): T => {
   }
 }
 
-/** Whether storage is blocked, or too full for one more key. */
+/** Tests whether local storage is blocked or too full for another key. */
 export const keepsNothing = (): boolean =>
   attempt(() => {
     localStorage.setItem('netsplit-trial', ' '.repeat(200))

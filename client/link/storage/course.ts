@@ -1,6 +1,6 @@
 import { attempt } from './attempt.ts'
 
-/** What this browser remembers of the course: which ready one it follows, and which missions were practised here. */
+/** Stores the selected course and the missions that were practised in this browser. */
 
 const courseKey = 'netsplit-course'
 const practisedKey = 'netsplit-played'
@@ -11,7 +11,7 @@ export function keepCourse(course: string): void {
   attempt(() => localStorage.setItem(courseKey, course), undefined)
 }
 
-/** The ids of the missions of which a practice round was ended here. */
+/** Returns the ids of the missions with a finished practice round in this browser. */
 export const keptPractised = (): Set<string> =>
   new Set(attempt(() => localStorage.getItem(practisedKey), null)?.split(' '))
 

@@ -1,20 +1,23 @@
 import { attempt } from './attempt.ts'
 
-/** Worksheets that this browser holds: those without a class, and what a class's server has not got yet. */
+/** Stores worksheets in the browser: those without a class, and changes that the server does not have yet. */
 
 const keyStart = 'netsplit-draft-'
 
-/** The place of one draft. */
+/** The storage entry of one draft. */
 export interface DraftSlot {
-  /** Parsed JSON that anybody may have written; null for nothing. */
+  /** Returns parsed but unvalidated JSON, or null if there is none. */
   read(): unknown
-  /** Keeps a value, or forgets it (null). Says whether the browser did. */
+  /** Stores a value, or removes it if null. Returns whether that succeeded. */
   write(value: object | null): boolean
-  /** Calls back when another tab has written. Returns how to stop. */
+  /** Calls `onChange` when another tab writes the draft. Returns a function that stops watching. */
   watch(onWritten: () => void): () => void
 }
 
-/** `code`: of the class, '' without one. `name` tells the drafts of a class apart, those of two students too. */
+/**
+ * Returns a draft's slot. `code` is the class code, or '' for none. `name` must be unique in the class, across students
+ * too.
+ */
 export function draftSlot(code: string, name: string): DraftSlot {
   const key = `${keyStart}${code}-${name}`
   return {
@@ -35,7 +38,7 @@ export function draftSlot(code: string, name: string): DraftSlot {
   }
 }
 
-/** Forgets all drafts of a class. */
+/** Deletes all drafts of a class. */
 export function forgetDrafts(code: string): void {
   attempt(() => {
     for (const key of Object.keys(localStorage)) if (key.startsWith(`${keyStart}${code}-`)) localStorage.removeItem(key)

@@ -1,11 +1,10 @@
-/** Texts as gzip files, by the browser's own streams. */
+/** Compresses and decompresses text with the browser's gzip streams. */
 
-/** The bytes of a gzip file that holds the text. */
 export async function gzipped(text: string): Promise<Blob> {
   return new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'))).blob()
 }
 
-/** Whether a file begins as gzip does, whatever it is called. */
+/** Tests whether a file starts with the gzip magic number. */
 export async function isGzip(file: Blob): Promise<boolean> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer())
   return first === 0x1f && second === 0x8b
@@ -14,8 +13,8 @@ export async function isGzip(file: Blob): Promise<boolean> {
 export type Unpacked = { ok: true; text: string } | { ok: false; why: 'damaged' | 'tooLarge' }
 
 /**
- * The text in a gzip file. Unpacking ends at `bytesMax` bytes: a small file may claim to hold more than any computer
- * has. Rejects with the signal's reason when that is aborted.
+ * Decompresses a gzip file to text. Stops at `bytesMax` to guard against decompression bombs. Rejects with the signal's
+ * reason if it aborts.
  */
 export async function unpacked(file: Blob, bytesMax: number, signal?: AbortSignal): Promise<Unpacked> {
   const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader()

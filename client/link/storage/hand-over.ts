@@ -1,11 +1,11 @@
 import { keepInTab, keptInTab } from './tab.ts'
 
-/** A recording that a page of this tab hands to the replay page. */
+/** Passes a recording from one page to the replay page through session storage. */
 
 export const HANDED_OVER = '?handed'
 
-/** False when the browser keeps nothing of this size. */
+/** Stores a recording's text. Returns false if storage is blocked or the text is too large. */
 export const handOver = (text: string): boolean => keepInTab('recording', text)
 
-/** What was handed over, for as long as the tab lives; null for nothing. */
+/** Returns the recording that was stored in this tab, or null. */
 export const handedOver = (): string | null => keptInTab('recording')

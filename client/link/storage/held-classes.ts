@@ -1,6 +1,6 @@
 import { attempt } from './attempt.ts'
 
-/** The classes that this browser can run, with their keys. */
+/** Stores the instructor keys of the classes that this browser can run. */
 
 const storageKey = 'netsplit-host-classes'
 
@@ -15,7 +15,7 @@ const isHeld = (value: unknown): value is HeldClass =>
   value !== null &&
   ['code', 'secret', 'title'].every(name => typeof (value as Record<string, unknown>)[name] === 'string')
 
-/** What this browser can run, newest first. A browser without storage holds nothing. */
+/** Returns the saved classes, newest first. Returns an empty list if storage is unavailable. */
 export function heldClasses(): HeldClass[] {
   const found: unknown = attempt(() => JSON.parse(localStorage.getItem(storageKey) ?? '[]'), null)
   return Array.isArray(found) ? found.filter(isHeld) : []
@@ -31,10 +31,13 @@ const keep = (classes: readonly HeldClass[]): boolean =>
 
 const allBut = (code: string): HeldClass[] => heldClasses().filter(one => one.code !== code)
 
-/** Keeps a class, as the newest; says whether the browser did. No class gives way: nobody can make a key again. */
+/**
+ * Saves a class as the newest, and returns whether that succeeded. Never evicts another class, because a key cannot be
+ * recovered.
+ */
 export const holdClass = (one: HeldClass): boolean => keep([one, ...allBut(one.code)])
 
-/** Under this key the table of the term remembers something of a class, for as long as the class is held. */
+/** Returns the storage key of a class's term table data, which is deleted with the saved class. */
 export const termKey = (code: string): string => `netsplit-term-${code}`
 
 export function forgetTerm(code: string): void {

@@ -4,9 +4,9 @@ import { keptCodes, keptSeat } from './seats.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 /**
- * A header that shows the keys of this browser, an instructor's first; none when it holds none. A recording does not
- * say its class: each key goes with its class's code, so that the server takes one of another class for no guess.
- * A server looks at only so many at once: `batch` 1 has the next ones.
+ * Returns a header with this browser's keys, instructor keys first, or no header if it has none. A recording's id does
+ * not identify its class, so all keys are sent, each with its class code, and the server does not count another class's
+ * key as a wrong guess. The server checks a limited number per request: `batch` selects the next group.
  */
 export function keysHeld(batch = 0): { [KEYS_HEADER]?: string } {
   const seats = keptCodes().flatMap(code => {

@@ -1,8 +1,8 @@
-/** A text in an address, packed, behind the `#`, which no browser sends to a server. */
+/** Compresses text into a URL fragment, which browsers do not send to the server. */
 
-/** Longest fragment, in characters: longer ones are cut off on their way by mail programs and chats. */
+/** Mail and chat programs truncate longer links. */
 export const FRAGMENT_MAX = 8_000
-/** Longest text that comes out of one, in bytes. */
+/** Largest decompressed size. */
 const TEXT_MAX = 65_536
 
 async function through(
@@ -17,7 +17,7 @@ async function through(
     const { done, value } = await reader.read()
     if (done) break
     length += value.length
-    // A small link may be made to swell to anything.
+    // Guard against decompression bombs.
     if (length > most) {
       await reader.cancel()
       return null
@@ -41,14 +41,14 @@ const toText = (bytes: Uint8Array): string =>
 const fromText = (text: string): Uint8Array<ArrayBuffer> =>
   Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), letter => letter.charCodeAt(0))
 
-/** `start`, such as `#plan=`, and the packed text; null for one that is too long for a link. */
+/** Returns `prefix`, such as `#plan=`, followed by the compressed text. Returns null if that is too long for a link. */
 export async function fragmentOf(start: string, text: string): Promise<string | null> {
   const packed = await through(new TextEncoder().encode(text), new CompressionStream('deflate-raw'), TEXT_MAX)
   const fragment = packed === null ? '' : start + toText(packed)
   return fragment === '' || fragment.length > FRAGMENT_MAX ? null : fragment
 }
 
-/** The text in a fragment that begins with `start`; null where it cannot be unpacked. Never throws. */
+/** Decodes a fragment that starts with `prefix`. Returns null if it is invalid. Never rejects. */
 export async function textInFragment(start: string, hash: string): Promise<string | null> {
   if (hash.length > FRAGMENT_MAX) return null
   try {

@@ -3,24 +3,24 @@ import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import { fragmentOf, textInFragment } from './packed-fragment.ts'
 
-/** A chaos plan in an address: `/host#plan=...`. */
+/** Encodes a fault plan in a URL: `/host#plan=...`. */
 
 const START = '#plan='
 
 export type FromLink = { ok: true; plan: ChaosPlan } | { ok: false; error: PlanError | null }
 
-/** The fragment for a plan, packed; null for one that is too long for a link. */
+/** Returns a plan's URL fragment, or null if it is too long for a link. */
 export const planFragment = (plan: ChaosPlan): Promise<string | null> => fragmentOf(START, encodePlan(plan))
 
 /**
- * The plan that an address carries; null for an address without one. `error`: what is wrong with it, in the words of
- * the reader of plans, or null where it cannot be unpacked at all. Never throws.
+ * Decodes the plan in a URL fragment, or returns null if there is none. On failure, `error` is the validation error, or
+ * null if the fragment cannot be decoded. Never rejects.
  */
 export async function planInFragment(hash: string): Promise<FromLink | null> {
   if (!hash.startsWith(START)) return null
   const text = await textInFragment(START, hash)
   if (text === null) return { ok: false, error: null }
-  // The reader of plans knows every mission, and few addresses need it.
+  // Load the validator lazily: it imports every mission, and few URLs need it.
   const checks = await import('#shared/chaos/validate-plan.ts').catch(() => null)
   return checks?.readPlan(text) ?? { ok: false, error: null }
 }

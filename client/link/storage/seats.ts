@@ -2,7 +2,7 @@ import { attempt } from './attempt.ts'
 import { cleanCode, looksLikeCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../page/paths.ts'
 
-/** What this browser remembers of a student: the seat's token by class code, so that a closed tab is no lost seat. */
+/** A student's seat as the browser stores it, by class code, so that closing the tab does not lose it. */
 export interface KeptSeat {
   name: string
   token: string | null
@@ -14,14 +14,14 @@ const themeKey = 'netsplit-theme'
 
 const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
 
-/** The seat kept for a class, or null. What somebody else wrote there counts as none. */
+/** Returns the saved seat for a class, or null if there is none or it is malformed. */
 export function keptSeat(code: string): KeptSeat | null {
   const found: unknown = attempt(() => JSON.parse(localStorage.getItem(keyOf(code)) ?? 'null'), null)
   if (!isRecord(found) || typeof found['name'] !== 'string') return null
   return { name: found['name'], token: typeof found['token'] === 'string' ? found['token'] : null }
 }
 
-/** The codes of the classes that this browser keeps a seat of, in no order. */
+/** Returns the codes of the classes with a saved seat, in no particular order. */
 export function keptCodes(): string[] {
   return attempt(
     () =>
@@ -32,7 +32,7 @@ export function keptCodes(): string[] {
   )
 }
 
-/** Keeps a seat; says whether the browser did. */
+/** Saves a seat and returns whether that succeeded. */
 export function keepSeat(code: string, seat: KeptSeat): boolean {
   return attempt(() => {
     localStorage.setItem(keyOf(code), JSON.stringify(seat))
@@ -41,16 +41,16 @@ export function keepSeat(code: string, seat: KeptSeat): boolean {
 }
 
 /**
- * Where a student goes to play. A browser that keeps nothing is given the name on the way; it only holds until the tab
- * is closed.
+ * Returns the URL of the play page. If the seat could not be saved, the name goes in the fragment and lasts until the
+ * tab closes.
  */
 export function wayToPlay(code: string, name: string, kept: boolean): string {
   return pathTo(`/play?code=${code}${kept ? '' : `#name=${encodeURIComponent(name)}`}`)
 }
 
 /**
- * The address of a seat, to come back to it in any browser, on another laptop too. The token stands behind the `#`,
- * which no browser sends to a server.
+ * Returns a URL that restores a seat in any browser. The token is in the fragment, which browsers do not send to the
+ * server.
  */
 export function addressOfSeat(code: string, { name, token }: KeptSeat): string {
   return pathTo(
@@ -58,7 +58,7 @@ export function addressOfSeat(code: string, { name, token }: KeptSeat): string {
   )
 }
 
-/** The seat, or the name that wants one, that came along in the address; null for neither. */
+/** Parses a seat, or just a name, from a URL fragment. Returns null if there is no name. */
 export function seatInAddress(hash: string): KeptSeat | null {
   const carried = new URLSearchParams(hash.replace(/^#/, ''))
   const name = carried.get('name') ?? ''
@@ -72,7 +72,7 @@ export function forgetSeat(code: string): void {
 
 export type Theme = 'dark' | 'light'
 
-/** The theme that was chosen here; dark until somebody chooses. */
+/** Returns the saved theme. Defaults to dark. */
 export function keptTheme(): Theme {
   return attempt(() => localStorage.getItem(themeKey), null) === 'light' ? 'light' : 'dark'
 }
@@ -81,10 +81,7 @@ export function keepTheme(theme: Theme): void {
   attempt(() => localStorage.setItem(themeKey, theme), undefined)
 }
 
-/**
- * The code in the page's address: `?code=ABC234`, `#ABC234` or `/ABC234`, as a QR code or a hurried hand has it; else
- * ''.
- */
+/** Extracts a class code from `?code=ABC234`, `#ABC234` or `/ABC234`. Returns '' if there is none. */
 export function codeInAddress(address: { search: string; hash: string; pathname: string }): string {
   const decoded = (part: string): string => attempt(() => decodeURIComponent(part), '')
   const asked = new URLSearchParams(address.search).get('code') ?? decoded(address.hash.slice(1))

@@ -4,7 +4,7 @@ import type { ReadSession } from '#shared/lesson/sessions/read-plan.ts'
 import { attempt } from './attempt.ts'
 import { fragmentOf, textInFragment } from './packed-fragment.ts'
 
-/** An instructor's own session plans: in this browser, one a line, and in an address: `/host#session=...`. */
+/** Stores an instructor's session plans in the browser, one per line, and encodes them in URLs: `/host#session=...`. */
 
 const storageKey = 'netsplit-session-plans'
 const START = '#session='
@@ -16,10 +16,13 @@ function planIn(line: string): SessionPlan | null {
   return read.ok ? read.plan : null
 }
 
-/** The saved plans that this version can read, the newest first. */
+/** Returns the saved plans that this version can parse, newest first. */
 export const keptPlans = (): SessionPlan[] => keptLines().flatMap(line => planIn(line) ?? [])
 
-/** Lines that this version cannot read stay as they are: another one may. */
+/**
+ * Replaces the plans called `title` with `added`. Preserves lines that this version cannot parse, because another
+ * version may.
+ */
 function rewrite(title: string | undefined, ...added: SessionPlan[]): boolean {
   const others = keptLines().filter(line => line !== '' && (planIn(line) ?? { title: null }).title !== title)
   return attempt(() => {
@@ -28,23 +31,23 @@ function rewrite(title: string | undefined, ...added: SessionPlan[]): boolean {
   }, false)
 }
 
-/** Saves a plan in place of one with the same title. False when the browser keeps nothing. */
+/** Saves a plan, replacing any with the same title. Returns false if storage is unavailable. */
 export const keepPlan = (plan: SessionPlan): boolean => rewrite(plan.title, plan)
 
 export const dropPlan = ({ title }: SessionPlan): boolean => rewrite(title)
 
-/** Null for a plan that is too long for a link. */
+/** Returns a plan's URL fragment, or null if it is too long for a link. */
 export const sessionFragment = (plan: SessionPlan): Promise<string | null> => fragmentOf(START, JSON.stringify(plan))
 
-/** The plan in a fragment that begins with `#session=`; null where it cannot be unpacked. Never throws. */
+/** Parses the plan in a `#session=` fragment. Returns null if the fragment cannot be decoded. Never rejects. */
 export async function sessionInFragment(hash: string): Promise<ReadSession | null> {
   const text = await textInFragment(START, hash)
   return text === null ? null : readSession(text)
 }
 
-/** The plan in a file of this computer; null where it cannot be read at all. Never throws. */
+/** Parses the plan in a local file. Returns null if the file cannot be read. Never rejects. */
 export async function sessionInFile(file: Blob): Promise<ReadSession | null> {
-  // One byte more than may be read is enough to tell that it is too large.
+  // One byte over the limit is enough to detect that the file is too large.
   const text = await file
     .slice(0, 4 * SESSION_TEXT_MAX + 1)
     .text()

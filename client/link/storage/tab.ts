@@ -1,6 +1,6 @@
 import { attempt } from './attempt.ts'
 
-/** What one tab remembers over a reload, and forgets when it is closed. A browser may keep nothing. */
+/** The keys in session storage, which survives a reload but not the closing of the tab. */
 
 type Name =
   | 'recording'
@@ -14,7 +14,7 @@ type Name =
   | 'survey-put-away'
   | 'typing-row'
 
-/** Keeps a text, or forgets it (null). False when the browser keeps nothing of this size. */
+/** Stores a string, or removes it if null. Returns false if storage is blocked or full. */
 export function keepInTab(name: Name, text: string | null): boolean {
   return attempt(() => {
     if (text === null) sessionStorage.removeItem(`netsplit-${name}`)
@@ -23,7 +23,7 @@ export function keepInTab(name: Name, text: string | null): boolean {
   }, false)
 }
 
-/** Null for nothing. */
+/** Returns null if the item is missing or storage is blocked. */
 export function keptInTab(name: Name): string | null {
   return attempt(() => sessionStorage.getItem(`netsplit-${name}`), null)
 }

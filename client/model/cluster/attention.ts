@@ -5,22 +5,22 @@ import type { IdleSeat } from '#shared/wire/messages.ts'
 import type { ClusterSeen } from './cockpit.ts'
 import type { BreachSeen } from './observer.ts'
 
-/** A reason has to last so long before it asks for the instructor, in simulated ms. */
+/** How long a condition must last before it is reported, in simulated ms. */
 const LASTS_MS = 10_000
-/** One student who lets things wait is a reason after so long, in wall ms. Two are one as soon as they are seen. */
+/** Wall-clock time after which a single idle student is reported. Two or more are reported at once. */
 const ALONE_IDLE_MS = 30_000
-/** A breach is news for so long, in simulated ms. After that it is for the debrief. */
+/** How long a violation is reported, in simulated ms. Older ones are left for the debrief. */
 const NEWS_MS = 30_000
 
-/** Why a cluster needs its instructor now. */
+/** A reason why a cluster needs the instructor's attention. */
 export type Need = {
   cluster: number
   name: string
-  /** Who lets things wait there. */
+  /** The cluster's idle students. */
   idle: readonly IdleSeat[]
 } & (
   | { kind: 'stuck'; forMs: SimMs }
-  /** The plan of a start position waits. `held-up`: while students are idle. */
+  /** The start position's plan is waiting for a milestone. `held-up`: students are idle as well. */
   | { kind: 'awaits' | 'held-up'; milestone: string }
   | { kind: 'idle' | 'stood-in' }
   | { kind: 'away'; count: number }
@@ -33,10 +33,9 @@ const longest = (seats: readonly IdleSeat[]): number => Math.max(0, ...seats.map
 const weightOf = (need: Need): number => (need.kind === 'stuck' ? need.forMs : longest(need.idle) + need.idle.length)
 
 /**
- * The clusters that need their instructor, first those where nothing goes on: nobody leads, then students who do
- * nothing. What broke comes after, since it is for the debrief. Each cluster once; none while all is well. `nowMs`:
- * the simulated time of a cluster. `away`: by cluster, for how many absent students bots play. `position`: where
- * the round began.
+ * Returns at most one item for each cluster that needs attention. Stalled clusters (no leader, idle students) come
+ * before violations, which can wait for the debrief. `nowMs` returns a cluster's simulated time, `awayCounts` has the
+ * number of absent students per cluster, and `position` is the round's start position.
  */
 export function needsOf(
   scenario: Scenario,

@@ -1,21 +1,18 @@
 import type { SimMs } from '#shared/sim/model/types.ts'
 
-/**
- * How far the shown time may run ahead of the last word from the room, in real ms: then the link is in trouble, and
- * time waits.
- */
+/** Longest extrapolation past the last server update, in wall-clock ms. After that the displayed time stops. */
 export const AHEAD_MS_MAX = 1_500
-/** A step back smaller than this, in simulated ms, is the network's jitter and is not shown. */
+/** Backward steps smaller than this, in simulated ms, are treated as network jitter and ignored. */
 const JITTER_MS_MAX = 1_000
 
 /**
- * A cluster's simulated time between two words from the room. The caller hands in its wall clock, in ms, so that it can
- * be tested and replayed. While the world stands it shows exactly what the room said last.
+ * Estimates a cluster's simulated time between server updates. The caller passes in the wall-clock time. While the
+ * simulation is paused, it returns exactly the last time received.
  */
 export interface CockpitClock {
-  /** The room says that it was `simMs` now. */
+  /** Records the simulated time that the server reported. */
   heard(simMs: SimMs, wallMs: number): void
-  /** Simulated ms in a real one; 0 while the world stands. */
+  /** Sets the simulated ms per wall-clock ms; 0 while paused. */
   runs(speed: number, wallMs: number): void
   at(wallMs: number): SimMs
 }

@@ -29,13 +29,11 @@ import type { CockpitClock } from './cockpit-clock.ts'
 import { isAsked } from './has-clients.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
 
-/** Packets older than this are forgotten: the cockpit looks only at now. */
+/** How long packets are retained. The instructor view shows only the present. */
 const packetsKeptMs = 60_000
-/** Facts of a cluster that are kept for walks through witnesses: a quarter of an hour of a busy one. */
+/** Facts retained per cluster for stepping through witnesses: about 15 minutes of a busy cluster. */
 const FACTS_KEPT = 4_096
-/**
- * Panels are drawn anew at most this often while facts stream in; far below the second within which a breach must show.
- */
+/** Minimum interval between panel updates while facts stream in. A violation must appear within a second. */
 export const PANELS_EVERY_MS = 100
 
 export interface Lamp {
@@ -50,7 +48,7 @@ export interface FigureSeen {
   value: number | null
   objective: Figure['objective']
 }
-/** A breach with its cluster, for the feed of the whole class. */
+/** A violation and its cluster, for the class-wide feed. */
 export interface FeedItem extends BreachSeen {
   cluster: number
   clusterName: string
@@ -58,64 +56,63 @@ export interface FeedItem extends BreachSeen {
   prevention: string
 }
 
-/** One cluster as the instructor sees it: folds over its facts, of which it keeps the last few thousand. */
+/** The instructor's view of one cluster, computed incrementally from its facts. */
 export interface ClusterSeen {
   readonly cluster: number
   readonly name: string
   readonly nodes: readonly NodeId[]
   readonly clockOffsetsMs: readonly number[]
   readonly above: Above
-  /** By seat. A new array whenever one differs. */
+  /** Indexed by seat. The array is replaced whenever a badge changes. */
   readonly badges: readonly Badge[]
   readonly clock: CockpitClock
   readonly ended: boolean
-  /** Whether customers ask it for anything, and whether somebody leads in its mission. */
+  /** Whether the mission has clients. */
   readonly asked: boolean
   readonly led: boolean
-  /** Who leads now, by what was told of it: the first is the one whom "the leader" means. */
+  /** Returns the current leaders. The fault target `leader` resolves to the first. */
   leaders(): readonly NodeId[]
-  /** Its longest time without a leader by a time of the round; null where there was none. */
+  /** Returns the longest period without a leader up to `nowMs`, or null if there was none. */
   leaderless(nowMs: SimMs): Leaderless | null
-  /** Since when nobody leads, or one, or several, in simulated ms. */
+  /** When the number of leaders last changed between none, one and several. */
   readonly leadersSinceMs: SimMs
-  /** When a student last did something at a node; null for never. */
+  /** Returns when a student last acted at the node, or null if never. */
   actedMs(node: NodeId): SimMs | null
-  /** The plans that nobody called off. */
+  /** The fault plans that were started and not cancelled. */
   readonly plans: readonly PlanBegun[]
-  /** The milestone of the round's start position that those plans wait for; null for none. */
+  /** Returns the start position's milestone that the plans are waiting for, or null. */
   awaited(position: Position, nowMs: SimMs): string | null
-  /** The moments that instructors marked. */
+  /** Times that instructors bookmarked. */
   readonly marks: readonly SimMs[]
   score(): Score
-  /** What it has earned by a time of the round. */
   earned(nowMs: SimMs): Earned
   lamps(nowMs: SimMs): Lamp[]
   figures(nowMs: SimMs): FigureSeen[]
-  /** Latency, errors, queues and the like over the last minutes. */
+  /** Returns latency, errors, queue lengths and similar over the last few minutes. */
   metrics(): Metrics
-  /** A fact that is not long past, for the walk through a witness; null for one that this page has let go. */
+  /** Returns a recent fact by number, or null if it is no longer retained. */
   fact(n: number): Fact | null
 }
 
 /**
- * What the instructor's page knows of a round. Messages go in; `version` moves when panels should look again. Nothing
- * here reads a clock by itself.
+ * The instructor page's state of a round, built from server messages. `version` increments when panels should
+ * re-render. The caller passes in the wall-clock time.
  */
 export interface Cockpit {
   readonly version: ReadonlySignal<number>
   readonly round: number
   readonly clusters: readonly ClusterSeen[]
-  /** Everything anew. */
+  /** Replaces all state. */
   snapshot(message: Pick<ToClient['cockpit'], 'round' | 'clusters'>, wallMs: number): void
-  /** `gap`: facts are missing, and the page must ask for everything again. */
+  /** Returns `gap` if facts are missing, in which case the page must request a new snapshot. */
   facts(message: ToClient['facts'], wallMs: number): 'taken' | 'gap'
   plans(message: ToClient['plans']): void
   marks(message: ToClient['marks']): void
   times(message: ToClient['times'], wallMs: number): void
   runs(speed: number, wallMs: number): void
-  /** Breaches of all clusters, the worst first: so many at most. */
+  /** Returns up to `limit` violations from all clusters, most severe first. */
   feed(most: number): FeedItem[]
-  /** Forgets the timer that gathers changes. */
+  /** Cancels the pending refresh. */
   close(): void
 }
 
@@ -215,12 +212,11 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
   const metrics = newMetrics(nodes)
   const leaders = watchLeaders(scenario)
   const leaderless = watchLeaderless(scenario)
-  /** By node, when its student last did something. */
   const acted = new Map<NodeId, SimMs>()
-  /** By seat. In a round from a start position each is told at time 0. */
+  /** Indexed by seat. In a round with a start position, each disk is reported at time 0. */
   const disks: Shape['disk'][] = []
   let leading = 0
-  /** The last facts, by their number modulo how many are kept. */
+  /** Ring buffer, indexed by fact number. */
   const recent: Fact[] = []
   const packer = new FactPacker()
   let next = start.facts[0]?.n ?? 0
@@ -244,7 +240,7 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
     above: above(nodes, scenario, packetsKeptMs, start.clockOffsetsMs),
     clock: cockpitClock(start.nowMs, wallMs),
     take(facts) {
-      // After a gap the room says everything again, so the same facts may come twice.
+      // After a gap the server resends everything, so facts may arrive twice.
       const packed = facts.filter(fact => fact.n >= next)
       const first = packed[0]
       if (first === undefined) return true

@@ -6,12 +6,12 @@ import { start } from '#shared/sim/simulation.ts'
 import type { StageScene } from '../../stage/scene.ts'
 import { above } from './observer.ts'
 
-/** One seed: the wall and every cockpit play the same round, each for itself. */
+/** Fixed, so that the projector view and every instructor view simulate the same round independently. */
 const SEED = 1
-/** After so long it begins again, in ms. */
+/** The demo loops after this time. */
 const DEMO_MS = 180_000
 
-/** A round of bots under its mission's own faults. Gives the picture from above at a time, in ms since it began. */
+/** Simulates a round of bots under the mission's default faults. Returns a function from elapsed time to the scene. */
 export function demoScenes(scenario: Scenario): (forMs: number) => StageScene {
   const { inputs, settings } = playRound(
     scenario,
@@ -29,7 +29,7 @@ export function demoScenes(scenario: Scenario): (forMs: number) => StageScene {
     const lap = Math.floor(sinceMs / DEMO_MS)
     if (lap !== round.lap) round = begin(lap)
     const { seen, sim, coming } = round
-    // The wall hears of the time twice a second, and what it hears may lie a little back.
+    // The projector view receives the time twice a second, and it may step back slightly.
     const nowMs = Math.max(sim.world.nowMs, sinceMs % DEMO_MS)
     for (let input = coming[0]; input !== undefined && input.atMs <= nowMs; input = coming[0]) {
       sim.submit(input)

@@ -6,42 +6,38 @@ import { texts } from '../../texts/cockpit.ts'
 import { offsetText } from './figure-words.ts'
 import { secondsText } from '#shared/i18n/format.ts'
 
-/** A fault of the round, with whom it touches and when it ended, once it has. */
+/** A fault with the nodes and links that it affects, and its end time once it has ended. */
 export interface FaultSeen extends Omit<ActiveFault, 'phase' | 'bends'> {
   endedMs: SimMs | null
   nodes: readonly NodeId[]
   links: readonly (readonly [NodeId, NodeId])[]
-  /**
-   * When it was in which phase: one entry at its start, and one more for each time that it turned. Odd phases are the
-   * off ones.
-   */
+  /** One entry for the start and one for each phase change. The fault is off in odd phases. */
   turns: readonly { atMs: SimMs; phase: number }[]
 }
 
-/** What a fault did so far, against what it was asked to do. */
+/** The measured effects of a fault so far. */
 export interface Measured {
-  /** Messages sent over its links while it acted. */
+  /** Messages sent over its links while it was active. */
   sent: number
-  /** Copies that it lost or threw away, also those that were under way when it began. */
+  /** Message copies that it dropped, including those in flight when it started. */
   lost: number
-  /** Messages that it sent once more. */
   doubled: number
-  /** Copies planned to arrive, and their travel times together, in ms. */
+  /** Copies scheduled to arrive. `travelMs` is the sum of their latencies. */
   arriving: number
   travelMs: number
-  /** Copies that it kept back so far, and those that it keeps back now. */
+  /** Copies that it has held back so far. */
   kept: number
   keeps: number
-  /** Messages that its nodes handled while it acted, and how long after their arrival, together, in ms. */
+  /** Messages that its nodes handled while it was active. `handlingDelayMs` sums the time from arrival to handling. */
   handled: number
   handledMs: number
 }
 
-/** Counts for the faults that act; those that are over keep their last count. */
+/** Collects statistics for active faults. An ended fault retains its final values. */
 export interface Measures {
   started(fault: FaultSeen): void
   ended(fault: FaultSeen): void
-  /** Takes every other fact; a handful of faults act at a time, so this is cheap. */
+  /** Processes any other fact. Cheap, because few faults are active at a time. */
   add(fact: Fact): void
   of(fault: FaultSeen): Measured | null
 }
@@ -49,7 +45,7 @@ export interface Measures {
 export function measures(): Measures {
   const all = new Map<FactNo, Measured>()
   const acting = new Map<FactNo, { links: ReadonlySet<string>; nodes: ReadonlySet<NodeId> }>()
-  /** When a copy is due at its node, and which fault keeps it back, by message and copy. */
+  /** When each copy is due at its node. This map and the next are keyed by `message.copy`. */
   const dueMs = new Map<string, SimMs>()
   const keeper = new Map<string, FactNo>()
   const letGo = (copy: string): void => {
@@ -137,7 +133,7 @@ export function measures(): Measures {
   }
 }
 
-/** In words what a fault of links did: `3 of 14 lost`. Null where there is nothing to say yet. */
+/** Describes what a link fault did, e.g. `3 of 14 lost`. Returns null if there is nothing to report yet. */
 function linkWords(fault: FaultSeen, measured: Measured): string | null {
   const first = fault.links[0]
   if (first === undefined) return null
@@ -148,7 +144,7 @@ function linkWords(fault: FaultSeen, measured: Measured): string | null {
   if (sent === 0) return null
   if (effect?.lossPpm !== undefined || effect?.burst !== undefined) return texts.done.lostOf(lost, sent)
   if (effect?.duplicatePpm !== undefined) return texts.done.doubledOf(measured.doubled, sent)
-  // Damage that nobody catches shows in no fact.
+  // Undetected corruption produces no fact.
   if (effect?.corrupt !== undefined) return effect.corrupt.caught ? texts.done.damagedOf(lost, sent) : null
   if (effect?.rate !== undefined) return texts.done.narrow(keeps, lost)
   if (effect?.overtaken !== undefined) return texts.done.overtakenOf(kept, sent)
@@ -157,7 +153,7 @@ function linkWords(fault: FaultSeen, measured: Measured): string | null {
     : texts.done.got(secondsText(measured.travelMs / measured.arriving, 'tenths'))
 }
 
-/** In words what a fault of nodes did. */
+/** Describes the handling delay on slow nodes. Returns null for other faults. */
 function nodeWords(fault: FaultSeen, measured: Measured): string | null {
   const first = fault.nodes[0]
   const slow = first !== undefined && (nodeEffectOf(fault, first, { ids: fault.nodes, phase: 0 })?.workMs ?? 0) > 0
@@ -166,14 +162,14 @@ function nodeWords(fault: FaultSeen, measured: Measured): string | null {
     : texts.done.handled(measured.handled, secondsText(measured.handledMs / measured.handled, 'tenths'))
 }
 
-/** What a fault did, in words for its chip: `3 of 14 lost`. Null for nothing to say, and before anything happened. */
+/** Describes a fault's effects for its chip, e.g. `3 of 14 lost`. Returns null if there is nothing to report. */
 export function measuredWords(fault: FaultSeen, measured: Measured | null): string | null {
   return measured === null ? null : (linkWords(fault, measured) ?? nodeWords(fault, measured))
 }
 
 /**
- * What a fault does now: whether one that comes and goes is on, how far it has bent which clock. Null for one that
- * needs no such words.
+ * Describes whether an intermittent fault is currently on, and how far the fault has skewed each clock. Returns null if
+ * neither applies.
  */
 export function nowWords(
   fault: FaultSeen,

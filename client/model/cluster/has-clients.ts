@@ -2,11 +2,11 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { NodeId, Roles } from '#shared/sim/model/types.ts'
 
-/** Whether anybody asks a cluster of so many nodes for anything; where not, nothing is said of customers. */
+/** Returns whether a cluster of this size has clients at any help level. If not, pages omit all mention of them. */
 export const isAsked = (scenario: Pick<Scenario, 'workload'>, nodes: number): boolean =>
   LEVELS.some(level => scenario.workload.customers(nodes, level) > 0)
 
-/** Whether customers come to one node of it: there are roles that they never ask. */
+/** Returns whether clients send requests to this node. Some roles never receive any. */
 export const isAskedAt = (
   scenario: Pick<Scenario, 'workload'>,
   nodes: number,

@@ -1,8 +1,9 @@
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 
 /**
- * The columns in which what all nodes hold stands side by side: the last places that anybody has, as many as the
- * longest row. So no row lacks a cell for any other reason than that its node does. None in a mission without `held`.
+ * Returns the positions to show as columns when comparing what the nodes hold: the highest ones that any node has, as
+ * many as the longest row. A cell is therefore empty only if its node lacks the entry. Empty if the mission has no
+ * `held`.
  */
 export function heldPlaces(badges: readonly Badge[]): number[] {
   const rows = badges.map(({ held = [] }) => held)

@@ -4,41 +4,41 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { FactNo, LatencyShape, SimMs } from '#shared/sim/model/types.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
-/** Flights are filed by the second, so that any time finds its packets without looking at the others. */
+/** Packets are indexed in buckets of this length, so that a lookup by time need not scan them all. */
 const bucketMs = 1_000
-/** How long a packet that is dropped where it waits, or as it leaves, is seen to go. */
+/** How long a packet is shown when it is dropped while waiting or on departure. */
 const dropMs = 900
-/** Damage shows at the far end: so much of the way such a packet goes. */
+/** Share of the link that a corrupted packet travels. Corruption is detected at the receiver. */
 const damagedShare = 0.97
 
 /**
- * Every message of a cluster on its way, for any time. A copy that is kept back has several legs, each a packet of its
- * own.
+ * Tracks a cluster's messages in flight, for any point in time. A copy that is held back has several legs, each a
+ * separate packet.
  */
 export interface Flights {
   sent(fact: FactOf<'sent'>): void
-  /** The copy waits: at the far end for a hold or to be overtaken, at the near end for a rate limit. */
+  /** The copy waits: at the receiver for a hold or reordering, at the sender for a rate limit. */
   held(fact: FactOf<'held'>): void
-  /** It goes on from where it waited. */
+  /** The waiting copy continues. */
   released(fact: FactOf<'released'>): void
-  /** Somebody caught the copy: it stands where it is, is hurried on, or is there twice. */
+  /** The copy was intercepted by hand and is held, hurried, dropped or duplicated. */
   caught(fact: FactOf<'caught'>): void
-  /** The copy never arrives. Known only when it would have, or at once when the network took it. */
+  /** The copy never arrives. This is known at its arrival time, or at once if it was dropped on sending. */
   lost(fact: FactOf<'lost'>): void
-  /** What may be under way then; a few may already have landed. The same array until something changes. */
+  /** Returns the packets in flight, and possibly a few that have arrived. The array is reused until they change. */
   at(nowMs: SimMs): StagePacket[]
-  /** All that may be under way at some time of a stretch, each once. */
+  /** Returns each packet that is in flight during the interval, once. */
   between(fromMs: SimMs, toMs: SimMs): StagePacket[]
-  /** How many reached `node` after `sinceMs` and until `nowMs`: what waits at a paused one. */
+  /** Counts the arrivals at `node` in (`sinceMs`, `nowMs`], which is the backlog of a paused node. */
   countArrived(node: string, sinceMs: SimMs, nowMs: SimMs): number
-  /** Forgets what landed before this. */
+  /** Discards packets that arrived before this time. */
   forget(beforeMs: SimMs): void
 }
 
 const none: StagePacket[] = []
 const WHOLE = [0, 1] as const
 
-/** A usual travel time: how long a packet that the network took at once is shown on its way. */
+/** Returns a typical latency, used to animate packets that were dropped on sending. */
 function usualMs(latency: LatencyShape): number {
   switch (latency.shape) {
     case 'constant':
@@ -55,13 +55,13 @@ const bucketOf = (ms: SimMs): number => Math.floor(ms / bucketMs)
 
 export function flights(scenario: Scenario): Flights {
   const buckets = new Map<number, StagePacket[]>()
-  /** Those that somebody was given: they are not changed any more. */
+  /** Buckets that were returned to a caller and must no longer be mutated. */
   const given = new WeakSet<StagePacket[]>()
-  /** The last leg of every copy by the fact that sent it, for as long as it flies. */
+  /** The last leg of each copy in flight, keyed by its `sent` fact. */
   const bySent = new Map<FactNo, StagePacket[]>()
-  /** Legs whose end is not known yet: they are filed when it is. */
+  /** Legs whose end time is unknown. They are added to the buckets once it is known. */
   const waiting = new Set<StagePacket>()
-  /** What stands in somebody's hand, by the leg that follows. */
+  /** The stationary leg of an intercepted copy, keyed by the leg that follows it. */
   const standing = new WeakMap<StagePacket, StagePacket>()
   let joined: { bucket: StagePacket[]; waiting: number; packets: StagePacket[] } | null = null
   let waitingVersion = 0
@@ -71,8 +71,7 @@ export function flights(scenario: Scenario): Flights {
   const file = (packet: StagePacket): void => {
     for (let at = bucketOf(packet.departMs); at <= bucketOf(packet.arriveMs); at++) {
       const bucket = buckets.get(at)
-      // A new array, so that who compares arrays sees the change; but none for each packet, or a second with thousands
-      // of them would take minutes.
+      // Copy on write, because callers compare arrays by identity. Copying for every packet would be quadratic.
       if (bucket === undefined || given.has(bucket)) buckets.set(at, [...(bucket ?? none), packet])
       else bucket.push(packet)
     }
@@ -89,7 +88,7 @@ export function flights(scenario: Scenario): Flights {
     else waiting.delete(packet)
     waitingVersion++
   }
-  /** The copy that a fact is about, by its last leg, and how to set another one. */
+  /** Finds the last leg of the fact's copy, and returns it with a function that replaces it. */
   const lastOf = (
     fact: FactOf<'held' | 'released' | 'caught' | 'lost'>,
   ): { leg: StagePacket; next(leg: StagePacket): void } | null => {
@@ -104,7 +103,7 @@ export function flights(scenario: Scenario): Flights {
           },
         }
   }
-  /** What follows a leg: another look at the same copy, free of what the last one was doing. */
+  /** Creates the next leg of the same copy, without the previous leg's state. */
   const follow = (
     { from, to, family, letter, hollow, key }: StagePacket,
     departMs: SimMs,
@@ -142,7 +141,7 @@ export function flights(scenario: Scenario): Flights {
     held(fact) {
       const last = lastOf(fact)
       if (last === null) return
-      // A rate limit keeps it from leaving at all; the others take it when it would arrive.
+      // A rate limit stops the copy from leaving. Other faults hold it when it would arrive.
       if (fact.why === 'rate') unfile(last.leg)
       else last.leg.fate = 'kept'
       const leg: StagePacket = {
@@ -191,7 +190,7 @@ export function flights(scenario: Scenario): Flights {
         leg.endShare = here
         return
       }
-      // It stands in the hand, and flies the rest of its way after that.
+      // The copy stays in place for a while and then travels the rest of the link.
       const restMs = fact.how === 'hold' ? Math.min(fact.inMs, leg.arriveMs - fact.atMs) : fact.inMs
       Object.assign(leg, { arriveMs: fact.atMs, part: [from, here], fate: 'kept' })
       const stands: StagePacket = { ...follow(leg, fact.atMs, endMs - restMs, 'kept'), part: [here, here] }
@@ -205,7 +204,7 @@ export function flights(scenario: Scenario): Flights {
     },
     lost(fact) {
       const last = lastOf(fact)
-      // A node that crashes drops what already arrived: that packet did land.
+      // A crashing node drops messages that have already arrived. Those packets count as delivered.
       if (last === null || fact.reason === 'overflow' || fact.atMs > last.leg.arriveMs) return
       const { leg } = last
       const dropped = (end: 'near' | 'far'): void => {

@@ -7,28 +7,28 @@ import { texts } from '../../texts/cockpit.ts'
 import { measures } from './fault-effects.ts'
 import type { Measured, FaultSeen } from './fault-effects.ts'
 
-/** How long a tear opens and closes, in simulated ms. */
+/** Duration of a partition's opening and closing animation, in simulated ms. */
 const tearMs = 360
 
-/** All faults of a cluster so far, for any time. There are few, so looking through them is cheap. */
+/** Tracks all faults of a cluster, for any point in time. There are few, so lookups scan them. */
 export interface FaultsSeen {
   readonly all: readonly FaultSeen[]
-  /** Whether the fact was about a fault. */
+  /** Processes a fact. Returns whether it started, changed or ended a fault. */
   add(fact: Fact): boolean
   at(nowMs: SimMs): FaultSeen[]
-  /** What a fault has done, as far as the facts go; null for one that is not known. */
+  /** Returns a fault's effects as of the latest fact, or null for an unknown fault. */
   measured(fault: FaultSeen): Measured | null
-  /** Tears to draw; `still`: time stands, so that nothing opens by itself. */
+  /** Returns the partitions to draw. With `isPaused` they are not animated. */
   cutsAt(nowMs: SimMs, still: boolean): StageCut[]
-  /** From when to when links were cut; null: still. */
+  /** The periods in which links were partitioned. `toMs` is null for an ongoing one. */
   readonly cutSpans: readonly CutSpan[]
-  /** How long the node takes for each thing then, in ms; 0 for no time at all. */
+  /** Returns the node's processing delay per event at that time; 0 if it is not slowed. */
   workMs(node: NodeId, nowMs: SimMs): number
-  /** When the node's crash or pause ends by itself; null when it does not. */
+  /** Returns when the node's crash or pause ends by itself, or null if it does not. */
   endOf(node: NodeId, effect: 'crash' | 'pause', nowMs: SimMs): SimMs | null
 }
 
-/** A time in which a fault cut links, and which: each part parts its two sides. */
+/** A period in which a fault partitioned links. Each part separates two groups of nodes. */
 export interface CutSpan {
   key: string
   fromMs: SimMs
@@ -36,7 +36,7 @@ export interface CutSpan {
   parts: readonly { sides: readonly [readonly NodeId[], readonly NodeId[]]; oneWay: boolean }[]
 }
 
-/** A tear, from when to when; a fault that comes and goes makes a new one each time. */
+/** One partition between two groups. An intermittent fault creates a new one in each active phase. */
 interface Cut {
   fault: FaultSeen
   sides: [NodeId[], NodeId[]]
@@ -125,7 +125,7 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
             sides: cut.sides,
             oneWay: cut.oneWay,
             progress,
-            // Of several tears of one fault the first has the words.
+            // Only the first of a fault's partitions is labelled.
             label: cut.first ? texts.stage.cutSince(clockText(fromMs, 'mm:ss')) : '',
             sublabel: !cut.first ? '' : cut.oneWay ? texts.stage.oneWay(heals) : heals,
           },
@@ -155,7 +155,7 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
   }
 }
 
-/** The links that the fault cuts, as tears between two groups each; most faults need one. */
+/** Groups the links that the fault blocks into partitions between two groups of nodes. Most faults yield one. */
 function cutsOf(fault: FaultSeen, nodes: readonly NodeId[], phase: number): Pick<Cut, 'sides' | 'oneWay'>[] {
   const open = new Set(
     fault.links

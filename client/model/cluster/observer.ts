@@ -10,7 +10,7 @@ import type { CutSpan } from './observed-faults.ts'
 import type { FaultSeen, Measured } from './fault-effects.ts'
 import { flights } from './messages-in-flight.ts'
 
-/** A broken claim, as the judge reported it. The sentence is the claim's own, made of `values`. */
+/** A violation as the checker reported it. The invariant builds its description from `values`. */
 export interface BreachSeen {
   n: FactNo
   atMs: SimMs
@@ -18,68 +18,68 @@ export interface BreachSeen {
   key: string
   severity: Severity
   values: { readonly [name: string]: Json }
-  /** Facts in causal order that show the breach by themselves. */
+  /** The facts, in causal order, that suffice to demonstrate the violation. */
   witness: readonly FactNo[]
 }
 
-/** What the page adds to the facts. */
+/** Display options for a scene: what the page knows beyond the facts. */
 export interface Look {
-  /** Whom to name at a seat; null for a bot. */
+  /** Returns the name to show at a seat, or null for a bot. */
   names?: (seat: number) => string | null
   students?: (seat: number) => boolean
   selected?: NodeId | null
-  /** Time stands: cuts are shown open at once. */
+  /** Time is stopped, so partitions are drawn without animation. */
   still?: boolean
-  /** More about a node, after what its badge says; null for nothing. */
+  /** Returns text to append to a node's badge text, or null. */
   note?: (seat: number, nowMs: SimMs) => string | null
-  /** What is said of a student who lets things wait; null for all others. */
+  /** Returns the label for an idle student, or null for any other seat. */
   idle?: (seat: number) => string | null
-  /** When the student at a seat last did something, in simulated ms; null for a bot. */
+  /** Returns when the seat's student last acted, in simulated ms, or null for a bot. */
   acted?: (seat: number) => SimMs | null
-  /** One line a node, for a stage too low for two: its trouble, or else its name. */
+  /** Limits labels to one line, for a low stage: the node's problem if it has one, otherwise its name. */
   short?: boolean
 }
 
 /**
- * A cluster seen from above: a fold over its facts that can be asked about any time they cover. Nodes, packets and cuts
- * come out as the scene of a stage. What never comes out of facts alone, a node's badge, is handed in.
+ * The true state of a cluster, built from its facts and queryable at any time that they cover. Produces stage scenes of
+ * nodes, packets and partitions. Badges cannot be derived from facts, so the caller passes them in.
  */
 export interface Above {
   readonly breaches: readonly BreachSeen[]
-  /** All faults so far, in the order in which they began. */
+  /** All faults so far, in start order. */
   readonly faults: readonly FaultSeen[]
-  /** From when to when links were cut. */
+  /** The periods in which links were partitioned. */
   readonly cutSpans: readonly CutSpan[]
-  /** Takes facts in order. */
+  /** Processes facts, which must be in order. */
   add(facts: readonly Fact[]): void
-  /** `badges` by seat, as they were at `nowMs`. Cheap enough for every frame. */
+  /** Returns the scene, given each seat's badge at `nowMs`. Cheap enough to call on every frame. */
   sceneAt(nowMs: SimMs, badges: readonly Badge[], look: Look): StageScene
-  /** Nodes alone, for a tile. */
+  /** Returns only the nodes, for a cluster tile. */
   nodesAt(nowMs: SimMs, badges: readonly Badge[], look: Look): StageNode[]
   faultsAt(nowMs: SimMs): FaultSeen[]
-  /** Every packet, or leg of one, that was under way or kept back at some time of a stretch. */
+  /** Returns every packet or leg that was in flight or held back during the interval. */
   packetsBetween(fromMs: SimMs, toMs: SimMs): StagePacket[]
-  /** How far a node's clock is ahead of true time, in ms. */
+  /** Returns how far a node's clock is ahead of true time. */
   offsetMs(node: NodeId, nowMs: SimMs): number
-  /** By how much faults have bent it, in ms. */
+  /** Returns the part of that offset that faults caused. */
   bentMs(node: NodeId, nowMs: SimMs): number
-  /** What a fault has done by the last fact, not by a cursor; null for one that is not known. */
+  /** Returns a fault's effects as of the latest fact (not the replay cursor), or null for an unknown fault. */
   measured(fault: FaultSeen): Measured | null
 }
 
 type Power = Extract<StageNode['state'], 'ok' | 'crashed' | 'paused'>
-/** `lostWrite`: the power went, and with it what was not yet synced. */
+/** `lostWrite`: a power failure discarded unsynced writes. */
 interface PowerChange {
   atMs: SimMs
   power: Power
   lostWrite: boolean
 }
 
-/** Breaches kept: more than anybody reads in one round. */
+/** Most violations stored per round. */
 const BREACHES_KEPT_MAX = 500
-/** The ring round a node is its student: full when they act, empty after so long. */
+/** The ring around a node is full when its student acts and empties over this time. */
 const ACTED_MS = 60_000
-/** Words of a scene change at most this often. */
+/** Minimum interval between updates of a scene's labels. */
 const wordsEveryMs = 250
 const powers: { readonly [kind: string]: Power } = {
   crashed: 'crashed',
@@ -90,9 +90,8 @@ const powers: { readonly [kind: string]: Power } = {
 const unknownBadge: Badge = { fill: 'empty', pennant: false, tab: '', words: '' }
 
 /**
- * `keepMs`: packets older than this are forgotten, for a cockpit that looks only at now; the replay keeps all.
- * `clockOffsetsMs`: how far ahead the clocks were at the start, by seat.
- * @example const seen = above(['A', 'B', 'C'], scenarios.election); seen.add(facts); seen.sceneAt(4_000, badges, {})
+ * Creates an observer. Packets older than `retentionMs` are discarded; replays retain all of them. `clockOffsetsMs` has
+ * each seat's initial clock offset.
  */
 export function above(
   nodes: readonly NodeId[],
@@ -204,7 +203,7 @@ export function above(
       const endMs = facts[facts.length - 1]?.atMs
       if (endMs === undefined) return
       version++
-      // Seldom, so that forgetting costs nothing either.
+      // Prune rarely, so that the cost is amortised.
       if (endMs - keepMs > forgottenMs + keepMs) {
         forgottenMs = endMs - keepMs
         inFlight.forget(forgottenMs)
@@ -250,7 +249,7 @@ function linesOf(
   return all.filter((line): line is string => line !== null && line !== '')
 }
 
-/** The last change at or before a time; of several in one millisecond the last. */
+/** Returns the last change at or before `nowMs`, by binary search. */
 function latest(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
   let low = 0
   let high = changes.length

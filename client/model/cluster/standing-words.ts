@@ -2,14 +2,14 @@ import type { Standing } from '#shared/analysis/trials.ts'
 import { lengthText } from '#shared/i18n/format.ts'
 import { texts } from '../../texts/common.ts'
 
-/** Safety of 100; a cluster that nothing tried has earned none. */
+/** Formats a safety score out of 100. Null means that safety was not exercised. */
 export const safetyText = (safety: number | null): string => (safety === null ? texts.lamp.untried : String(safety))
 
-/** Whether anything tried one of these clusters: where nothing did, that nothing broke is no merit. */
+/** Returns whether safety was exercised in any cluster. If not, the absence of violations proves nothing. */
 export const isTried = (clusters: readonly { score(): { safety: number | null } }[]): boolean =>
   clusters.some(one => one.score().safety !== null)
 
-/** What became of a promise, e.g. `kept twice`; `nowMs`: the time from which what is due is counted. */
+/** Formats an invariant's status. A deadline is shown relative to `nowMs`. */
 export function standingText(standing: Standing, nowMs: number): string {
   switch (standing.state) {
     case 'kept':

@@ -1,11 +1,9 @@
+// Lays out the course map on a grid. Each part of the course gets a band of rows, and each stop is placed to the right
+// of its prerequisites. Lengths are in cells, measured from the top left corner.
+
 import { PARTS } from '#shared/missions/place.ts'
 import type { Part, Stop } from '#shared/missions/place.ts'
 import type { Point } from '#shared/sim/model/shown/drawing.ts'
-
-/**
- * The map of the course as a grid: a band of rows for each part of the lesson, and each stop to the right of all that
- * it needs. Lengths are in cells, counted from the upper left corner.
- */
 
 interface Cell {
   stop: Stop
@@ -19,7 +17,7 @@ interface Band {
   rows: number
 }
 
-/** A line from a stop to one that needs it, by their ids. */
+/** An edge from a prerequisite to the stop that depends on it, by id. */
 export interface Way {
   from: string
   to: string
@@ -30,15 +28,15 @@ export interface MapLayout {
   columns: number
   rows: number
   bands: readonly Band[]
-  /** In the order of the course. */
+  /** In course order. */
   cells: readonly Cell[]
   ways: readonly Way[]
 }
 
-/** The share of a cell's width that its stop takes. The rest is the gutter, in which ways run up and down. */
+/** The share of a cell's width that its stop occupies. The rest is a gutter for the vertical segments of edges. */
 export const STOP_WIDTH = 0.86
 
-/** Lays out stops that come in the order of the course. A part without a stop has no band. */
+/** Lays out `stops`, which must be in course order. A part without stops gets no band. */
 export function layOut(stops: readonly Stop[]): MapLayout {
   const columnOf = new Map<string, number>()
   for (const { id, needs } of stops) columnOf.set(id, Math.max(-1, ...needs.map(need => columnOf.get(need) ?? -1)) + 1)
@@ -70,8 +68,8 @@ export function layOut(stops: readonly Stop[]): MapLayout {
 }
 
 /**
- * Where in the gutter to its right the ways from a stop run up and down. Each stop has a track of its own, the lowest
- * the leftmost: so a way that comes down from above joins a row only after that row's own way has left it.
+ * Returns the x position of the vertical segments of a stop's outgoing edges. Each stop has its own track in the
+ * gutter, the lowest stop leftmost, so that an edge from above joins a row only after that row's own edge has left it.
  */
 function trackOf(from: Cell, cells: readonly Cell[]): number {
   const turning = cells.filter(
@@ -81,7 +79,7 @@ function trackOf(from: Cell, cells: readonly Cell[]): number {
   return from.column + STOP_WIDTH + ((1 - STOP_WIDTH) * (below + 1)) / (turning.length + 2)
 }
 
-/** Along the row of `to` where that is free, and else between two rows. */
+/** Routes an edge along the row of `to` if that is free, and otherwise between two rows. */
 function route(from: Cell, to: Cell, cells: readonly Cell[]): Point[] {
   const track = trackOf(from, cells)
   const [fromY, toY] = [from.row + 0.5, to.row + 0.5]

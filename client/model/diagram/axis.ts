@@ -3,17 +3,17 @@ import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 
 export type AxisKind = 'true' | 'logical'
 
-/** Where facts lie from left to right: by true time in ms, or by their logical clock. */
+/** The diagram's horizontal axis: true time in ms, or Lamport time. */
 export interface Axis {
   kind: AxisKind
-  /** Where the round ends. */
+  /** The position of the end of the round. */
   end: number
   of(fact: FactNo): number
 }
 
 /**
- * Lamport clocks of facts ("Time, clocks, and the ordering of events in a distributed system", 1978): one more than the
- * highest of its causes by `before`, so every cause has a lower one than its effect. From 1.
+ * Returns each fact's Lamport clock ("Time, clocks, and the ordering of events in a distributed system", 1978): one
+ * more than the highest clock among its causes in `before`. Clocks start at 1.
  */
 export function lamportClocks(facts: readonly Fact[]): Int32Array {
   const clocks = new Int32Array(facts.length)
@@ -25,7 +25,7 @@ export function lamportClocks(facts: readonly Fact[]): Int32Array {
   return clocks
 }
 
-/** An axis for a history; a fact that is not in it lies at 0. */
+/** Creates an axis for `facts`. An unknown fact is placed at 0. */
 export function axisOf(kind: AxisKind, facts: readonly Fact[], endMs: SimMs): Axis {
   if (kind === 'true') return { kind, end: endMs, of: fact => facts[fact]?.atMs ?? 0 }
   const clocks = lamportClocks(facts)

@@ -10,12 +10,12 @@ import { downOf, tearsOf } from './spans.ts'
 import type { Down, LaneTear } from './spans.ts'
 import type { View } from './view.ts'
 
-/** Lines that are drawn at most: more are a hairbrush, and slow. */
+/** Most message lines drawn. More would be unreadable and slow. */
 export const LINES_MAX = 2_000
-/** And single events, of which there are some more than lines. */
+/** Most events drawn. */
 export const EVENTS_MAX = 6_000
 
-/** A line with the places of its ends on the axis. */
+/** A message line with the axis positions of its ends. */
 export interface PlacedLine {
   line: Line
   from: number
@@ -23,41 +23,41 @@ export interface PlacedLine {
   fromSeat: number
   toSeat: number
 }
-/** Something at a node, with its place. */
+/** An event at a node with its axis position. */
 export interface Placed {
   fact: FactNo
   at: number
   seat: number
 }
-/** A node that was down, with the places of its ends. */
+/** A node's downtime with the axis positions of its ends. */
 interface PlacedDown extends Down {
   at: number
   until: number
   seat: number
 }
 
-/** Which messages are shown: those with an end at one of `nodes`, of one of `kinds`; an empty set asks for nothing. */
+/** Selects messages that have an end at one of `nodes` and are of one of `kinds`. An empty set matches everything. */
 export interface Filter {
   nodes: ReadonlySet<NodeId>
   kinds: ReadonlySet<string>
 }
 
-/** A whole round laid out on one axis, and what a window of it shows. */
+/** The space-time diagram of a round on one axis, queryable by visible range. */
 export interface Chart {
   axis: Axis
   nodes: readonly NodeId[]
   downs: readonly PlacedDown[]
-  /** Empty on the logical axis: no node lives through a cut, so none has a place for it. */
+  /** Empty on the logical axis: a partition is not an event at any node, so it has no logical time. */
   tears: readonly LaneTear[]
-  /** Every line that touches the window, by where it begins; null if there are more than `most`. */
+  /** Returns the lines that overlap the view, ordered by start, or null if there are more than `limit`. */
   lines(view: View, filter: Filter, most: number): PlacedLine[] | null
-  /** What happened at nodes within the window, by seat; null if there is more than `most`. */
+  /** Returns the node events in the view, grouped by seat, or null if there are more than `limit`. */
   events(view: View, most: number): Placed[] | null
-  /** Requests that reached a node and answers that left it, within the window, by seat. */
+  /** Returns the client requests received and replies sent in the view, grouped by seat. */
   flags(view: View): Placed[]
-  /** How much happened at each node in each of `bins` equal parts of the window, by seat. */
+  /** Returns a histogram of events for each seat, over `bins` equal parts of the view. */
   density(view: View, bins: number): number[][]
-  /** The fact of a node that is nearest to a place; null for a node without any. */
+  /** Returns the node's event nearest to a position, or null if it has none. */
   nearest(seat: number, at: number): Placed | null
 }
 
@@ -72,10 +72,7 @@ export function shows(filter: Filter, line: Line): boolean {
 
 const isFlag = (fact: Fact): boolean => fact.kind === 'requested' || fact.kind === 'replied'
 
-/**
- * Lays a round out. Once for each axis: a hundred thousand facts take some tens of ms. `lines`: those of the round,
- * made once for both axes.
- */
+/** Lays out a round on one axis, which takes tens of ms for 100,000 facts. Pass `lines` to share them between axes. */
 export function chartOf(round: Round, kind: AxisKind, lines: readonly Line[] = linesOf(round)): Chart {
   const {
     facts,
@@ -91,7 +88,7 @@ export function chartOf(round: Round, kind: AxisKind, lines: readonly Line[] = l
       const { packet } = line
       const of = { line, fromSeat: seatOf(packet.from), toSeat: seatOf(packet.to) }
       if (kind === 'true') return [{ ...of, from: packet.departMs, to: Math.min(packet.arriveMs, round.endMs) }]
-      // Waiting takes no logical time: one line from its sending to its end, one step long where it has none.
+      // Waiting takes no logical time, so draw one line from send to end, or one step long if it never ends.
       return line.first
         ? [{ ...of, from: axis.of(line.sent), to: line.ended === null ? axis.of(line.sent) + 1 : axis.of(line.ended) }]
         : []

@@ -1,18 +1,15 @@
-/**
- * Stretches of an axis, to be asked which of them touch a window: a tree over their starts that keeps the last end
- * below each branch.
- */
+/** A static interval tree: a binary tree ordered by start that stores the maximum end of each subtree. */
 export interface Intervals {
   /**
-   * Calls `visit` with the index of each stretch that touches [from, to], both ends included, by ascending start, until
-   * it says stop.
+   * Calls `visit` with the index of each interval that overlaps [from, to], by ascending start, until it returns
+   * `stop`.
    */
   touching(from: number, to: number, visit: (index: number) => 'on' | 'stop'): void
 }
 
 /**
- * `starts` must ascend; a stretch that ends before it starts is never found. What a window shows costs its own number,
- * times the depth of the tree.
+ * Builds the tree. `starts` must be ascending. An interval that ends before it starts is never found. A query with k
+ * results takes O(k log n).
  */
 export function intervals(starts: readonly number[], ends: readonly number[]): Intervals {
   let width = 1
@@ -24,7 +21,7 @@ export function intervals(starts: readonly number[], ends: readonly number[]): I
   return {
     touching(from, to, visit) {
       const until = countUpTo(starts, to)
-      /** Returns whether to go on. */
+      /** Returns whether to continue. */
       const walk = (branch: number, first: number, size: number): boolean => {
         if (first >= until || (last[branch] as number) < from) return true
         if (size === 1) return (ends[first] as number) < (starts[first] as number) || visit(first) === 'on'
@@ -36,7 +33,7 @@ export function intervals(starts: readonly number[], ends: readonly number[]): I
   }
 }
 
-/** How many of an ascending list are at most `most`. Binary search. */
+/** Counts the elements that are at most `max`, by binary search. */
 export function countUpTo(ascending: ArrayLike<number>, most: number): number {
   let low = 0
   let high = ascending.length
@@ -48,7 +45,7 @@ export function countUpTo(ascending: ArrayLike<number>, most: number): number {
   return low
 }
 
-/** How many of an ascending list are below `least`. Binary search. */
+/** Counts the elements that are less than `min`, by binary search. */
 export function countBelow(ascending: ArrayLike<number>, least: number): number {
   let low = 0
   let high = ascending.length

@@ -4,29 +4,28 @@ import type { StagePacket } from '../../stage/scene.ts'
 import type { Round } from '../replay/replay.ts'
 
 /**
- * What became of a copy. `late`: it arrived, but was overtaken by a message that was sent later on the same link, was
- * kept back on its way, or took longer than the mission's network takes while nothing is wrong with it. `open`: the
- * round ended before it did, or it goes on as another leg.
+ * The outcome of a message copy. `late`: it arrived, but was overtaken on its link, held back, or slower than a healthy
+ * network allows. `open`: the round ended first, or it continues as another leg.
  */
 type Fate = 'delivered' | 'late' | 'lost' | 'open'
 
-/** One copy of a message on the diagram, or one leg of a copy that was kept back. */
+/** One copy of a message in the diagram, or one leg of a copy that was held back. */
 export interface Line {
   packet: StagePacket
   message: MessageId
-  /** What the mission calls it. */
+  /** The mission's message type. */
   kind: string
   sent: FactNo
-  /** The fact that ended the copy: its delivery or its loss; null while it is under way at the end of the round. */
+  /** The fact of its delivery or loss; null if it was still in flight when the round ended. */
   ended: FactNo | null
   fate: Fate
-  /** A second copy of a message that came once already. */
+  /** Any copy after the first. */
   again: boolean
-  /** The first leg: where an axis has no room for waiting, it stands for the whole way. */
+  /** On the logical axis, the first leg represents the whole transmission. */
   first: boolean
 }
 
-/** Longest time in ms that a healthy network of this shape takes; a tail has no longest, so nearly the longest. */
+/** Returns the highest latency of a healthy network. For the unbounded `tail` shape, returns a high percentile. */
 export function usualMsMax(latency: LatencyShape): SimMs {
   switch (latency.shape) {
     case 'constant':
@@ -47,7 +46,7 @@ interface Way {
   overtaken: Set<number>
 }
 
-/** All messages of a round, every copy and leg once, by when they left. */
+/** Returns a line for each copy and leg of every message in a round, by departure time. */
 export function linesOf(round: Pick<Round, 'replayed' | 'above' | 'endMs'>): Line[] {
   const { facts, recording } = round.replayed
   const boundMs = usualMsMax(recording.header.settings.latency)
@@ -63,7 +62,7 @@ export function linesOf(round: Pick<Round, 'replayed' | 'above' | 'endMs'>): Lin
       if (found === undefined) return []
       const { message, way } = found
       const end = way.ends.get(copy)
-      // Where it had arrived already when its node crashed, the loss is the node's: the packet did land.
+      // A message that arrived and was then lost in a crash counts as delivered.
       const landed = packet.fate !== 'lost' && packet.arriveMs <= round.endMs
       const late =
         copy === 0 && (way.overtaken.has(copy) || way.kept.has(copy) || packet.arriveMs - packet.departMs > boundMs)
@@ -85,10 +84,10 @@ export function linesOf(round: Pick<Round, 'replayed' | 'above' | 'endMs'>): Lin
     .sort((a, b) => a.packet.departMs - b.packet.departMs || a.sent - b.sent)
 }
 
-/** What became of every message, by its identity. */
+/** Collects the outcome of every message, by message id. */
 function waysOf(facts: readonly Fact[]): Map<MessageId, Way> {
   const ways = new Map<MessageId, Way>()
-  /** The latest sending of which a link has delivered anything so far. */
+  /** For each link, the latest `sent` fact whose message has been delivered. */
   const reached = new Map<string, FactNo>()
   for (const fact of facts) {
     if (fact.kind === 'sent') {

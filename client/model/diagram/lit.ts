@@ -3,18 +3,18 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
- * The causal past and future of one fact: of every node's life the past is a beginning and the future an end (Lamport,
- * 1978; Mattern's light cones, 1989), so two numbers a node say it all.
+ * The causal past and future of a fact. At each node the past is a prefix of its events and the future a suffix
+ * (Lamport, 1978; Mattern's light cones, 1989), so two numbers per node describe both.
  */
 export interface Lit {
   fact: FactNo
-  /** By seat: the last fact in the past; -1 for none. */
+  /** By seat: the last fact in the past, or -1. */
   pastUntil: readonly FactNo[]
-  /** By seat: the first fact in the future; Infinity for none. */
+  /** By seat: the first fact in the future, or Infinity. */
   futureFrom: readonly FactNo[]
 }
 
-/** The light cones of a fact; the fact itself belongs to both. Cheap: some binary searches a node. */
+/** Computes both cones with a few binary searches per node. The fact itself belongs to both. */
 export function litBy(fact: FactNo, facts: readonly Fact[], nodes: readonly NodeId[], knowledge: Knowledge): Lit {
   const pastUntil = nodes.map(() => -1)
   const take = (cause: FactNo): void => {
@@ -31,15 +31,12 @@ export function litBy(fact: FactNo, facts: readonly Fact[], nodes: readonly Node
   return { fact, pastUntil, futureFrom: nodes.map(node => knowledge.firstKnew(node, fact) ?? Infinity) }
 }
 
-/** Whether a fact at a seat lies in either cone. */
+/** Returns whether a fact at a seat lies in either cone. */
 export function isLit(lit: Lit, seat: number, fact: FactNo): boolean {
   return fact <= (lit.pastUntil[seat] ?? -1) || fact >= (lit.futureFrom[seat] ?? Infinity)
 }
 
-/**
- * Whether a message carried the past to the fact, or its news on: both ends in one cone. One that never arrived is
- * judged by where it left.
- */
+/** Returns whether both ends of a message lie in the same cone. For an undelivered message, only the send counts. */
 export function isLineLit(lit: Lit, from: number, to: number, sent: FactNo, delivered: FactNo | null): boolean {
   if (lit.fact === sent || lit.fact === delivered) return true
   if (sent >= (lit.futureFrom[from] ?? Infinity)) return true

@@ -3,14 +3,14 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 
-/** Facts whose words are made between two pauses. */
+/** Facts indexed between two yields. */
 const FACTS_PER_STEP = 500
-/** Parts a lower-case text from the next, and stands in no query. */
+/** Separates a fact's terms. It cannot occur in a query term. */
 const gap = '\n'
 
 /**
- * What can be searched for, a fact a text: its words, its kind, its node, and of whatever it is about the identity, the
- * kind and the command. In steps, since a long round takes a while.
+ * Builds one lower-case search text per fact, from its description, its kind, and the id, kind and command of its
+ * subject. Yields periodically, because a long round takes a while.
  */
 export function* searchTexts(facts: readonly Fact[], scenario: Scenario): Generator<void, readonly string[], void> {
   const texts: string[] = []
@@ -49,7 +49,7 @@ function partsOf(fact: Fact, scenario: Scenario): string[] {
   }
 }
 
-/** Facts that hold all words of a query, in order, whatever their case; none for an empty one. */
+/** Returns the facts that contain every term of the query, ignoring case. An empty query matches nothing. */
 export function matching(texts: readonly string[], query: string): FactNo[] {
   const words = query
     .toLowerCase()
@@ -61,7 +61,7 @@ export function matching(texts: readonly string[], query: string): FactNo[] {
   return found
 }
 
-/** The match after a fact, or before it; round the ends. Null without matches. */
+/** Returns the next or previous match, wrapping around, or null if there are none. */
 export function matchBeside(matches: readonly FactNo[], from: FactNo, by: 1 | -1): FactNo | null {
   const next = by === 1 ? matches.find(n => n > from) : matches.findLast(n => n < from)
   return next ?? (by === 1 ? matches[0] : matches.at(-1)) ?? null

@@ -2,10 +2,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { CutSpan } from '../cluster/observed-faults.ts'
 
-/**
- * A stretch in which a node was crashed or stood still, by the facts at its ends; `to` null: until the end of the
- * round.
- */
+/** A period in which a node was crashed or paused, bounded by facts. `to` is null if it lasts until the round ends. */
 export interface Down {
   node: NodeId
   kind: 'crashed' | 'paused'
@@ -13,7 +10,6 @@ export interface Down {
   to: FactNo | null
 }
 
-/** When each node was crashed or paused, over a whole round. */
 export function downOf(facts: readonly Fact[]): Down[] {
   const down: Down[] = []
   const open = new Map<NodeId, Down>()
@@ -33,7 +29,7 @@ export function downOf(facts: readonly Fact[]): Down[] {
   return down
 }
 
-/** A cut between two neighbouring lanes: below lane number `lane`, from 0. */
+/** A partition drawn below the lane with index `lane`. */
 export interface LaneTear {
   key: string
   lane: number
@@ -43,8 +39,8 @@ export interface LaneTear {
 }
 
 /**
- * Where cuts lie between lanes: at every border between two neighbours that it parts, or if it parts none, below the
- * upper of its ends.
+ * Places each partition on every border between two adjacent lanes that it separates. If there is none, places it below
+ * its topmost node.
  */
 export function tearsOf(spans: readonly CutSpan[], nodes: readonly NodeId[], endMs: SimMs): LaneTear[] {
   return spans.flatMap(span => {

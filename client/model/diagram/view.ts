@@ -1,27 +1,27 @@
 import type { BreachWalk } from '../replay/replay.ts'
 import type { Axis } from './axis.ts'
 
-/** The stretch of an axis that is shown, in its units. */
+/** The visible range of an axis, in the axis's units. */
 export interface View {
   from: number
   to: number
 }
 
-/** Room on either side of the witness, in ms: the way of a slow message. */
+/** Padding on each side of a witness: about the latency of a slow message. */
 const PAD_MS = 6_000
-/** A longer stretch shows its end: a diagram of minutes is a hairbrush. */
+/** A longer witness is shown only by its end, because minutes of messages are unreadable. */
 export const STRETCH_MS_MAX = 60_000
 const PAGE_MS = 24_000
-/** A page of logical time, and the room round a witness in it, in steps of a clock. */
+/** Page width in Lamport clock steps. The next two constants are also for the logical axis. */
 const PAGE_STEPS = 60
 const PAD_STEPS = 8
 const STRETCH_STEPS_MAX = 160
-/** Nothing is to be seen closer than this: a fifth of a second, or so many steps. */
+/** Narrowest range, in ms or Lamport clock steps. */
 const LEAST: { readonly [K in Axis['kind']]: number } = { true: 200, logical: 4 }
-/** A little beyond the ends of the round, as a share of what is shown. */
+/** How far the range may extend past the ends of the round, as a share of its width. */
 const BEYOND = 0.05
 
-/** The same stretch, no narrower than can be read and no wider than the round, and not beyond its ends. */
+/** Clamps a range's width and position to the round. */
 export function within(axis: Axis, view: View): View {
   const width = Math.max(
     Math.min(LEAST[axis.kind], axis.end),
@@ -33,10 +33,7 @@ export function within(axis: Axis, view: View): View {
   return { from, to: from + width }
 }
 
-/**
- * What the page shows by itself: how the claim broke, from before its first fact until after the breach, or else what
- * happens round the cursor.
- */
+/** Returns the range that shows a violation with its witness or, without one, the page that contains the cursor. */
 export function fitted(axis: Axis, walk: BreachWalk | null, cursor: number): View {
   const logical = axis.kind === 'logical'
   const page = logical ? PAGE_STEPS : PAGE_MS
@@ -46,7 +43,7 @@ export function fitted(axis: Axis, walk: BreachWalk | null, cursor: number): Vie
   }
   const pad = logical ? PAD_STEPS : PAD_MS
   const most = logical ? STRETCH_STEPS_MAX : STRETCH_MS_MAX
-  // A breach itself is no event of a node, and has no logical time.
+  // A violation is not an event at a node, so it has no logical time.
   const at = [...walk.steps.map(({ fact }) => fact.n), ...(logical && walk.steps.length > 0 ? [] : [walk.n])].map(n =>
     axis.of(n),
   )
@@ -54,25 +51,23 @@ export function fitted(axis: Axis, walk: BreachWalk | null, cursor: number): Vie
   return within(axis, { from: Math.max(last + pad - most, Math.min(...at) - pad), to: last + pad })
 }
 
-/** The whole round. */
 export function whole(axis: Axis): View {
   return within(axis, { from: 0, to: axis.end })
 }
 
-/** Zooms round a point that stays where it is; `by` above 1 shows more. */
+/** Zooms around `anchor`. A `factor` above 1 zooms out. */
 export function zoomed(axis: Axis, view: View, by: number, round: number): View {
   return within(axis, { from: round - (round - view.from) * by, to: round + (view.to - round) * by })
 }
 
-/** Moves by a share of what is shown; positive shows what comes later. */
+/** Pans by a share of the range's width. Positive values move later. */
 export function panned(axis: Axis, view: View, share: number): View {
   const by = (view.to - view.from) * share
   return within(axis, { from: view.from + by, to: view.to + by })
 }
 
 /**
- * Turns pages until a place is shown: nothing moves until it leaves, and then by whole pages, less a tenth for what
- * came just before.
+ * Returns the range unchanged if it contains `position`. Otherwise moves it by whole pages, which overlap by a tenth.
  */
 export function following(axis: Axis, view: View, place: number): View {
   if (place >= view.from && place <= view.to) return view
@@ -90,7 +85,7 @@ const TICK_STEPS: readonly number[] = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000,
 ]
 
-/** Where the marks of the axis stand: round places, at most `most` of them. */
+/** Returns tick positions at a round interval that divides the range into at most `max` parts. */
 export function ticksOf(axis: Axis, view: View, most: number): number[] {
   const choice = axis.kind === 'true' ? TICKS_MS : TICK_STEPS
   const every = choice.find(one => (view.to - view.from) / one <= most) ?? (choice.at(-1) as number)

@@ -2,16 +2,13 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import type { Chart, Placed } from './chart.ts'
 
-/** A stretch of the way that news took: along one node's life, or from one node to another. */
+/** One segment of a causal path: along a node's lane, or from one node to another. */
 export interface Hop {
   from: Placed
   to: Placed
 }
 
-/**
- * The way of news, from fact to fact, as it lies on a chart. What a customer carried goes straight from the node it
- * left to the one it came to.
- */
+/** Places a causal path on a chart. Information carried by a client is drawn directly from one node to the next. */
 export function hopsOf(
   { axis, nodes }: Pick<Chart, 'axis' | 'nodes'>,
   facts: readonly Fact[],

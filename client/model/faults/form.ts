@@ -7,34 +7,34 @@ import { texts } from '../../texts/cockpit.ts'
 import { language } from '../../texts/language.ts'
 import { lengthText, secondsText } from '#shared/i18n/format.ts'
 
-/** Values of a fault's form. Nodes may be words, such as `leader`, which are resolved when it starts. */
+/** A value in a fault's form. A node may be a selector such as `leader`, which is resolved when the fault starts. */
 export type FormValue = number | string | readonly string[]
 export type FormValues = { readonly [name: string]: FormValue }
 
-/** Durations that the form offers, in ms; each fault takes those that it allows. */
+/** Durations that the form offers, where the fault allows them. */
 const durationsMs: readonly number[] = [
   500, 1_000, 2_000, 5_000, 10_000, 15_000, 20_000, 30_000, 45_000, 60_000, 120_000, 300_000,
 ]
-/** Of a fault that lasts long nobody wants less than this, in ms. */
+/** Shortest duration offered for a fault that can last longer than this. */
 const leastOfLongMs = 5_000
 
 const isNodes = (field: FaultField): field is Extract<FaultField, { type: 'nodes' | 'node' }> =>
   field.type === 'nodes' || field.type === 'node'
 
-/** How long the fault may last: numbers in ms, null for until healed. */
+/** Returns the durations to offer for a fault, in ms. Null means until healed. */
 export function durationsOf(fault: Fault): (number | null)[] {
   const leastMs = fault.durationMsMax > leastOfLongMs ? leastOfLongMs : 0
   const allowed: (number | null)[] = durationsMs.filter(ms => ms >= leastMs && ms <= fault.durationMsMax)
   return fault.untilHealed ? [...allowed, null] : allowed
 }
 
-/** The duration nearest to what was wanted that the fault allows. */
+/** Returns the allowed duration nearest to `wantedMs`. */
 export function durationFor(fault: Fault, wantedMs: number | null): number | null {
   if (wantedMs === null) return fault.untilHealed ? null : fault.durationMsMax
   return Math.min(wantedMs, fault.durationMsMax)
 }
 
-/** A form as it first stands: the nodes of the fault's first preset, and its usual numbers. */
+/** Returns the form's initial values: the nodes of the fault's first preset and its default numbers. */
 export function usualValues(fault: Fault): FormValues {
   const preset = fault.presets[0]?.params ?? {}
   return Object.fromEntries(
@@ -55,24 +55,23 @@ export function usualValues(fault: Fault): FormValues {
   )
 }
 
-/** By hand a role is aimed at by its node, which the picture shows. */
+/** Excludes role selectors: the instructor picks a role's node directly on the stage. */
 const targetWords = targetWordsWith([])
 const whereSomebodyLeads: readonly TargetWord[] = ['any', 'leaders-minority', 'leaders-majority']
 /**
- * Words for nodes that the form offers, in the order of the list. `unled`: nobody leads in this mission, and the
- * leader's word means any node.
+ * Returns the node selectors that the form offers, in display order. In a leaderless mission, `leader` means any node.
  */
 export const targetWordsFor = (unled: boolean): readonly TargetWord[] =>
   unled ? targetWords.filter(word => !whereSomebodyLeads.includes(word)) : targetWords
 
-/** Who is there in a cluster, for words. The same `drawn` chooses the same nodes; another one draws afresh. */
+/** Creates the context for resolving selectors in a cluster. The same seed picks the same nodes. */
 export const castOf = (ids: readonly NodeId[], leader: NodeId, drawn: Seed, cluster = 0): Cast => ({
   ids,
   leader,
   pick: (what, least, most) => drawBetween(drawn, `target ${what}`, cluster, 0, least, most),
 })
 
-/** The parameters for one cluster, words resolved. What names nodes that it does not have is left out. */
+/** Resolves form values to fault parameters for one cluster, dropping nodes that it does not have. */
 export function paramsFor(
   fault: Fault,
   values: { readonly [name: string]: Json | FormValue },
@@ -88,7 +87,7 @@ export function paramsFor(
   return resolve(fault, Object.fromEntries(given), cast)
 }
 
-/** Whether it matters who leads: some word in the values means other nodes then. */
+/** Returns whether the values resolve to different nodes depending on which node is the leader. */
 export function asksWhoLeads(
   fault: Fault,
   values: { readonly [name: string]: Json | FormValue },
@@ -97,7 +96,7 @@ export function asksWhoLeads(
   return new Set(ids.map(leader => JSON.stringify(paramsFor(fault, values, castOf(ids, leader, 0))))).size > 1
 }
 
-/** The ready-made choices of a fault, as a mission calls them: where nobody leads, none speaks of the leader. */
+/** Returns the fault's presets. In a leaderless mission, those that mention the leader are retitled or omitted. */
 export const presetsFor = ({ presets }: Fault, unled: boolean): Preset[] =>
   presets.flatMap(preset =>
     !unled || preset.unled === undefined ? [preset] : preset.unled === null ? [] : [{ ...preset, title: preset.unled }],
@@ -109,10 +108,7 @@ export interface NodeChoice {
   params: { [name: string]: Json }
 }
 
-/**
- * What can be done to one node by every fault that names nodes: one entry, or two where the direction makes another
- * thing of it.
- */
+/** Returns the menu entries for one node: one per fault that targets nodes, or two if the direction matters. */
 export function choicesFor(
   registry: { readonly [type: string]: Fault },
   node: NodeId,
@@ -134,7 +130,7 @@ export function choicesFor(
         ),
       ),
     })
-    // Its own words are what a node's menu is about; what it hears is another thing only for a cut.
+    // The menu targets the node's outgoing messages. Only a one-way partition also has an entry for incoming ones.
     const asked = places.filter(([, field], at) => at === 0 || (type === 'one-way' && field.type === 'nodes'))
     return asked.map(([name, field]) => ({
       type,
@@ -147,8 +143,8 @@ export function choicesFor(
 }
 
 /**
- * Parameters in a few words, for a chip: whom, and the first dial: `A to B C, 20%`. `nodes`: the whole cluster, to be
- * called `all`.
+ * Summarises the targets and the first numeric parameter for a chip, e.g. `A to B C, 20%`. A target that covers all of
+ * `nodes` is shown as `all`.
  */
 export function wordsOf(fault: Fault, params: FaultParams, nodes: readonly NodeId[] = []): string {
   const fields = Object.entries(fault.fields)
@@ -172,17 +168,17 @@ export function wordsOf(fault: Fault, params: FaultParams, nodes: readonly NodeI
   return [whom, dial ?? ''].filter(word => word !== '').join(', ')
 }
 
-/** A number as the page's language writes it, with a true minus: `2,500`. */
+/** Formats a number for the page's locale, with a typographic minus, e.g. `2,500`. */
 export const inFigures = (value: number): string => value.toLocaleString(language).replace('-', '−')
 
-/** A dial's value with its unit: `20%`, `2,500 ms`; one without a unit says what it counts. */
+/** Formats a field's value with its unit, e.g. `20%` or `2,500 ms`. Uses the field's label if it has no unit. */
 export function numberText(field: Extract<FaultField, { type: 'integer' }>, value: number): string {
   const number = inFigures(value)
   const what = field.unit === '' ? field.label.toLowerCase() : field.unit
   return what === '%' ? `${number}%` : `${number} ${value === 1 ? what.replace(/^(\p{L}{3,})s\b/u, '$1') : what}`
 }
 
-/** How long a fault lasts, as a choice: `0.5 s`, `1:30`, `until healed`. */
+/** Formats a fault's duration, e.g. `0.5 s`, `1:30` or `until healed`. */
 export function lastsText(ms: number | null): string {
   if (ms === null) return texts.faults.untilHealed
   return ms < 1_000 ? secondsText(ms, 'exact') : lengthText(ms)

@@ -3,23 +3,23 @@ import type { Fault } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { castOf, paramsFor, usualValues } from './form.ts'
 
-/** What faults break, in the order of the palette. */
+/** A category of faults in the palette. */
 export type FaultGroup = keyof typeof texts.groups
 
-/** A short name for a fault, or null: then its title does. */
+/** Returns a fault's short name, or null if it has only its title. */
 export function faultName(type: string): string | null {
   const names: { readonly [type: string]: string } = texts.faultNames
   return names[type] ?? null
 }
 
-/** A word for nodes as the form lists it; a node is its letter. `unled`: nobody leads in this mission. */
+/** Returns the form's label for a node selector. A node id is returned unchanged. */
 export const targetName = (word: string, unled = false): string =>
   isTargetWord(word) ? texts.targets[unled && word === 'leader' ? 'any' : word] : word
 
-/** Nodes of a cluster that a fault is tried on, to see what sort it is. */
+/** A sample cluster to which a fault is applied in order to classify it. */
 const trialNodes = ['A', 'B', 'C', 'D', 'E']
 
-/** What sort of fault it is: by what it does, so that a new one finds its place by itself. */
+/** Classifies a fault by its effects, so that new faults need not declare a group. */
 export function groupOf(fault: Fault): FaultGroup {
   if (fault.clock !== undefined) return 'clocks'
   if (fault.node !== undefined) return 'nodes'
@@ -30,7 +30,7 @@ export function groupOf(fault: Fault): FaultGroup {
   return cuts ? 'network' : 'messages'
 }
 
-/** Entries by group, in the order of the registry; groups without any are left out. */
+/** Groups entries in palette order, preserving their order within each group. Omits empty groups. */
 export function grouped<T>(
   entries: readonly T[],
   faultOf: (entry: T) => Fault | undefined,

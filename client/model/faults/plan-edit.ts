@@ -1,3 +1,6 @@
+// Edits the steps that are still pending in a cluster's fault plans. The result is a single plan that replaces the
+// running ones and contains no past steps.
+
 import { idOf } from '#shared/chaos/plan-runner.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
@@ -8,29 +11,25 @@ import type { FaultSeen } from '../cluster/fault-effects.ts'
 import { toCome } from './plan-script.ts'
 import type { StepToCome } from './plan-script.ts'
 
-/**
- * What is still planned for a cluster, as one plan that can be changed and put in place of those under way. Past steps
- * are no part of it.
- */
-
-/** A step to come; `atMs` counts from the start of the round. `key`: the same while nothing is changed. */
+/** A pending step. `atMs` is relative to the start of the round, and `key` is stable until the plans change. */
 export interface Coming {
   key: string
   step: PlanStep
-  /** Its name in its plan, which it keeps in the plans that take the place of that. */
+  /** The step's id within its plan. Replacement plans preserve it. */
   id: string
   atMs: SimMs
-  /** Name of the plan it is from; steps name others of their own plan. */
+  /** The name of its plan. Conditions refer to steps of the same plan. */
   plan: string
 }
 
-/** A step is moved so far, in ms, by an arrow, and with Shift. */
+/** How far an arrow key moves a step. */
 const MOVE_MS = 1_000
+/** How far an arrow key moves a step while Shift is held. */
 export const MOVE_FAR_MS = 10_000
 
 const keyOf = ({ plan, id, atMs }: StepToCome): string => `${plan.name} ${plan.fromMs} ${id} ${atMs}`
 
-/** What is to come, by time. */
+/** Returns the pending steps in time order. */
 export const comingOf = (
   begun: readonly PlanBegun[],
   faults: readonly FaultSeen[],
@@ -47,7 +46,7 @@ export const comingOf = (
 
 const nameIn = (plan: string, id: string): string => (plan === '' ? id : `${plan}.${id}`)
 
-/** Without those that have begun since: in their own plan, or in one that took its place. */
+/** Drops steps that have started since `sinceMs`, in their own plan or in a replacement. */
 export const notBegun = (coming: readonly Coming[], faults: readonly FaultSeen[], sinceMs: SimMs): Coming[] =>
   coming.filter(
     ({ step, id }) =>
@@ -55,7 +54,7 @@ export const notBegun = (coming: readonly Coming[], faults: readonly FaultSeen[]
       !faults.some(fault => fault.startedMs >= sinceMs && (fault.id === id || `${fault.id}`.endsWith(`.${id}`))),
   )
 
-/** Those that neither have begun since nor should have; one that waits for a condition stays past its time. */
+/** Drops steps that have started or whose time has passed. A step with a condition remains past its time. */
 export const stillToCome = (
   coming: readonly Coming[],
   faults: readonly FaultSeen[],
@@ -63,7 +62,7 @@ export const stillToCome = (
   sinceMs: SimMs,
 ): Coming[] => notBegun(coming, faults, sinceMs).filter(({ step, atMs }) => atMs > nowMs || step.when !== undefined)
 
-/** The same with one step so much earlier or later, but neither before now nor after the round's last second. */
+/** Moves one step by `byMs`, to no earlier than now and no later than the round's last second. */
 export const moved = (coming: readonly Coming[], key: string, byMs: number, nowMs: SimMs, endMs: SimMs): Coming[] =>
   coming
     .map(one =>
@@ -79,15 +78,15 @@ export const withAdded = (coming: readonly Coming[], step: PlannedFault, atMs: S
     { key: `added ${coming.length} ${atMs}`, step, id: 'added', atMs: Math.ceil(atMs), plan: 'added' },
   ].toSorted((a, b) => a.atMs - b.atMs)
 
-/** The name, or one made from it, that is not taken. */
+/** Returns `id`, with a numeric suffix if it is taken. */
 function unlike(taken: readonly string[], id: string): string {
   for (let more = 2, own = id; ; own = `${id}-${more++}`) if (!taken.includes(own)) return own
 }
 
 /**
- * What is to come as a plan that begins at `fromMs`. A step keeps its name, unless another plan's step has the same. A
- * step that waits for the end of another keeps waiting for it where that is to come as well; where it has begun
- * already, which a plan that begins now cannot know of, the wait becomes a time: its end as it is known.
+ * Builds a plan that starts at `fromMs`. Steps retain their ids unless these collide. An `after` condition is preserved
+ * if its target is also pending. If the target has already started, the new plan cannot refer to it, so the condition
+ * becomes a fixed time based on the target's known end.
  */
 export function restOf(
   title: string,

@@ -1,3 +1,5 @@
+// Lists the upcoming steps of a cluster's fault plans, and exports its past and upcoming faults as a plan.
+
 import { idOf } from '#shared/chaos/plan-runner.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
@@ -6,9 +8,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import type { PlanBegun } from '#shared/wire/messages.ts'
 import type { FaultSeen } from '../cluster/fault-effects.ts'
 
-/** Plans as the cockpit shows and saves them: what was done so far, and what is still to come. */
-
-/** A step that is still to come, with its name in its plan; `atMs` counts from the start of the round. */
+/** A step that has not run yet, with its id within its plan. `atMs` is relative to the start of the round. */
 export interface StepToCome {
   step: PlanStep
   id: string
@@ -17,21 +17,17 @@ export interface StepToCome {
 }
 
 /**
- * Steps to come that are shown, and can be changed and saved together: as many as surely fit into one plan. In a long
- * round the mission's plan begins again and again.
+ * Most upcoming steps that are shown, edited and saved together, chosen to always fit in one plan. In a long round the
+ * mission's plan repeats, so there can be many more.
  */
 const comingMost = 24
-/** Longest title of a plan that is saved, in characters. */
 const titleLengthMax = 80
 
-/** Whether a fault of the round is that step of that plan. */
+/** Returns whether the fault was started by step `id` of the plan. */
 const isStep = (fault: FaultSeen, id: string, { name, fromMs }: PlanBegun): boolean =>
   fault.startedMs >= fromMs && fault.id === (name === '' ? id : `${name}.${id}`)
 
-/**
- * The next steps of the plans that have not begun yet, by time. One that waits for a condition stays until it has
- * begun.
- */
+/** Returns the next steps that have not started, in time order. A step with a condition remains until it starts. */
 export function toCome(
   begun: readonly PlanBegun[],
   faults: readonly FaultSeen[],
@@ -44,7 +40,7 @@ export function toCome(
         const id = idOf(step, place)
         const atMs = plan.fromMs + step.atMs
         const waits = step.when !== undefined
-        // A halt leaves no fault behind by which it is known: it has come when nothing acts that began before it.
+        // A halt creates no fault. It has run once no fault that started before it is still active.
         const done =
           step.do === 'fault'
             ? faults.some(fault => isStep(fault, id, plan))
@@ -56,16 +52,15 @@ export function toCome(
     .slice(0, comingMost)
 }
 
-/** How long a fault lasted, or is to last: what was undone by hand is as short as it was. */
+/** Returns a fault's actual duration if it has ended, otherwise its planned one (null for until healed). */
 function lastedMs({ startedMs, endedMs, endsAtMs }: FaultSeen): number | null {
   if (endedMs !== null) return Math.max(1, endedMs - startedMs)
   return endsAtMs === null ? null : endsAtMs - startedMs
 }
 
 /**
- * What was done in a cluster so far, and what its plans still have in store, as a plan that does it again: faults with
- * exactly the nodes they had, then the steps to come as they were written. Steps are named anew, and conditions follow
- * the names.
+ * Builds a plan that reproduces a cluster's faults: the past ones with their resolved nodes, then the upcoming steps as
+ * written. Steps get new ids, and conditions are updated to match.
  */
 export function scriptOf(
   title: string,
@@ -95,19 +90,19 @@ export function scriptOf(
     const named = step.do === 'halt' ? { ...step, atMs } : { ...step, id: `s${ran.length + at + 1}`, atMs }
     if (step.when?.kind !== 'after') return [named]
     const fault = nameOf(step.when.fault, plan)
-    // It waits for a step that will never come: so would its copy.
+    // Omit a step that waits for one that will never run.
     return fault === null ? [] : [{ ...named, when: { ...step.when, fault } }]
   })
   const seed = begun.find(plan => plan.seed !== null)?.seed ?? null
   return { format: PLAN_FORMAT, title: title.slice(0, titleLengthMax), scenario, seed, steps: [...done, ...planned] }
 }
 
-/** How long a plan takes, in ms: to the end of its last fault, as far as that is known. */
+/** Returns the time until the last known end of a plan's faults. */
 export function lengthMs(plan: Pick<ChaosPlan, 'steps'>): number {
   return Math.max(0, ...plan.steps.map(step => step.atMs + (step.do === 'fault' ? (step.durationMs ?? 0) : 0)))
 }
 
-/** A name for the file of a plan: `thursday-group-round-1.${kind}.json`. */
+/** Returns a download name, e.g. `thursday-group-round-1.plan.json`. */
 export function fileName(title: string, kind: 'plan' | 'session' = 'plan'): string {
   const words = title
     .toLowerCase()

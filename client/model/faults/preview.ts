@@ -8,12 +8,12 @@ import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import type { StageAim } from '../../stage/scene.ts'
 import { texts } from '../../texts/cockpit.ts'
 
-/** What a fault would do, said before it is started; or why it cannot be. */
+/** What a fault would do if started, or why it cannot be started. */
 export type Preview =
   | { refusal: string }
   | { refusal: null; aim: StageAim; touches: string; sentence: string; composes: string }
 
-/** Looks at a fault with resolved parameters in a cluster of these nodes. `mission` says what is allowed. */
+/** Previews a fault with resolved parameters on a cluster, subject to what the mission allows. */
 export function previewOf(fault: Fault, params: FaultParams, nodes: readonly NodeId[], mission: Allowing): Preview {
   const refusal = refusalOf(fault, params, nodes, mission)
   if (refusal !== null) return { refusal }
@@ -29,8 +29,8 @@ export function previewOf(fault: Fault, params: FaultParams, nodes: readonly Nod
 }
 
 /**
- * Why a fault cannot be started so; null when it can. What the mission does not allow comes first: nothing in the form
- * would change it.
+ * Returns why the fault cannot be started with these parameters, or null if it can. The mission's restrictions are
+ * reported first, because editing the form would not help.
  */
 export function refusalOf(
   fault: Fault,
@@ -48,7 +48,7 @@ export function refusalOf(
 
 const isEmpty = (value: Json | undefined): boolean => Array.isArray(value) && value.length === 0
 
-/** Whom a cut would part: both its sides, and every direction between them. */
+/** Returns the two sides of a partition and all links between them. */
 export const aimOfCut = (side: readonly NodeId[], nodes: readonly NodeId[]): StageAim => ({
   ...reach(partition, { side: [...side] }, nodes),
   sides: [side, nodes.filter(node => !side.includes(node))],
@@ -56,11 +56,11 @@ export const aimOfCut = (side: readonly NodeId[], nodes: readonly NodeId[]): Sta
 
 const nodesOf = ({ nodes, links }: StageAim): Set<NodeId> => new Set([...nodes, ...links.flat()])
 
-/** Nodes that a fault with resolved parameters touches, itself or at either end of a link. */
+/** Returns the nodes that a fault affects, directly or at either end of a link. */
 export const touchedBy = (fault: Fault, params: FaultParams, nodes: readonly NodeId[]): ReadonlySet<NodeId> =>
   nodesOf(reach(fault, params, nodes))
 
-/** `Touches 4 of 20 directions, 5 of 5 nodes.` A node at either end of a link that is touched counts. */
+/** Returns e.g. `Touches 4 of 20 directions, 5 of 5 nodes.` Both ends of an affected link count. */
 function touchesWords(aim: StageAim, count: number): string {
   const touched = nodesOf(aim)
   const { links } = aim
@@ -72,7 +72,7 @@ function touchesWords(aim: StageAim, count: number): string {
   )
 }
 
-/** Why a mission allows a fault in none of its forms; null when some preset can be started. */
+/** Returns why the mission allows none of the fault's presets, or null if it allows one. */
 export function neverAllowed(fault: Fault, mission: Allowing): string | null {
   const reasons = fault.presets.map(preset => notAllowed(fault, preset.params, mission))
   const first = reasons[0] ?? null

@@ -1,33 +1,33 @@
+// Matches the instructor's runbook against the fault plans, so that nobody injects by hand a fault that a plan injects.
+
 import type { Lesson } from '#shared/sim/model/shown/screen.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { FaultSeen } from '../cluster/fault-effects.ts'
 import { fitsRound } from '#shared/chaos/mission-plan.ts'
 
-/** The runbook beside what breaks by itself: nobody should do by hand what a plan does. */
-
 export type RunbookEntry = Lesson['runbook'][number]
 
-/** A plan may do what an entry asks for so much earlier than the entry says it, in simulated ms. */
+/** How much earlier than its runbook entry a fault may start and still match it, in simulated ms. */
 const earlierMsMost = 30_000
 
 /**
- * `comes`: a plan will do it. `waits`: a plan would, but its condition does not hold yet. `now`: a plan has, and it
- * still acts. `done`: it was, by a plan or by hand.
+ * The status of an entry's fault. `comes`: a plan will start it. `waits`: a plan is waiting for its condition. `now`: a
+ * plan started it and it is active. `done`: it has ended, or was started by hand.
  */
 export interface Already {
   how: 'comes' | 'waits' | 'now' | 'done'
   atMs: SimMs
-  /** What the plan waits for. */
+  /** The condition that the plan is waiting for. */
   when?: PlanCondition
 }
 
-/** The room names faults that were set off by hand so: `h12`, or `h12-DEVICE`. */
+/** The server gives manually started faults ids such as `h12` or `h12-DEVICE`. */
 const byHand = ({ id }: Pick<FaultSeen, 'id'>): boolean => /^h\d+(?:-|$)/.test(id)
 
 /**
- * Whether what an entry of the runbook asks for is done already, or comes by itself; null where it is the instructor's
- * to do. `coming`: planned steps, in the round's time.
+ * Returns the status of the entry's fault, or null if neither a plan nor the instructor has taken care of it. Times in
+ * `upcoming` are relative to the start of the round.
  */
 export function already(
   runbook: readonly RunbookEntry[],
@@ -42,8 +42,8 @@ export function already(
   const same = faults.filter(fault => fault.type === entry.does && fault.startedMs <= nowMs)
   const near = coming.filter(({ step, atMs }) => step.do === 'fault' && step.type === entry.does && isThen(atMs))
   const planned = near.find(({ atMs }) => atMs >= entry.atMs) ?? near.at(-1)
-  // A plan may have several faults of a sort: the entry is about the first from its time on, however long that waited,
-  // until another entry asks for the same.
+  // A plan may have several faults of one type. The entry matches the first from its time on, however late, up to the
+  // next entry for that type.
   const againMs = runbook.find(({ atMs, does }) => atMs > entry.atMs && does === entry.does)?.atMs ?? Infinity
   const ran =
     same.find(fault => !byHand(fault) && fault.startedMs >= entry.atMs && fault.startedMs < againMs) ??
@@ -58,15 +58,17 @@ export function already(
     : { how: 'comes', atMs }
 }
 
-/** An entry with the time at which it is due; null while a plan waits with what it, or one before it, is about. */
+/**
+ * An entry and its due time. The time is null while a plan is waiting to start this entry's fault or an earlier one.
+ */
 export interface Due {
   entry: RunbookEntry
   atMs: SimMs | null
 }
 
 /**
- * The runbook of a round that ends at `endMs`, in the round's own time: where a plan is late with a fault, what is
- * said of it and right after it comes as much later.
+ * Schedules the runbook for a round that ends at `endMs`. If a plan starts a fault late, its entry and the notes that
+ * follow it are delayed by the same amount.
  */
 export function dueIn(
   runbook: readonly RunbookEntry[],
@@ -94,10 +96,9 @@ export function dueIn(
   })
 }
 
-/** The first sentence alone, for what comes next. */
 export const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(text)?.[0] ?? text
 
-/** Without the entries about a fault that nobody causes (`isCaused`), and without what is said right after them. */
+/** Drops each entry whose fault fails `isCaused`, together with the notes that follow it. */
 export function onlyCaused(due: readonly Due[], isCaused: (entry: RunbookEntry) => boolean): Due[] {
   let isKept = true
   return due.filter(({ entry }) => {

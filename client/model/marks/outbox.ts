@@ -5,28 +5,28 @@ import type { Asked } from '../../link/api/http.ts'
 
 export const pieceKey = ({ student, item }: HandedPiece): string => `${itemKey(item)} ${student}`
 
-/** A mark that was not kept. `reason`: the server's sentence; null: the piece was handed in again meanwhile. */
+/** A grade that was not saved. `reason` is the server's error, or null if the student resubmitted in the meantime. */
 export interface Unkept {
   piece: HandedPiece
   reason: string | null
 }
 
-/** `send` tries for as long as there is hope. `refresh` brings the list that shows what was sent. */
+/** `send` retries transient failures. `refresh` reloads the list of submissions. */
 export interface Post {
   send(piece: HandedPiece, wanted: WantedMark): Promise<Asked<Marked>>
   refresh(): Promise<void>
 }
 
 /**
- * Marks on their way. Whoever marks does not wait for the server: a mark shows at once, and one that is not kept is
- * taken out again and told. They go one after the other, so that a correction never overtakes what it corrects.
+ * Saves grades optimistically. A grade shows at once; if saving fails, it is rolled back and reported. Requests are
+ * sent one at a time, so that a correction never overtakes the grade it corrects.
  */
 export class Outbox {
   readonly onTheirWay = signal<ReadonlyMap<string, WantedMark>>(new Map())
   readonly unkept = signal<readonly Unkept[]>([])
   private last: Promise<unknown> = Promise.resolve()
 
-  /** A piece as it will be. */
+  /** Returns the submission with its pending grade applied. */
   readonly withMark = (piece: HandedPiece): HandedPiece => {
     const wanted = this.onTheirWay.value.get(pieceKey(piece))
     if (wanted === undefined) return piece
@@ -34,7 +34,7 @@ export class Outbox {
     return { ...piece, mark: level === null ? null : { level, line, of, atMs: piece.handed.atMs } }
   }
 
-  /** Resolves when the mark is in the list, or among the unkept. */
+  /** Resolves when the grade is in the refreshed list or in `failed`. */
   async give(post: Post, piece: HandedPiece, wanted: WantedMark): Promise<void> {
     const key = pieceKey(piece)
     const sent = this.last.then(() => post.send(piece, wanted))

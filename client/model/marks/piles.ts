@@ -3,7 +3,7 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { itemKey, standingOf } from '#shared/wire/work.ts'
 import type { HandedPiece, Item } from '#shared/wire/work.ts'
 
-/** All that was handed in of one sheet at one occasion, by first hand-in: it grows at its end alone. */
+/** All submissions for one assigned worksheet, ordered by first submission, so that new ones are always appended. */
 export interface Pile {
   key: string
   item: Item
@@ -11,10 +11,10 @@ export interface Pile {
   pieces: readonly HandedPiece[]
 }
 
-/** Whether somebody has to read it: it has no mark, or was handed in again. */
+/** Returns whether the submission is ungraded or was resubmitted. */
 export const waits = (piece: HandedPiece): boolean => standingOf(piece) !== 'marked'
 
-/** The piles of worksheets among these pieces, the one that was begun first at the front. */
+/** Groups worksheet submissions into queues, oldest first. */
 export function pilesOf(all: readonly HandedPiece[]): Pile[] {
   const piles = new Map<string, Pile>()
   for (const piece of all.toSorted((a, b) => a.handed.firstAtMs - b.handed.firstAtMs)) {
@@ -26,7 +26,7 @@ export function pilesOf(all: readonly HandedPiece[]): Pile[] {
   return [...piles.values()]
 }
 
-/** The next piece after this student's that waits, from the front again at the end; for null the first. */
+/** Returns the next submission that needs grading after this student's, wrapping around. Null starts from the first. */
 export function nextWaiting(pieces: readonly HandedPiece[], after: string | null): HandedPiece | null {
   const at = pieces.findIndex(({ student }) => student === after)
   return [...pieces.slice(at + 1), ...pieces.slice(0, Math.max(0, at))].find(waits) ?? null

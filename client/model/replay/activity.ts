@@ -1,7 +1,7 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
-/** How many facts fall into each of `columns` equal parts of a stretch of a round; facts in order. */
+/** Counts the facts in each of `columns` equal parts of a time range. */
 export function activityOf(
   facts: readonly Pick<Fact, 'atMs'>[],
   fromMs: SimMs,
@@ -17,12 +17,11 @@ export function activityOf(
   return bars
 }
 
-/** A round longer than this is shown in parts, with the whole below. */
+/** A longer round is shown one part at a time, with an overview below. */
 export const LONG_MS = 600_000
-/** So long is a part. */
 export const PART_MS = 300_000
 
-/** The part of a long round in which a time lies: parts follow each other, so that nothing moves until the next one. */
+/** Returns the part of a long round that contains `nowMs`. Parts are fixed, so the timeline does not scroll. */
 export function partAt(nowMs: SimMs, endMs: SimMs): { fromMs: SimMs; toMs: SimMs } {
   const last = Math.max(0, Math.ceil(endMs / PART_MS) - 1)
   const part = Math.min(last, Math.floor(nowMs / PART_MS))

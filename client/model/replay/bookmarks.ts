@@ -4,16 +4,13 @@ import { encodeLine, inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
-/** A moment of a round that somebody marked. `own`: in this browser; the others stand in the recording. */
+/** A bookmarked time in a round. `isLocal`: stored in this browser instead of in the recording. */
 export interface Bookmark {
   atMs: SimMs
   text: string
   own: boolean
 }
-/**
- * What the class was asked while the world stood still, and what students of this cluster thought. `surePercent`: how
- * sure they were, on average.
- */
+/** A question put to the class during a pause, with this cluster's answers and their mean confidence. */
 export interface Asked {
   n: number
   atMs: SimMs
@@ -21,22 +18,19 @@ export interface Asked {
   answers: readonly { answer: string; count: number; surePercent: number }[]
 }
 
-/** No more are kept of a round, and none longer, in characters. */
+/** Most local bookmarks per round. */
 export const BOOKMARKS_MAX = 100
 export const BOOKMARK_CHARS_MAX = 80
-/** A second mark this near takes the first one away, in ms. */
+/** Toggling within this distance of a bookmark removes it. */
 const SAME_MS = 500
 
-/** Bookmarks that stand in the recording: set by the instructor while it was played, or saved with it. */
+/** Returns the bookmarks in the recording: set by the instructor during the round, or embedded on saving. */
 export const recordedBookmarks = (recording: Pick<Recording, 'entries'>): Bookmark[] =>
   inputsOf(recording).flatMap(input =>
     input.kind === 'bookmark' ? [{ atMs: input.atMs, text: input.text, own: false }] : [],
   )
 
-/**
- * The questions of a recording in order, with their answers; of a student who answered again, the last one. Nobody is
- * named.
- */
+/** Returns a recording's questions in time order, with anonymous answer counts. Only a student's last answer counts. */
 export function askedIn(recording: Recording): Asked[] {
   const questions = new Map<
     number,
@@ -71,17 +65,14 @@ export function askedIn(recording: Recording): Asked[] {
     .toSorted((a, b) => a.atMs - b.atMs)
 }
 
-/**
- * All marks in order of time. Of several at one moment the last counts, and this browser's own more than one of the
- * recording.
- */
+/** Merges bookmarks in time order. At equal times the last wins, and a local one wins over a recorded one. */
 export function allBookmarks(recorded: readonly Bookmark[], own: readonly Bookmark[]): Bookmark[] {
   return [...new Map([...recorded, ...own].map(mark => [mark.atMs, mark])).values()].toSorted((a, b) => a.atMs - b.atMs)
 }
 
 /**
- * The own marks with another note at this one. A mark of the recording stays as it is: an own one takes its place. Null
- * where there is no room.
+ * Returns the local bookmarks with the text of `bookmark` changed. A recorded bookmark is shadowed by a new local one.
+ * Returns null if that would exceed the limit.
  */
 export function notedBookmark(own: readonly Bookmark[], mark: Bookmark, text: string): Bookmark[] | null {
   if (mark.own) return own.map(one => (one.atMs === mark.atMs ? { ...one, text } : one))
@@ -91,16 +82,15 @@ export function notedBookmark(own: readonly Bookmark[], mark: Bookmark, text: st
 }
 
 /**
- * The text of a recording with own marks written into it, as inputs of their own, which make no facts and leave every
- * digest. All other lines stay as they are, those of a damaged recording too. `entries`: those that were read from the
- * text.
+ * Inserts local bookmarks into the text of a recording. They are inputs that produce no facts, so digests stay valid.
+ * All other lines are preserved, even in a damaged recording. `entries` must have been parsed from `text`.
  */
 export function withBookmarks(text: string, { entries }: Pick<Recording, 'entries'>, own: readonly Bookmark[]): string {
   const recorded = recordedBookmarks({ entries })
   const added = own.filter(mark => !recorded.some(({ atMs, text: note }) => atMs === mark.atMs && note === mark.text))
   if (added.length === 0) return text
   const lines = text.split('\n')
-  // From the last to the first: no line moves before it was found. The header stands above the entries.
+  // Insert from last to first, so that earlier indices stay valid. Line 0 is the header.
   for (const { atMs, text: note } of added.toSorted((a, b) => b.atMs - a.atMs)) {
     const later = entries.findIndex(entry => entry.t === 'closed' || (entry.t === 'input' && entry.input.atMs > atMs))
     lines.splice(
@@ -112,7 +102,7 @@ export function withBookmarks(text: string, { entries }: Pick<Recording, 'entrie
   return lines.join('\n')
 }
 
-/** The marks with one more at a time, or without the one that is there. Null where there is no room. */
+/** Adds a bookmark at `atMs`, or removes the one that is there. Returns null if the limit is reached. */
 export function toggledBookmark(marks: readonly Bookmark[], atMs: SimMs): Bookmark[] | null {
   const there = marks.find(mark => Math.abs(mark.atMs - atMs) <= SAME_MS)
   if (there !== undefined) return marks.filter(mark => mark !== there)
@@ -120,7 +110,7 @@ export function toggledBookmark(marks: readonly Bookmark[], atMs: SimMs): Bookma
   return [...marks, { atMs, text: '', own: true }].toSorted((a, b) => a.atMs - b.atMs)
 }
 
-/** The next moment after a time, or the last one before it; null beyond the ends. */
+/** Returns the nearest time after or before `nowMs`, or null if there is none. */
 export function momentBeside(times: readonly SimMs[], nowMs: SimMs, by: 1 | -1): SimMs | null {
   return (
     (by === 1
@@ -129,15 +119,11 @@ export function momentBeside(times: readonly SimMs[], nowMs: SimMs, by: 1 | -1):
   )
 }
 
-/** What of a browser's storage is used. */
 export type Keeping = Pick<Storage, 'getItem' | 'setItem'>
 const keyOf = (digest: string): string => `netsplit-bookmarks-${digest}`
 const kept = z.array(z.object({ atMs: z.number().min(0), text: z.string().max(BOOKMARK_CHARS_MAX) })).max(BOOKMARKS_MAX)
 
-/**
- * The own bookmarks of the round with this digest; none where the browser keeps nothing, or something else stands
- * there.
- */
+/** Loads the local bookmarks of the round with this digest. Returns none if storage is unavailable or invalid. */
 export function keptBookmarks(digest: string, storage: Keeping): Bookmark[] {
   try {
     return kept
@@ -148,7 +134,7 @@ export function keptBookmarks(digest: string, storage: Keeping): Bookmark[] {
   }
 }
 
-/** Keeps them. False where the browser refuses. */
+/** Saves the local bookmarks. Returns false if the browser refuses. */
 export function keepBookmarks(digest: string, marks: readonly Bookmark[], storage: Keeping): boolean {
   try {
     storage.setItem(

@@ -3,16 +3,17 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
- * Whether a node could have known of a fact, and by which way: from the fact to the first at which the node could know;
- * empty where no news came or none was needed. `own`: it happened at the node. `nobody`: it happened outside all nodes.
- * `all`, `part`: of a breach, whether of every fact that shows it, or only of `known`.
+ * Whether a node could have known of a fact. `path` is the causal path from the fact to the node, and is empty if there
+ * is none or none is needed. `own`: it happened at the node. `came`, `never`: information did or did not reach the
+ * node. `nobody`: it reached no node. `all`, `part`: for a violation, the whole witness or only `known` of its facts
+ * reached the node.
  */
 export type News = { way: readonly FactNo[] } & (
   | { kind: 'own' | 'came' | 'never' | 'nobody' | 'all' }
   | { kind: 'part'; known: number; of: number }
 )
 
-/** What can be said of the news of a fact; null where there is no such fact. */
+/** Determines whether and how `node` could have learned of a fact. Returns null if the fact does not exist. */
 export function newsOf(
   knowledge: Knowledge,
   facts: readonly Fact[],
@@ -22,7 +23,7 @@ export function newsOf(
 ): News | null {
   const fact = facts[about]
   if (fact === undefined) return null
-  // A breach is the judge's, and happens at no node: who knows of its witness could know of it.
+  // A violation happens at no node. A node could know of it once it knows of the whole witness.
   if (fact.kind === 'breached' && fact.because.length > 0) {
     const all = knowledge.firstKnewAll(node, fact.because)
     if (all !== null) return { kind: 'all', way: knowledge.wayTo(node, all.last) ?? [] }

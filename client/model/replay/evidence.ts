@@ -1,15 +1,14 @@
 import { texts } from '../../texts/cockpit.ts'
 import type { ClusterSeen, FigureSeen } from '../cluster/cockpit.ts'
 
-/** Clusters named under one question, the most telling first. */
+/** Most clusters listed under one question, highest values first. */
 export const NAMED_MOST = 3
 
 type Told = (figure: FigureSeen) => string
 
 /**
- * What the round itself says on a question of the debrief, which is bound to a figure or to a claim by its id: the
- * figure's value in each cluster, or where the claim broke. Null when the round has nothing to say. `told`: a figure's
- * value in words.
+ * Summarises the round's evidence for a debrief question. `subjectId` is a metric, whose value in each cluster is
+ * listed, or an invariant, whose violations are listed. Returns null if there is no evidence.
  */
 export function evidence(
   facts: string,

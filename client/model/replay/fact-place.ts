@@ -1,7 +1,7 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { StageAim } from '../../stage/scene.ts'
 
-/** Where a fact happened: at its node, on its link, or wherever its fault acts. */
+/** Returns the nodes and links to highlight for a fact. */
 export function placeOf(fact: Fact): StageAim {
   switch (fact.kind) {
     case 'sent':

@@ -5,22 +5,22 @@ import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StageScene } from '../../stage/scene.ts'
 import type { Round } from './replay.ts'
 
-/** What the stage shows of a node apart from words: who sees the same knows the same. */
+/** Returns a comparable key for how the stage draws a node, ignoring its labels. */
 const lookOf = ({ fill, pennant, tab, state }: StageNode): string => [fill, pennant, tab, state].join()
 
-/** States of other nodes that are remembered: a horizon moves with every letter that comes. */
+/** Most cached node appearances. The horizon moves with every delivered message. */
 const REMEMBERED_MAX = 500
 
 /**
- * The truth with all greyed out that a node could not know then. Another node is grey once it looks otherwise than at
- * the last moment of it in the node's causal past; a message is, whose sending is not in that past; and so is every
- * cut, which nobody lives through.
+ * Greys out the parts of a scene that a node could not know. A peer is grey if it looks different from its last state
+ * in the node's causal past, and a message is grey if its send is not in that past. Partitions are always grey, because
+ * no node observes them.
  */
 export class KnownScene {
   readonly #round: Round
   readonly #knowledge: Knowledge
   readonly #cursor: Cursor
-  /** By node and its last known fact: how it looked then. */
+  /** Keyed by node and its last known fact. */
   readonly #looked = new Map<string, string>()
 
   constructor(round: Round, knowledge: Knowledge) {
@@ -29,7 +29,7 @@ export class KnownScene {
     this.#cursor = cursorOf(round.replayed, round.scenario)
   }
 
-  /** `scene`: the truth at fact `until`, or shortly after it. */
+  /** Returns `scene`, the true state at or shortly after fact `until`, as `node` could know it. */
   at(scene: StageScene, node: NodeId, until: FactNo): StageScene {
     const last = this.#knowledge.lastOf(node, until)
     const horizon = this.#knowledge.horizon(node, until)
@@ -43,7 +43,7 @@ export class KnownScene {
           this.#lookThen(one.id, its.fact, its.atMs) === lookOf(one))
       )
     }
-    // The name of a packet begins with the fact that sent it.
+    // A packet's key starts with the number of its `sent` fact.
     const isSeen = (key: string): boolean => last !== null && this.#knowledge.isInPast(Number.parseInt(key, 10), last)
     return {
       ...scene,

@@ -4,8 +4,8 @@ import type { StagePacket } from '../../stage/scene.ts'
 import type { Above } from '../cluster/observer.ts'
 
 /**
- * What a node sees of packets: its own leave into the fog, whatever becomes of them, and others' come out of it once
- * they have arrived. Each send is seen once, each copy that arrives is.
+ * Returns the packets as one node sees them. Outgoing ones fade out whatever their fate, once per send. Incoming ones
+ * appear only on arrival, once per copy.
  */
 export function passing(above: Pick<Above, 'packetsBetween'>, node: NodeId, nowMs: SimMs): StagePacket[] {
   return above
@@ -20,8 +20,5 @@ export function passing(above: Pick<Above, 'packetsBetween'>, node: NodeId, nowM
     })
 }
 
-/**
- * Whether a packet is the first leg of the first copy of what was sent, by its key: `12`, `12.0`, and not `12.1` or
- * `12.0/1`.
- */
+/** Returns whether a key denotes the first leg of the first copy: `12` or `12.0`, but not `12.1` or `12.0/1`. */
 const isFirst = (key: string): boolean => /^\d+(\.0)?$/.test(key)

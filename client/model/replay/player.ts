@@ -4,11 +4,11 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 
 export const PLAYER_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16]
 
-/** A clock that plays, stands, and jumps. The caller hands in its wall clock, in ms, so that it can be tested. */
+/** A clock that can play, pause and seek. The caller passes in the wall-clock time. */
 export interface Player {
   readonly playing: ReadonlySignal<boolean>
   readonly speed: ReadonlySignal<number>
-  /** Counts jumps and changes: what is drawn from `at` while it stands differs only when this does. */
+  /** Increments on every seek or state change. While paused, `at` changes only when this does. */
   readonly version: ReadonlySignal<number>
   at(wallMs: number): SimMs
   play(wallMs: number): void
@@ -17,7 +17,7 @@ export interface Player {
   setSpeed(speed: number, wallMs: number): void
 }
 
-/** Runs from 0 to `endMs`. Playing at the end begins anew; at the end it stands. */
+/** Creates a clock that runs from 0 and stops at `endMs`. Playing from the end restarts it. */
 export function player(endMs: SimMs): Player {
   const playing = signal(false)
   const speed = signal(1)

@@ -7,8 +7,8 @@ import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Round } from './replay.ts'
 
 /**
- * What a student foresaw while their node was down: that `answer` would be gone, or kept. `asks` and `right` are null
- * where nobody knows any more what the node knew.
+ * A student's prediction, made while their node was down, that `answer` would be lost in the crash or survive it. The
+ * question type and `isCorrect` are null if the question cannot be reconstructed.
  */
 export interface Foreseen {
   atMs: SimMs
@@ -20,8 +20,8 @@ export interface Foreseen {
 }
 
 /**
- * All of it in order, the last answer of each crash. A recording has its words in English; here they are the mission's
- * own, since the question is made anew of what the node knew.
+ * Returns the last prediction for each crash, in time order. Recordings store answers in English, so each question is
+ * rebuilt from the node's state in order to translate its answer.
  */
 export function foreseenIn({
   replayed,

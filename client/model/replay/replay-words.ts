@@ -3,13 +3,13 @@ import { isVouched, REPLAY_FACTS_MAX, versionsOf } from '#shared/recording/repla
 import type { Replayed, Versions } from '#shared/recording/replay.ts'
 import { texts } from '../../texts/replay.ts'
 
-/** What a band of the scrubber says of a fault. */
+/** Returns the label for a fault's band on the scrubber. */
 export function bandWord(type: string): string {
   const words: { readonly [type: string]: string } = texts.bands
   return words[type] ?? faultTitle(type).toLowerCase()
 }
 
-/** Whether this is the history that was recorded, in a few words for the top bar. */
+/** Describes, for the top bar, whether the replay matches the recorded digest. */
 export function digestWords(
   replayed: Pick<Replayed, 'digest' | 'digestOk' | 'digestsCompared' | 'facts' | 'fromCache'>,
 ): string {
@@ -19,12 +19,12 @@ export function digestWords(
   return replayed.fromCache ? texts.kept(replayed.digest, facts) : texts.same(replayed.digest, facts)
 }
 
-/** By which versions a recording was made, and those of this page, in words. */
+/** Describes the versions that made a recording, and those of this page. */
 export function versionWords({ recorded, here }: Versions): [made: string, here: string] {
   return [texts.madeWith(recorded.simulation, recorded.mission), texts.madeWith(here.simulation, here.mission)]
 }
 
-/** What the viewer must be told before trusting what is shown; empty for a sound recording. */
+/** Returns the reasons not to trust a replay; empty for an intact recording. */
 export function warnings(
   replayed: Pick<
     Replayed,
@@ -39,7 +39,7 @@ export function warnings(
     | 'facts'
   >,
 ): string[] {
-  // A full replay stops before its last digests, though nothing is wrong with its recording.
+  // A replay that hits the fact limit stops before its last digests, although the recording is intact.
   if (replayed.facts.length >= REPLAY_FACTS_MAX && replayed.version === 'same') return [texts.full]
   const versions = versionWords(versionsOf(replayed.recording.header))
   return [

@@ -17,7 +17,7 @@ import type { Above } from '../cluster/observer.ts'
 import { scenarios as missions } from '../../localized/all-missions.ts'
 import { texts as cockpitTexts } from '../../texts/cockpit.ts'
 
-/** A breach with all that its walk shows. */
+/** A violation with the steps that explain it. */
 export interface BreachWalk {
   n: FactNo
   atMs: SimMs
@@ -25,30 +25,30 @@ export interface BreachWalk {
   severity: Severity
   sentence: string
   prevention: string
-  /** Facts in causal order that show it by themselves. */
+  /** The witness, in causal order. */
   steps: readonly { fact: Fact; words: string }[]
 }
 
-/** A replayed round, ready to be looked at at any time. */
+/** A replayed round that can be inspected at any time. */
 export interface Round {
   replayed: Replayed
   scenario: Scenario
   above: Above
   cursor: Cursor
   breaches: readonly BreachWalk[]
-  /** Whether anything could have broken a claim: if not, it is no merit that none broke. */
+  /** Whether any safety invariant was exercised. If not, the absence of violations proves nothing. */
   isTried: boolean
   bands: readonly TimeBand[]
   ticks: readonly { atMs: SimMs; label: string }[]
   endMs: SimMs
 }
 
-/** Rows of fault bands on the scrubber; what overlaps more than that is drawn as one. */
+/** Most rows of fault bands on the scrubber. Further overlapping bands are merged. */
 export const BAND_ROWS_MAX = 3
-/** Facts folded at a time, so that a page stays alive. */
+/** Facts processed between two yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
 
-/** Makes a round of a replayed recording, in slices: each `next()` folds two thousand facts at most. */
+/** Builds a round from a replayed recording, yielding after every slice of facts. */
 export function* roundSteps(replayed: Replayed): Generator<void, Round, void> {
   const { header } = replayed.recording
   const scenario = missions[header.scenario] ?? missionOf(header)
@@ -73,7 +73,7 @@ export function* roundSteps(replayed: Replayed): Generator<void, Round, void> {
   }
 }
 
-/** Who led at a time, for words such as "the leader"; the first node where nobody did. */
+/** Returns the leader at a time, for resolving the `leader` selector, or the first node if there was none. */
 export function leaderAt({ replayed, scenario }: Round, atMs: SimMs): NodeId {
   const leaders = watchLeaders(scenario)
   for (const fact of replayed.facts) {
@@ -98,7 +98,7 @@ function walkOf(breach: FactOf<'breached'>, facts: readonly Fact[], scenario: Sc
   }
 }
 
-/** What each fault did to whom, as bands; those that find no row are drawn together. */
+/** Returns a labelled band for each fault. Bands that do not fit are merged into the last row. */
 function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
   const all = seen.faults.map((fault): TimeBand => ({
     key: `${fault.id}.${fault.fact}`,
@@ -124,7 +124,7 @@ function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
   return [...kept, ...merged].sort((a, b) => a.fromMs - b.fromMs)
 }
 
-/** Whom a fault touches, by its parameters, e.g. `A B`. */
+/** Describes the nodes in a fault's parameters, e.g. `A B`. */
 export function targetOf(fault: { params: { readonly [name: string]: unknown } }): string {
   const lists = Object.values(fault.params).filter((value): value is string[] => Array.isArray(value))
   const named = lists.map(list => list.join(' '))
@@ -134,7 +134,7 @@ export function targetOf(fault: { params: { readonly [name: string]: unknown } }
     : named.join(` ${to} `)
 }
 
-/** Marks of whole minutes; of ten minutes in a long round. */
+/** Returns a tick for every minute, or for every ten minutes in a long round. */
 function ticksOf(endMs: SimMs): { atMs: SimMs; label: string }[] {
   const everyMs = endMs > 1_200_000 ? 600_000 : 60_000
   return Array.from({ length: Math.floor(endMs / everyMs) + 1 }, (_, n) => ({
@@ -143,7 +143,7 @@ function ticksOf(endMs: SimMs): { atMs: SimMs; label: string }[] {
   }))
 }
 
-/** Index of the last fact at or before a time; -1 before the first. Binary search. */
+/** Returns the index of the last fact at or before `ms`, or -1, by binary search. */
 export function factIndexAt(facts: readonly Fact[], ms: SimMs): number {
   let low = 0
   let high = facts.length
@@ -155,14 +155,14 @@ export function factIndexAt(facts: readonly Fact[], ms: SimMs): number {
   return low - 1
 }
 
-/** The fact next to `from` in a direction, of those that `node` lived through, or of all. Null at the end. */
+/** Returns the index of the next or previous fact at `node` (anywhere if null), or null if there is none. */
 export function factBeside(facts: readonly Fact[], from: number, step: 1 | -1, node: NodeId | null): number | null {
   for (let at = from + step; at >= 0 && at < facts.length; at += step)
     if (node === null || facts[at]?.node === node) return at
   return null
 }
 
-/** The facts round an index for a list: at most `before` earlier and `after` later ones, in order. */
+/** Returns the indices around `index` in order: at most `before` earlier and `after` later ones. */
 export function factsAround(
   facts: readonly Fact[],
   index: number,
@@ -188,11 +188,11 @@ export function factsAround(
   return list
 }
 
-/** The places of a round's breaches in its list, the worst first. The list itself follows time, as keys do. */
+/** Returns indices into `violations`, most severe first. The list itself is in time order. */
 export const byWorst = ({ breaches }: Pick<Round, 'breaches'>): number[] =>
   worstFirst(breaches.map(({ severity, atMs }, at) => ({ severity, atMs, at }))).map(({ at }) => at)
 
-/** The next breach after a fact, from the first again after the last; null when nothing broke. */
+/** Returns the index of the next violation after a fact, wrapping around, or null if there are none. */
 export function nextBreach(round: Pick<Round, 'breaches'>, afterFact: FactNo): number | null {
   if (round.breaches.length === 0) return null
   const next = round.breaches.findIndex(breach => breach.n > afterFact)
@@ -200,8 +200,8 @@ export function nextBreach(round: Pick<Round, 'breaches'>, afterFact: FactNo): n
 }
 
 /**
- * The next stop of a breach's walk, or the one before: through its witness to the breach itself, and from there on from
- * the first again. Null before the first.
+ * Returns the next or previous step of a walkthrough, which runs through the witness to the violation. Stepping forward
+ * wraps around; stepping back from the first step returns null.
  */
 export function witnessBeside({ n, steps }: Pick<BreachWalk, 'n' | 'steps'>, from: FactNo, by: 1 | -1): FactNo | null {
   const stops = [...steps.map(({ fact }) => fact.n), n]
@@ -210,7 +210,7 @@ export function witnessBeside({ n, steps }: Pick<BreachWalk, 'n' | 'steps'>, fro
     : (stops.findLast(stop => stop < from) ?? null)
 }
 
-/** Whom a fact is about: where it happened, and the other end of its message. */
+/** Returns the node where a fact happened and, for a message, its sender and receiver. */
 export function nodesOf(fact: Fact): { at: NodeId | null; from: NodeId | null; to: NodeId | null } {
   switch (fact.kind) {
     case 'sent':

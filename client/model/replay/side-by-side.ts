@@ -10,19 +10,19 @@ import type { BreachWalk, Round } from './replay.ts'
 
 const texts = all.compare
 
-/** Names that tell the clusters of two rounds apart: their own, or which is which where they have one name. */
+/** Returns the names of two rounds' clusters, qualified if they are the same. */
 export function namesOf(round: Round, other: Round): readonly [string, string] {
   const own = round.replayed.recording.header.cluster
   const its = other.replayed.recording.header.cluster
   return own === its ? [texts.here(own), texts.there(its)] : [own, its]
 }
 
-/** The first breach of each claim that a round broke, by time. */
+/** Returns the first violation of each invariant, in time order. */
 export function firstBreaches({ breaches }: Pick<Round, 'breaches'>): BreachWalk[] {
   return breaches.filter(({ claim }, at) => breaches.findIndex(one => one.claim === claim) === at)
 }
 
-/** One figure of two rounds in words; null where a round has nothing to say. */
+/** One metric's formatted values in two rounds; null where a round has none. */
 export interface FigureRow {
   key: string
   label: string
@@ -30,8 +30,8 @@ export interface FigureRow {
 }
 
 /**
- * The main figures of two rounds of one mission, in slices: how customers fared, how well students decided, what the
- * mission itself counts, and how often claims broke.
+ * Compares two rounds of one mission by violations, client latency, mission metrics and decision quality. Yields
+ * periodically.
  */
 export function* figuresBeside(round: Round, other: Round): Generator<void, FigureRow[], void> {
   const reports = [

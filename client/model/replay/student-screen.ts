@@ -12,20 +12,17 @@ import { makeGame } from '../student/game.ts'
 import type { Game } from '../student/game.ts'
 import type { Round } from './replay.ts'
 
-/** A student's page that shows what it showed then. Its page time is the round's own. */
+/** A student's page as it looked during a round. Its page time is the round's simulated time. */
 export interface Eyes {
   game: Game
   lobby(): LobbyView
-  /** Brings it to a time of the round. */
   to(ms: SimMs): void
 }
 
-/** Who is looked through has this number in the class that the page is told of. */
+/** The student id of the replayed seat in the synthetic lobby. */
 const OWN = 'own'
 
-/**
- * Makes the page of a node's student, at the start of a replayed round. It names nobody.
- */
+/** Creates the page of a node's student, positioned at the start of a replayed round. It shows no names. */
 export function eyesOf(round: Round, node: NodeId): Eyes {
   const { header } = round.replayed.recording
   const { nodes, settings } = header
@@ -109,7 +106,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
   }
 }
 
-/** A link that asks for nothing and takes nothing. */
+/** Returns a link that sends nothing and refuses every request. */
 function deafLink(lobby: Link['lobby']): Link {
   return {
     state: signal('live' as const),
@@ -128,7 +125,7 @@ function deafLink(lobby: Link['lobby']): Link {
   }
 }
 
-/** The mission's figures of the cluster, which a student at L3 watched. */
+/** Replays the mission metrics that a student at L3 watched. */
 class FiguresAt {
   readonly #facts: readonly Fact[]
   readonly #make: () => FiguresWatch

@@ -8,35 +8,35 @@ import type { DraftSlot } from '../../link/storage/drafts.ts'
 import { draftIn, fingerprint, UNANSWERED_MAX, workIn } from './draft.ts'
 import type { Draft } from './draft.ts'
 
-/** What is typed goes to the server so often, and what did not arrive is sent again so often, in ms. */
+/** Delay between an edit and saving it to the server. */
 export const SAVE_EVERY_MS = 2_000
 export const RETRY_EVERY_MS = 5_000
 
-/** One piece of work on a class's server. */
+/** A worksheet on the class's server. */
 export interface Remote {
   ask(): Promise<Asked<OwnPiece>>
   writerFrom(revision: number): PieceWriter
 }
 
-/** Where all that was typed is now. `saving`: on its way. `nowhere`: only in this page. */
+/** Where the latest edits are stored. `saving`: a write is pending. `nowhere`: only in this page's memory. */
 export type Kept = 'untouched' | 'saving' | 'server' | 'browser' | 'nowhere'
 
 /**
- * Keeps one worksheet as it is typed: in the browser at once, on the server soon after, and then there alone. Where two
- * places have written, nothing is overwritten until the student has chosen.
+ * Saves a worksheet as it is edited: to browser storage at once, and to the server shortly after, at which point the
+ * draft is deleted. On a conflict, nothing is overwritten until the student has chosen a version.
  */
 export class SheetKeeper {
   readonly work
-  /** What the server knows of the piece; null without a class. */
+  /** The server's metadata for the worksheet; null outside a class. */
   readonly head = signal<OwnHead | null>(null)
-  /** What was written elsewhere meanwhile. Until `choose`, nothing is sent. */
+  /** A conflicting version from elsewhere. Nothing is sent until `resolveConflict` is called. */
   readonly rival = signal<SheetWork | null>(null)
-  /** Why the last write did not arrive; null when it did. */
+  /** Why the last write failed; null if it succeeded. */
   readonly trouble = signal<string | null>(null)
   readonly handIn = signal<'idle' | 'on-its-way' | 'failed'>('idle')
-  /** Whether there is something that the server has not. */
+  /** Whether there are edits that the server lacks. */
   readonly isAhead = signal(false)
-  /** Whether the browser has that. */
+  /** Whether those edits are in browser storage. */
   readonly isInBrowser = signal(false)
   readonly kept = computed((): Kept => {
     if (!this.isAhead.value) return (this.head.value?.revision ?? 0) > 0 ? 'server' : 'untouched'
@@ -50,10 +50,13 @@ export class SheetKeeper {
   private unanswered: string[] = []
   private writer: PieceWriter | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
-  /** Talks with the server go one after the other. */
+  /** Serialises requests to the server. */
   private turn: Promise<unknown> = Promise.resolve()
 
-  /** `fresh` stands there where nothing was kept. `server`: with the piece as just told; null without a class. */
+  /**
+   * `initialWork` is used if nothing was saved. `server` has the freshly fetched worksheet, and is null outside a
+   * class.
+   */
   constructor(fresh: SheetWork, slot: DraftSlot, server: { remote: Remote; piece: OwnPiece } | null) {
     this.work = signal(fresh)
     this.slot = slot
@@ -63,7 +66,7 @@ export class SheetKeeper {
     if (server !== null) this.meet(server.piece)
   }
 
-  /** Follows what other tabs of this browser write. Returns how to stop. */
+  /** Follows edits made in other tabs. Returns a function that unsubscribes. */
   watchTabs(): () => void {
     return this.slot.watch(() => {
       const draft = draftIn(this.slot.read(), this.work.value.sheet)
@@ -72,7 +75,7 @@ export class SheetKeeper {
     })
   }
 
-  /** Something was typed. */
+  /** Records an edit. */
   change(work: SheetWork): void {
     batch(() => {
       this.work.value = work
@@ -82,7 +85,7 @@ export class SheetKeeper {
     this.saveIn(SAVE_EVERY_MS)
   }
 
-  /** Sends what the server has not, without waiting for the next time. Never rejects. */
+  /** Saves pending edits immediately. Never rejects. */
   save(): Promise<void> {
     clearTimeout(this.timer)
     this.timer = undefined
@@ -91,7 +94,7 @@ export class SheetKeeper {
     })
   }
 
-  /** Hands in what stands there. It is over when `handIn` is no longer `on-its-way`. Never rejects. */
+  /** Submits the current work. `submitState` reports the outcome. Never rejects. */
   hand(): Promise<void> {
     if (this.handIn.value === 'on-its-way') return Promise.resolve()
     this.handIn.value = 'on-its-way'
@@ -101,7 +104,7 @@ export class SheetKeeper {
     })
   }
 
-  /** Asks for the mark, and for what other laptops wrote. Never rejects. */
+  /** Fetches the grade and any edits from other devices. Never rejects. */
   refresh(): Promise<void> {
     return this.inTurn(async () => {
       const told = await this.remote?.ask()
@@ -109,7 +112,7 @@ export class SheetKeeper {
     })
   }
 
-  /** Goes on with one of two versions; the other is given up. */
+  /** Continues with one version and discards the other. */
   choose(which: 'own' | 'rival'): void {
     const rival = this.rival.value
     if (rival === null) return
@@ -152,9 +155,9 @@ export class SheetKeeper {
     this.writer = null
   }
 
-  /** The server has this, and there is nothing newer here. */
+  /** Adopts `work`, which the server has, and clears the draft. */
   private settle(work: SheetWork): void {
-    // A draft that differs is another tab's.
+    // A draft that differs belongs to another tab.
     const stored = draftIn(this.slot.read(), work.sheet)
     if (stored !== null && fingerprint(stored.work) === fingerprint(this.work.value)) this.slot.write(null)
     if (fingerprint(work) !== fingerprint(this.work.value)) this.work.value = work
@@ -162,7 +165,7 @@ export class SheetKeeper {
     this.trouble.value = this.rival.value = null
   }
 
-  /** Puts together what the server has and what is here. */
+  /** Reconciles the server's version with the local one. */
   private meet({ content, ...head }: OwnPiece): void {
     const theirs = workIn(content, this.work.value.sheet)
     const print = theirs === null ? null : fingerprint(theirs)
@@ -171,7 +174,7 @@ export class SheetKeeper {
       if (theirs !== null && (!this.isAhead.value || print === fingerprint(this.work.value))) {
         this.rebase(head.revision)
         this.settle(theirs)
-        // A hand-in may have arrived although no answer did.
+        // A submission may have succeeded even though its response was lost.
         if (this.handIn.value === 'failed' && head.handed !== null && !head.hasDraft) this.handIn.value = 'idle'
       } else if (print === null || head.revision === this.base || this.unanswered.includes(print)) {
         if (head.revision !== this.base) this.rebase(head.revision)
@@ -180,7 +183,7 @@ export class SheetKeeper {
     })
   }
 
-  /** Says whether the server kept it. */
+  /** Returns whether the server stored the work. */
   private async send(write: (writer: PieceWriter, work: SheetWork) => Promise<Asked<Written>>): Promise<boolean> {
     if (this.remote === null || this.rival.value !== null) return false
     const work = this.work.value
@@ -196,7 +199,7 @@ export class SheetKeeper {
     if (told.value.outcome === 'newer') {
       const before = this.base
       this.meet(told.value.piece)
-      // After an earlier write from here, the same goes again. What came from elsewhere is read first.
+      // Retry if the newer revision was our own earlier write. A write from elsewhere needs the student's review.
       return this.base !== before && this.work.value === work && this.send(write)
     }
     const { piece } = told.value

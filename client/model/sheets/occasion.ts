@@ -4,13 +4,13 @@ import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { readOccasion } from '#shared/wire/work.ts'
 import type { OwnHead, OwnWork } from '#shared/wire/work.ts'
 
-/** A student's pieces of one sheet, at all its occasions. */
+/** Returns a student's saved work on one worksheet, for all occasions. */
 export const piecesOf = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: SheetId): OwnHead[] =>
   pieces.filter(({ item }) => item.kind === 'sheet' && item.name === sheet)
 
 /**
- * After which round of the class a sheet is meant, where its address does not say. Who has begun it goes on with it;
- * who has handed it in sees that, until they have played another round that fills it.
+ * Chooses the round that a worksheet refers to when the URL does not say. A student continues a started sheet, and sees
+ * a submitted one until they play another round that it applies to.
  */
 export function roundMeant(
   sheet: SheetId,

@@ -1,3 +1,5 @@
+// Lists a student's open and graded work for the class page.
+
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { isSheetId, sheetsAfter } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
@@ -5,15 +7,13 @@ import { roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey, occasionOf, readOccasion } from '#shared/wire/work.ts'
 import type { Item, Mark, Occasion, OwnHead, OwnWork } from '#shared/wire/work.ts'
 
-/** What the page of a class tells a student of their work: what is to do, and what has come back. */
-
-/** What is past its last day is listed for so long yet, unless it is handed in. In ms. */
+/** How long unsubmitted homework stays listed after its deadline. */
 const OVERDUE_MS = 14 * 86_400_000
 
 const isHanded = ({ pieces }: Pick<OwnWork, 'pieces'>, item: Item): boolean =>
   pieces.some(piece => piece.handed !== null && itemKey(piece.item) === itemKey(item))
 
-/** The homework that can be done at `nowMs` (since 1970). `lateMs` is negative before its last day ends. */
+/** Returns the homework to list at `nowMs` (Unix time). `lateMs` is negative before the deadline. */
 export function homeworkOf(
   own: Pick<OwnWork, 'pieces' | 'exercises'>,
   nowMs: number,
@@ -23,7 +23,7 @@ export function homeworkOf(
     .filter(({ isDone, lateMs }) => lateMs <= (isDone ? 0 : OVERDUE_MS))
 }
 
-/** The sheet that suits the latest round, which was of `mission`; null once it is handed in. */
+/** Returns the worksheet for the latest round, whose mission is given, or null if there is none or it was submitted. */
 export function sheetToDo(own: Pick<OwnWork, 'pieces' | 'round'>, mission: string): SheetId | null {
   const [name] = sheetsAfter(mission)
   const occasion = occasionOf({ round: own.round })
@@ -36,7 +36,7 @@ export interface MarkedSheet {
   mark: Mark
 }
 
-/** The sheets that have a mark, the latest mark first. */
+/** Returns the graded worksheets, most recently graded first. */
 export function markedSheets({ pieces }: Pick<OwnWork, 'pieces'>): MarkedSheet[] {
   return pieces
     .flatMap(({ item, mark }) => {
@@ -48,6 +48,6 @@ export function markedSheets({ pieces }: Pick<OwnWork, 'pieces'>): MarkedSheet[]
     .toSorted((a, b) => b.mark.atMs - a.mark.atMs)
 }
 
-/** Whether the mark is for what the student has before them: nothing was written or handed in since. */
+/** Returns whether the grade applies to the current work: nothing was edited or resubmitted since. */
 export const isMarkedAsItStands = ({ mark, handed, hasDraft }: OwnHead): boolean =>
   mark !== null && mark.of === handed?.n && !hasDraft

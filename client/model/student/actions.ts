@@ -9,13 +9,13 @@ import { dialsOf } from './sliders.ts'
 import { dueAlarms } from '#shared/analysis/decisions/waiting.ts'
 import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
 
-/** Never more than six keys at once. */
+/** Most buttons on screen at once. */
 export const KEYS_MAX = 6
-/** A question that has at most so many answers is answered by one press: each has a key of its own. */
+/** A choice field with at most this many options gets one button per option. */
 const OPTIONS_MAX = 3
-/** A letter that nothing can be done about is old news after this long, by the node's own clock. */
+/** Age, by the node's clock, at which a card that needs no action is shown as old. */
 const freshMs = 6_000
-/** A letter that nobody has answered for so long was let pass: it may still be taken, but asks for nothing. */
+/** Age at which an unanswered message stops counting as pending. It can still be selected. */
 const waitsMs = 20_000
 
 type Spec = ActionSpec<Shape, Shape['action']>
@@ -25,8 +25,8 @@ const names = (fields: Spec['fields'], type: Field['type']): string | null =>
   Object.keys(fields).find(name => fields[name]?.type === type) ?? null
 
 /**
- * The peer that an action would go to if the student names none: the one picked on the stage, else whom the mission
- * names, else the one last heard to lead.
+ * Returns the peer that an action targets by default: the one selected on the stage, else the one that the mission
+ * suggests, else the most recently heard leader.
  */
 export function usualPeer(view: StudentView, picked: NodeId | null): NodeId | null {
   if (picked !== null && Object.hasOwn(view.peers, picked)) return picked
@@ -83,7 +83,7 @@ function choicesOf(
     }
   }
   const id = on === null ? kind : `${kind} ${on.n}`
-  // Who types the stamp must not read it on the key.
+  // The student has to enter the timestamp, so the button must not give it away.
   const consequence = asks.some(({ field: one }) => one.type === 'stamp')
     ? null
     : (spec.consequence?.(self, on, aimed ? target : null) ?? (aimed && target !== null ? texts.toPeer(target) : null))
@@ -97,8 +97,8 @@ function choicesOf(
       ? []
       : { word, at, ...(spec.option?.(self, word) ?? { label: few?.names?.[word] ?? word, consequence }) },
   )
-  // What the question is about is part of what each answer means: when the words change, these are other keys.
-  // A number means the same whichever others stand beside it.
+  // The labels are part of each id, so that a changed question yields different buttons. Shortcuts depend on an
+  // option's original index, and so do not shift when other options are missing.
   const about = row.map(({ label }) => label).join(' ')
   return row.map(({ word, at, label, consequence: does }) =>
     choice({
@@ -114,9 +114,9 @@ function choicesOf(
 }
 
 /**
- * What the screen offers: cards, tickets and the dock, made of nothing but the mission's specs. Chores that run by
- * themselves at this level have no key. Of each column at most one thing is hot, and six keys in all. At L3 there are
- * none: only numbers are left to the hand, and each has its slider.
+ * Builds the inbox cards, request tickets and dock from the mission's action specs. Routines that are automated at this
+ * help level get no button. At most one card and one ticket are active, with at most six buttons in all. L3 has sliders
+ * instead of buttons.
  */
 export function deskOf(scenario: Scenario, self: Self, level: Level, before: Picked, target: NodeId | null): Desk {
   const view = scenario.view(self)
@@ -180,8 +180,8 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
   const tickets = requests.map((one): Ticket => ({ ...one, hot: requestHot && one === hotRequest }))
 
   const hotKeys = [...(letterHot ? hotLetter.choices : []), ...(requestHot ? hotRequest.choices : [])]
-  // What does not fit waits until something hot is dealt with: the mission lists its actions in order of weight.
-  // So does a key whose number something hot has.
+  // Dock buttons that do not fit, or whose shortcut an active item uses, are hidden until that item is handled. The
+  // mission lists its actions by priority.
   const shown = dock
     .filter(({ number }) => number === null || hotKeys.every(hot => hot.number !== number))
     .slice(0, Math.max(0, KEYS_MAX - hotKeys.length))
@@ -205,22 +205,22 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
   }
 }
 
-/** Chores that are left to the hand and whose alarm has gone off, such as the next heartbeat at L0. */
+/** Returns the manual routines whose timer has fired, such as the next heartbeat at L0. */
 const dueChores = (scenario: Scenario, level: Level, self: Self): string[] =>
   dueAlarms(scenario, self)
     .flatMap(alarm => waitingRules(scenario, level, self, alarm))
     .flatMap(([id, rule]) => (rule.sort === 'chore' ? [id] : []))
 
 /**
- * What a card says. Of one that was dealt with, `why` would be about now and not about then: what the node's copy is
- * today was not what it told. That something is over stays true.
+ * Describes a message for its card. For a handled message, `why` is dropped, because it would be computed from the
+ * node's current state and not the state at the time. The reason why a message is stale remains valid.
  */
 function tellCard(scenario: Scenario, self: Self, letter: Letter, choices: readonly Choice[]): Told {
   const told = scenario.tellLetter(self, letter)
   return letter.handled && choices.length === 0 && !told.stale ? { ...told, why: null } : told
 }
 
-/** A node that is down has nothing in hand. Its plate still shows what it last knew. */
+/** Returns the panel of a crashed node: no actions, and its last known state. */
 export function emptyDesk(view: StudentView): Desk {
   return {
     view,
@@ -233,10 +233,7 @@ export function emptyDesk(view: StudentView): Desk {
   }
 }
 
-/**
- * The inbox, newest first, without what the same sender has said again since: messages get lost, so good senders repeat
- * themselves.
- */
+/** Returns the inbox, newest first, with retransmissions collapsed into their latest copy. */
 function latest(scenario: Scenario, self: Self): { letter: Letter; times: number }[] {
   const found = new Map<string, { letter: Letter; times: number }>()
   for (const letter of [...self.inbox].reverse()) {
@@ -249,13 +246,13 @@ function latest(scenario: Scenario, self: Self): { letter: Letter; times: number
   return [...found.values()]
 }
 
-/** What waits comes first, the hot one on top; the rest is newest first. */
+/** Sorts in place: the active card, then pending ones, then the rest, each newest first. */
 function pinned(cards: LetterCard[]): LetterCard[] {
   const rank = { hot: 0, new: 1, done: 2, old: 2 }
   return cards.sort((a, b) => rank[a.state] - rank[b.state] || b.letter.n - a.letter.n)
 }
 
-/** Every key on the screen, by its number. */
+/** Returns the button with this number key, or null. */
 export function keyAt(desk: Desk, number: number): Choice | null {
   const all = [
     ...desk.cards.flatMap(card => card.choices),

@@ -1,31 +1,29 @@
+// Decides when to ask a student for a bet. It uses only what is on the student's screen, so the question leaks nothing.
+// Times are the round's simulated ms, because a node's own clock may jump.
+
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import { QUIET_MS } from '#shared/seat/bet.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { openQuestions } from '#shared/analysis/decisions/open-questions.ts'
 
-/**
- * When a student is asked to bet. All that decides it is on the student's own screen, so the question tells nothing.
- * Times are simulated ms of the round: a node's own clock may jump.
- */
-
-/** A student who had so many things in the last minute, or before whom a key waits, is left alone for longer. */
+/** A student with this many prompts in the last minute, or with an action pending, gets the longer quiet period. */
 const BUSY_COUNT = 6
 const BUSY_QUIET_MS = 25_000
-/** After a crash or a pause there is so long to look around. */
+/** No bet is asked for this long after a crash or pause. */
 const WAKING_MS = 6_000
-/** A bet that has stood for so long gives way to the next decision. */
+/** A bet older than this is dismissed by the next decision. */
 const STALE_MS = 8_000
 
 interface AskedBet {
   bet: string
   values: readonly number[]
   askedMs: SimMs
-  /** The moment that it is about: now, for as long as the question fits the screen; then it `isPast`. */
+  /** The time that the bet refers to. It follows the current time until the question no longer applies (`isPast`). */
   aboutMs: SimMs
   isPast: boolean
 }
 
-/** A question with the numbers of this moment, so that it never contradicts the screen beside it. */
+/** Updates a prompt's values from the node's current state, so that it never contradicts the screen. */
 function followed({ bets }: Scenario, asked: AskedBet, self: Self, nowMs: SimMs): AskedBet {
   const spec = bets?.[asked.bet]
   const values = asked.isPast ? null : (spec?.values(self) ?? null)
@@ -35,20 +33,20 @@ function followed({ bets }: Scenario, asked: AskedBet, self: Self, nowMs: SimMs)
 }
 
 export interface BetWatch {
-  /** Looks at the node, a few times a second; `self` null while it does not run. Returns what is new on its screen. */
+  /** Call a few times a second, with null for `self` while the node is down. Returns what has newly appeared. */
   see(level: Level, self: Self | null, nowMs: SimMs): 'decision' | 'bet' | null
-  /** The last question. It has no deadline, and stays until something else is asked, or until the node stops. */
+  /** Returns the latest bet. It has no deadline, and remains until another prompt replaces it or the node stops. */
   asked(): AskedBet | null
 }
 
-/** Watches one seat from `fromMs` on. No bet is asked that the round's end, at `endMs()`, would leave open. */
+/** Schedules bets for one seat from `fromMs` on. Skips bets that could not be settled before `endMs()`. */
 export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: () => SimMs): BetWatch {
   let asked: AskedBet | null = null
   let lastBet = ''
   let open: readonly string[] = []
   let thingsMs: SimMs[] = []
   let stoppedMs = -Infinity
-  /** Never the same bet twice in a row, unless there is no other. */
+  /** Picks a bet, avoiding the previous one if there is another. */
   const nextBet = (self: Self, askedMs: SimMs): AskedBet | null => {
     const possible = Object.entries(scenario.bets ?? {}).flatMap(([bet, spec]) => {
       const values = spec.values(self)

@@ -1,93 +1,101 @@
+// Types for the student's action panel: inbox cards, request tickets, buttons and sliders.
+
 import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
 import type { Json, Letter, NodeId, OpenRequest, Shape } from '#shared/sim/model/types.ts'
 import type { Did } from './known.ts'
 
-/** A number of the node's own, with its slider. */
+/** A numeric parameter of the node, shown as a slider. */
 export interface Dial {
-  /** Its action, whom that is about, and its field. */
+  /** Composed of the action, its target peer and the field name. */
   id: string
-  /** Numbers of the same action are set together. */
+  /** Sliders of the same action are sent together. */
   group: string
   name: string
   label: string
   note: string | null
   least: number
-  /** As far as physics lets it go. */
+  /** The highest value that the action does not refuse. */
   most: number
   step: number
   unit: string
   now: number
-  /** What sends it: all numbers of the action as they are now. */
+  /** The action that sets it, with the current values of all its fields. */
   action: Action
-  /** What hands it back to the rule that sets it too; nothing while that rule has it, null where there is none. */
+  /**
+   * Actions that return control to the rule that also sets this value. Empty while the rule has control; null if there
+   * is no such rule.
+   */
   handBack: readonly Action[] | null
 }
 
-/** What a student holds: which things are in hand, which key is half pressed, which form is open. Page times in ms. */
+/** The student's input state: the selection, a button awaiting confirmation, and the open form. Times are page ms. */
 export interface Hands {
   readonly picked: ReadonlySignal<Picked>
   readonly target: ReadonlySignal<NodeId | null>
   readonly warned: ReadonlySignal<string | null>
   readonly editing: ReadonlySignal<string | null>
   readonly sending: ReadonlySignal<ReadonlySet<string>>
-  /** Keys that were pressed and whose action the node has not done yet: a node that is slow takes its time. */
+  /** Buttons that were pressed but whose action the node has not performed yet, for example because it is slow. */
   readonly underWay: ReadonlySignal<ReadonlySet<string>>
-  /** The actions of those keys, oldest first. */
+  /** Returns the actions of those buttons, oldest first. */
   waiting(): readonly Action[]
-  /** Whether a key was pressed while the node stands still: it stays down, and is not pressed twice. */
+  /**
+   * Returns whether the button was pressed while the node is paused. It then stays down and cannot be pressed again.
+   */
   isDown(choice: Choice): boolean
   take(column: 'letter' | 'request', n: number): void
   aim(peer: NodeId): void
-  /** `isDoubleClick`: the second click of two, which may meet a key that the first has moved under the pointer. */
+  /** `isDoubleClick` marks the second click of two, which may hit a button that the first moved under the pointer. */
   press(choice: Choice, isDoubleClick?: boolean): void
-  /** A number key. Says nothing when no such key is on the screen. */
+  /** Handles a number key. Does nothing if no button has that shortcut. */
   pressNumber(desk: Desk, number: number): void
-  /** Fills in what a choice still asked for, and does it. */
+  /** Performs a button's action with the values from its form. */
   fill(choice: Choice, values: { readonly [name: string]: Json }): void
-  /** Does an action that no key stands for, such as that of a slider; `id` names it in `sending` and `underWay`. */
+  /** Performs an action that has no button, such as a slider's. `id` identifies it in `sending` and `queued`. */
   set(id: string, action: Action): void
   cancel(): void
-  /** The node did what was asked of it, or will not. */
+  /** Updates the queue when the node performs or refuses an action. */
   did(what: Did): void
   /**
-   * The desk as it is now shown: what is hot stays hot. `question`: one that has taken the numbers for its answers.
+   * Records the panel as rendered, so that active items stay active. `question` identifies an open question whose
+   * answers use the number keys.
    */
   see(desk: Desk, question?: string | null): void
-  /** Whether a number has meant nothing else just now. If it has, the student is told to look again. */
+  /** Returns whether a number key's meaning has not just changed. If it has, warns the student. */
   isSteady(number: number): boolean
 }
-/** What lies before a student: letters, requests, and the keys that can be pressed. */
 
+/** A field of an action that the student must fill in. */
 export type Asked = { name: string; field: Extract<Field, { type: 'integer' | 'choice' | 'peer' | 'stamp' }> }
 
 export type Action = Shape['action'] & { [field: string]: Json }
 
-/** One key: what pressing it does. */
+/** A button and the action that it performs. */
 export interface Choice {
-  /** The verb, and the letter or request that it is about. */
+  /** The action kind and the message or request that it applies to. */
   id: string
   label: string
   consequence: string | null
   action: Action
   /**
-   * Fields of it that the machine fills in: shown here, and left open in what is sent, since the node may know more
-   * when it comes to it.
+   * Fields that are filled in automatically. They are displayed but not sent, because the node may know more by the
+   * time it performs the action.
    */
   fills: readonly string[]
-  /** What the student must still say before it can be done, and the numbers as they are now. */
+  /** Fields that the student must fill in first. */
   asks: Asked[]
   now: { readonly [field: string]: number }
   refusal: string | null
   warning: string | null
-  /** One of the answers to the same question, which stand in one row. */
+  /** Whether it is one of several answers to a question, shown in one row. */
   inRow: boolean
-  /** 1 to 9, as the mission names it; null while its card or ticket is not hot. */
+  /** The number key (1 to 9) that the mission assigns; null while its card or ticket is not active. */
   number: number | null
 }
 
-/** `times`: how often the sender has said this very thing. */
+/** An inbox card. `repeatCount`: how many times the sender has sent this same message. */
 export interface LetterCard {
   letter: Letter
   times: number
@@ -100,23 +108,23 @@ export interface Ticket {
   request: OpenRequest
   command: string
   hold: string
-  /** Nothing should be done about it yet. */
+  /** It is too early to act on the request. */
   early?: boolean
-  /** Told in the place of the time until the deadline. */
+  /** Text to show instead of the time until the deadline. */
   countdown?: string
   hot: boolean
   choices: Choice[]
 }
 
 /**
- * What is in the student's hands. `taken`: the letter they took themselves, which stays hot however old it is. `last`:
- * the column they touched last, which keeps its keys when there are too many.
+ * The selected message and request. `pinnedMessage` was selected by hand and stays active however old it is.
+ * `lastColumn` was touched last, and retains its buttons if not all fit.
  */
 export interface Picked {
   letter: number | null
   request: number | null
   taken: number | null
-  /** The ticket that they took themselves: it stays hot though it is early. */
+  /** A request that was selected by hand. It stays active even if it is early. */
   takenRequest?: number | undefined
   last: 'letter' | 'request' | null
 }
@@ -126,9 +134,9 @@ export interface Desk {
   cards: LetterCard[]
   tickets: Ticket[]
   dock: Choice[]
-  /** Keys of the dock for chores whose time has come, where they are done by hand. */
+  /** Dock buttons for manual routines that are due. */
   due: Choice[]
-  /** Where all rules run by themselves: the numbers that are left to the hand, and nothing else is. */
+  /** The tunable parameters at L3; empty at other levels. */
   dials: Dial[]
   picked: Picked
 }

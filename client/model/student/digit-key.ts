@@ -1,6 +1,6 @@
 /**
- * The figure that a key stands for, from 1 to 9; null for another key. By place as well as by character: on a French
- * keyboard the figures want Shift.
+ * Returns the digit (1 to 9) of a key, or null. Matches by position as well as by character, because a French keyboard
+ * needs Shift for digits.
  */
 export function figureOf({ code, key }: Pick<KeyboardEvent, 'code' | 'key'>): number | null {
   const figure = /^(?:Digit|Numpad)([1-9])$/.exec(code)?.[1] ?? (/^[1-9]$/.test(key) ? key : undefined)
@@ -8,7 +8,8 @@ export function figureOf({ code, key }: Pick<KeyboardEvent, 'code' | 'key'>): nu
 }
 
 /**
- * A key's name, as `event.key` has it. On a Russian or a Greek keyboard, letters are the Latin ones of their places.
+ * Returns `event.key`, mapping letters of non-Latin layouts such as Russian or Greek to the Latin letter at that
+ * position.
  */
 export function latinKey({ code, key, shiftKey }: Pick<KeyboardEvent, 'code' | 'key' | 'shiftKey'>): string {
   const letter = /^Key([A-Z])$/.exec(code)?.[1]

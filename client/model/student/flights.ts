@@ -5,7 +5,7 @@ import type { Seat } from './known.ts'
 
 export const FLIGHTS_KEPT = 48
 
-/** The packets on a student's stage: they leave the own node, or come the last part of their way to it. */
+/** The packets on a student's stage, which are shown only as they leave or approach the student's node. */
 export interface Flights {
   add(here: Seat, one: Extract<Seen, { kind: 'sent' | 'delivered' }>, atMs: number): void
   at(nowMs: number): StagePacket[]

@@ -27,7 +27,7 @@ interface OwnPlace {
   seats: LobbyCluster['seats']
 }
 
-/** One student's page: the link, what it has heard, and what is in hand. */
+/** The state of one student's page: its connection, what it has received, and its input state. */
 export interface Game {
   readonly code: string
   readonly link: Link
@@ -35,29 +35,29 @@ export interface Game {
   readonly hands: Hands
   readonly dials: Dials
   /**
-   * Answers the open question, or what the own crash asks (null); resolves to null, or to a sentence that says why it
-   * does not count.
+   * Answers an open question, or the crash prediction if `question` is null. Resolves to null, or to the reason for a
+   * refusal.
    */
   answer(question: number | null, option: number, confidence: number): Promise<string | null>
   readonly theme: Signal<Theme>
   readonly name: ReadonlySignal<string>
-  /** Where the student sits; null before clusters are formed. */
+  /** The student's cluster and node; null before clusters are formed. */
   readonly place: ReadonlySignal<OwnPlace | null>
-  /** The student is here, and their node plays by its rules. */
+  /** Whether a bot is playing the node although the student is connected. */
   readonly stoodIn: ReadonlySignal<boolean>
-  /** They play it themselves again. An action says the same. */
+  /** Takes the node back from the bot. Any action does the same. */
   playAgain(): void
-  /** Played in this page alone: no class, and no network. */
+  /** Whether this is solo practice, without a class or a server. */
   readonly alone: boolean
-  /** Page time in ms. */
+  /** Returns the page time in ms. */
   now(): number
-  /** Lets go of everything, the link too. */
+  /** Disposes of all effects and closes the connection. */
   close(): void
 }
 
 /**
- * What a game is made of, in a class or alone. `on`: what the page wants to hear; `ownName`: until the room says
- * another. `now`: page time, where it is not the wall's.
+ * Dependencies of a session, in a class or solo. `link` connects the given message handlers. `ownName` applies until
+ * the server sends another name. `now` overrides the page clock.
  */
 interface Parts {
   code: string
@@ -69,7 +69,7 @@ interface Parts {
   now?: () => number
 }
 
-/** Puts a student's page together: what it heard, what is in hand, and the link that both go through. */
+/** Creates a session and wires its model and input state to the connection. */
 export function makeGame({
   code,
   link: connectIt,
@@ -106,7 +106,7 @@ export function makeGame({
     }
     return null
   })
-  // The instructor may have given another name since.
+  // The instructor may have renamed the student.
   const name = computed(
     () => place.value?.seats.find(each => each.student === student.studentId.value)?.name ?? ownName(),
   )
@@ -117,7 +117,7 @@ export function makeGame({
       place.value?.seats.find(each => each.student === student.studentId.value)?.playedBy === 'bot',
   )
   const stops = [
-    // A key that warns or opens a form sends no action. Its student is here all the same, and needs no stand-in.
+    // A button that warns or opens a form sends no action. Tell the server that the student is active anyway.
     effect(() => {
       if (alone !== true && (hands.warned.value ?? hands.editing.value) !== null) void link.request('play', {})
     }),
@@ -153,7 +153,7 @@ export function makeGame({
   }
 }
 
-/** The whole page is in the game's theme, which this browser keeps. */
+/** Applies the session's theme to the page, and saves it in the browser. */
 export function wearTheme({ theme }: Pick<Game, 'theme'>): void {
   effect(() => {
     document.documentElement.dataset['theme'] = theme.value
@@ -161,7 +161,7 @@ export function wearTheme({ theme }: Pick<Game, 'theme'>): void {
   })
 }
 
-/** A class that has ended welcomes nobody, and still takes work: a seat of it is kept once the server knows it. */
+/** An ended class sends no `welcome` but still accepts work, so save the seat once the server confirms its token. */
 async function keepEndedSeat(code: string, seat: KeptSeat): Promise<void> {
   if (seat.token === null) return
   showAddress(addressOfSeat(code, seat))
@@ -169,10 +169,10 @@ async function keepEndedSeat(code: string, seat: KeptSeat): Promise<void> {
   if ((await askOwnWork({ code, key: seat.token })).ok) keepSeat(code, seat)
 }
 
-/** Begins to play in a class with a seat that this browser keeps, or with a name that wants one. */
+/** Joins a class with a stored seat, or with just a name to get a new one. */
 export function startGame(code: string, kept: KeptSeat): Game {
   let seat = kept
-  // The mission is loaded when a round of it begins; what the room says meanwhile waits.
+  // A mission is loaded when its round begins. Server messages are queued until then.
   const needs = (name: string, message: unknown): Promise<unknown> | null =>
     name === 'self' ? missionToCome((message as ToClient['self']).scenario) : null
   const proof = (): { token?: string; beside?: string } => {
@@ -188,7 +188,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
       keepSeat(code, seat)
       keepInEntry({ seat: token })
       keepInTab('somebody-else', null)
-      // The page's own address leads back to the seat: from another laptop, or in a browser that keeps nothing.
+      // The URL restores the seat on another device, or in a browser without storage.
       showAddress(addressOfSeat(code, seat))
     },
   })
@@ -199,7 +199,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
   })
   effect(() => {
     const by = link.refusedBy.value
-    // A seat that is gone must not stand in the way of a new one.
+    // Forget an invalid seat so that the student can get a new one.
     if (by !== 'removed' && by !== 'badToken' && by !== 'malformed') return
     if (keptSeat(code)?.token === seat.token) forgetSeat(code)
     showAddress(addressOfSeat(code, { ...seat, token: null }))
@@ -210,7 +210,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
   let wasLost = false
   effect(() => {
     const state = link.state.value
-    // Of a node that is down there is worse to say.
+    // If the node has crashed, that notice takes priority.
     if (state === 'live' && wasLost && student.crash.peek() === null) student.say(texts.backAgain, 'info')
     wasLost = state === 'lost' || (wasLost && state !== 'live')
   })

@@ -5,13 +5,10 @@ import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
 import { dueAlarms } from '#shared/analysis/decisions/waiting.ts'
 import type { Desk } from './desk.ts'
 
-/** Hints at a time. */
+/** Most hints shown at once. */
 const hintsMost = 2
 
-/**
- * What lies before the student now, as events that a rule may be asked about: the hot card, the hot ticket, then alarms
- * that are due.
- */
+/** Returns the events that rules can be matched against: the active card, the active ticket, then due timers. */
 function eventsOf(scenario: Scenario, self: Self, desk: Desk): NodeEvent[] {
   const card = desk.cards.find(({ state }) => state === 'hot')
   const ticket = desk.tickets.find(({ hot }) => hot)
@@ -23,9 +20,8 @@ function eventsOf(scenario: Scenario, self: Self, desk: Desk): NodeEvent[] {
 }
 
 /**
- * Sentences of the rules that a node playing by them would follow now, of those that do not run by themselves at this
- * level. Where none would act, those that speak against a hot key: a leader without a lease reads why it has to wait.
- * It knows what the student's node knows and nothing else.
+ * Returns the descriptions of the manual rules that apply now. If none applies, returns those of the rules that forbid
+ * a button, so that e.g. a leader without a lease learns why it must wait. Uses only the node's own knowledge.
  */
 export function hintsOf(scenario: Scenario, level: Level, self: Self, desk: Desk): string[] {
   if (desk.view.hint !== undefined) return [desk.view.hint]

@@ -7,14 +7,14 @@ import type { FiguresTold, ToClient } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
-/** The node as its student knows it, since its last step. */
+/** The node's state as of its last step. */
 export interface Seat {
   round: number
   scenario: Scenario
   level: Level
   self: Self
 }
-/** How a customer's request ended. `key` makes it one of its kind. */
+/** How a client request ended. `key` is unique. */
 export interface Outcome {
   key: number
   how: 'replied' | 'redirected' | 'expired'
@@ -27,50 +27,48 @@ export interface Said {
   text: string
   kind: 'info' | 'warning'
 }
-/**
- * The node is down. `backAtMs`: page time at which it should be up again at the present speed; null if nobody knows.
- */
+/** A crashed node. `backInMs` is the time until its restart as of page time `receivedAtMs`, or null if unknown. */
 export interface Crash {
   backInMs: number | null
   toldAtMs: number
 }
 
 /**
- * What came of the student's own clicks: the node did this one, refused the oldest, has none left to do, or stands
- * still with these.
+ * The result of the student's queued actions: the node performed this one, refused the oldest, has none left, or is
+ * paused with these waiting.
  */
 export type Did = Shape['action'] | 'refused' | 'nothing left' | { waiting: readonly Shape['action'][] }
 
-/** All that a student's page knows. */
+/** Everything that a student's page has received. */
 export interface Student {
   readonly seat: ReadonlySignal<Seat | null>
   readonly outcomes: ReadonlySignal<readonly Outcome[]>
-  /** What the student themselves did about a letter, by its number: the label of the key. */
+  /** The label of the button that the student pressed for each message, by message number. */
   readonly answered: ReadonlyMap<number, string>
   readonly frozen: ReadonlySignal<boolean>
-  /** When the node last woke, in page time, and after how many simulated ms. */
+  /** When the node last resumed, in page time, and how long it was paused, in simulated ms. */
   readonly woke: ReadonlySignal<{ atMs: number; pausedMs: number } | null>
   readonly crash: ReadonlySignal<Crash | null>
   readonly recording: ReadonlySignal<{ round: number; scenario: string; name: string; id: string } | null>
-  /** The latest thing the page wants to say once. */
+  /** The latest transient notice. */
   readonly said: ReadonlySignal<Said | null>
-  /** What the instructor said, in their own words, until it is put away. */
+  /** The instructor's announcement, until it is dismissed. */
   readonly told: Signal<{ key: number; text: string } | null>
   readonly question: ReadonlySignal<AskedQuestion | null>
-  /** The questions before or after the course, where there is something to do or to see. */
+  /** The pre- or post-course survey, if there is one to answer or view. */
   readonly survey: ReadonlySignal<ToClient['survey']['survey']>
-  /** The cluster's score, where it may be known. */
+  /** The cluster's score, if the student may see it. */
   readonly score: ReadonlySignal<Score | null>
-  /** The mission's figures of the own cluster over the whole round, for when it is over. */
+  /** The cluster's mission metrics over the whole round, shown when it ends. */
   readonly figures: ReadonlySignal<FiguresTold['values'] | null>
-  /** The same of the last minutes, to watch at L3. */
+  /** The same metrics over the last few minutes, shown at L3. */
   readonly recentFigures: ReadonlySignal<FiguresTold['recent'] | null>
-  /** What the mission's chart shows, to watch at L3. */
+  /** Data for the mission's chart at L3. */
   readonly chart: ReadonlySignal<FiguresTold['chart']>
-  /** How the own decisions were, after a round. */
+  /** The student's decision quality, after a round. */
   readonly quality: ReadonlySignal<QualityTold | null>
   readonly studentId: ReadonlySignal<string | null>
-  /** What the room tells a student. */
+  /** Handlers for server messages. */
   readonly hear: {
     [
       K in
@@ -88,16 +86,16 @@ export interface Student {
         | 'quality'
     ]: (message: ToClient[K]) => void
   }
-  /** Shows another moment of a round that is over. */
+  /** Shows another moment of a finished round. */
   replayed(moment: Moment): void
-  /** The room's speed, 0 when it stands. */
+  /** Sets the simulation speed; 0 while the round is paused. */
   pace(speed: number): void
   say(text: string, kind: Said['kind']): void
-  /** The time the screen shows: page time, which stands while the node does. */
+  /** Returns the page time, frozen while the node is paused. */
   shownMs(): number
   clockMs(): ClockMs
-  /** For how long the node has stood still, in simulated ms; null while it moves. */
+  /** Returns how long the node has been paused, in simulated ms, or null if it is running. */
   asleepMs(): number | null
-  /** Packets for the stage, in the time of `shownMs`. */
+  /** Returns the packets for the stage, timed by `displayTimeMs`. */
   flights(): StagePacket[]
 }

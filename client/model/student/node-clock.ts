@@ -1,17 +1,15 @@
 import type { ClockMs } from '#shared/sim/model/types.ts'
 
 /**
- * A node's own clock as its student sees it: told with every step of the node, and carried on between steps at the
- * room's speed. It never runs backwards within a round, although a step may come late.
+ * A node's local clock as shown to its student. It is synchronised at every step and extrapolated in between. It never
+ * runs backwards within a round, even if a step arrives late.
  */
 export interface NodeClock {
-  /** The node said what its clock shows. */
+  /** Records the clock value that the node reported. */
   tell(clockMs: ClockMs, pageMs: number): void
-  /** How fast it runs from now on; 0 stands still. */
+  /** Sets the speed from now on; 0 stops the clock. */
   pace(speed: number, pageMs: number): void
-  /**
-   * A new round, or another moment of it: what was shown before binds nothing, but it never shows less than `leastMs`.
-   */
+  /** Lets the clock go back, to no less than `minMs`, for a new round or a seek. */
   reset(leastMs: ClockMs): void
   at(pageMs: number): ClockMs
 }

@@ -7,8 +7,8 @@ const partsMax = 2
 const ended = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`)
 
 /**
- * What to look at now, in at most two sentences. `spoken` leaves out whatever counts down, or it would be read out
- * every second. `verbs`: keys of the dock that the sentences are about. They are yellow too.
+ * Returns up to two sentences about what needs attention now. `spoken` omits countdowns, which a screen reader would
+ * repeat every second. `buttonIds` are the dock buttons to highlight.
  */
 export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken: string; verbs: string[] } {
   const ticket = desk.tickets.find(each => each.hot && each.choices.length > 0)
@@ -27,7 +27,7 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
         ),
       texts.waitsSpoken(ticket.command),
     )
-  // With B picked on the stage, "Suspect" is not what a sentence about C names.
+  // If B is selected on the stage, a sentence about C must not highlight "Suspect".
   const named = desk.dock.filter(
     ({ action }) => action.kind === nowAbout && (aim === null || Object.values(action).includes(aim)),
   )

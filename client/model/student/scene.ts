@@ -16,7 +16,7 @@ export interface SceneNow {
   picked: NodeId | null
   alarms: readonly RunningAlarm[]
   isBot(id: NodeId): boolean
-  /** The mission's drawing has the middle. */
+  /** Whether the mission's own drawing occupies the centre. */
   framed?: boolean
 }
 
@@ -29,7 +29,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
     selected: now.picked === id,
     tab: null,
   }
-  // Whoever has crashed remembers nobody.
+  // A crashed node knows nothing about its peers.
   if (now.crashed)
     return { ...base, fill: 'empty', pennant: false, state: 'silent', ring: null, freshness: 0, lines: [] }
   if (peer === undefined || peer.heardAtMs === null) {
@@ -59,7 +59,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
       lines: [texts.suspected, texts.silentFor(secondsText(silentMs, 'running'))],
     }
   }
-  // A node that suspects nobody, or not yet, still does not know that a silent peer lives.
+  // Even without suspecting a silent peer, a node does not know that it is alive.
   const words =
     silentMs > peer.patienceMs
       ? [texts.silentFor(secondsText(silentMs, 'running')), texts.threeCauses]
@@ -67,7 +67,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
           ...(silentMs > (peer.aliveMs ?? Infinity) ? [] : [texts.alive]),
           texts.heardAgo(secondsText(silentMs, 'running')),
         ]
-  // A low frame has room for the first line only: of a peer that is heard, its note says more than "alive".
+  // A low frame fits only the first line. For a responsive peer, its note is more useful than "alive".
   const inFrame = (note: string): string[] =>
     silentMs > peer.patienceMs ? [...words.slice(0, 1), note] : [note, ...words.slice(0, 1)]
   return {
@@ -81,7 +81,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
   }
 }
 
-/** The student's half of the world: the own node in the middle, and peers as they are believed to be. */
+/** Builds the student's scene: their node in the centre, and its peers as the node believes them to be. */
 export function sceneOf(own: NodeId, peers: readonly NodeId[], view: StudentView, now: SceneNow): StageScene {
   const { ring } = view
   const leftMs = ring === null ? 0 : Math.max(0, ring.dueMs - now.clockMs)

@@ -10,10 +10,10 @@ import { texts } from '../../texts/play.ts'
 import { keyAt } from './actions.ts'
 import type { Action, Choice, Picked, Hands } from './desk.ts'
 
-/** A second press does what a warning warns of: not at once, lest a double click count as two, and not for ever. */
+/** Time window for the second press that confirms a warning. The minimum stops a double click from confirming. */
 export const WARNED_MS_LEAST = 250
 export const WARNED_MS_MOST = 8_000
-/** A number that has just come to mean something else is not pressed by a finger that was on its way to the old one. */
+/** A number key is ignored for this long after its meaning changes, because the student was aiming for the old one. */
 export const STEADY_MS = 500
 const NUMBER_MAX = 9
 
@@ -25,14 +25,14 @@ export interface Tools {
   say(text: string): void
 }
 
-/** The action of a key as it is sent. */
+/** Returns a button's action without the automatically filled fields. */
 const sentOf = ({ action, fills }: Choice): Action =>
   Object.fromEntries(Object.entries(action).filter(([name]) => !fills.includes(name))) as Action
 
-/** What a press would do: "Suspect" for B is another thing than "Suspect" for C. */
+/** Returns a key for what a press would do. "Suspect" for B differs from "Suspect" for C. */
 const meaningOf = (choice: Choice): string => JSON.stringify([choice.id, sentOf(choice)])
 
-/** Whether an action has all that `part` says. What a form or the room has filled in since makes it no other. */
+/** Returns whether `action` has every field of `part`. Fields that a form or the server added are ignored. */
 const covers = (action: Action, part: Action): boolean =>
   Object.entries(part).every(([name, value]) => JSON.stringify(action[name]) === JSON.stringify(value))
 
@@ -43,12 +43,12 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
   const editing = signal<string | null>(null)
   const sending = signal<ReadonlySet<string>>(new Set())
   const underWay = signal<ReadonlySet<string>>(new Set())
-  /** What was asked of the node, oldest first: it does it in this order. */
+  /** Actions sent to the node, in the order in which it will perform them. */
   let asked: { id: string; action: Action }[] = []
   let warnedAtMs = 0
   let warnedOf = ''
   let performedAtMs = -Infinity
-  /** What each number means now, and until when it meant something else. */
+  /** Each number key's current meaning, and when its previous one ended. */
   const numbers = new Map<number, { meaning: string | null; otherUntilMs: number }>()
 
   const isSteady = (number: number): boolean => {
@@ -140,12 +140,12 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
     did(what) {
       if (what === 'nothing left') return setAsked([])
       if (what !== 'refused' && !('kind' in what)) {
-        // A press that the network lost is being sent again, and the room does not know of it yet.
+        // A press that is still being resent is not known to the server yet.
         const known = what.waiting.map(action => ({ id: '', action: action as Action }))
         const resent = asked.filter(
           one => sending.value.has(one.id) && !known.some(({ action }) => covers(action, one.action)),
         )
-        // After a reload the card and the ticket whose keys are down are in hand again.
+        // After a reload, reselect the card and ticket whose buttons are held down.
         for (const { letter = picked.value.letter, request = picked.value.request } of what.waiting)
           picked.value = { ...picked.value, letter, request }
         return setAsked([...known, ...resent])
@@ -157,18 +157,18 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
               ({ action }) =>
                 action.kind === what.kind && action['letter'] === what.letter && action['request'] === what.request,
             )
-      // A click that found the queue full leaves no trace: a later one that was done tells that it is gone.
+      // An action that met a full queue is dropped silently, so also remove everything before the completed one.
       if (at >= 0) setAsked(asked.slice(at + 1))
     },
     see(desk, question = null) {
       const held = picked.value
-      // Only what is shown hot is kept: the other column chooses anew when its turn comes.
+      // Store only the displayed selection. The other column chooses again when it becomes active.
       const letter = desk.picked.letter ?? held.letter
       const request = desk.picked.request ?? held.request
       if (letter !== held.letter || request !== held.request) picked.value = { ...held, letter, request }
       for (let number = 1; number <= NUMBER_MAX; number++) {
         const choice = keyAt(desk, number)
-        // A key that comes up on waking has changed: who still hammers on it would act twice.
+        // A button released on resume counts as changed, or a student still pressing it would act twice.
         const meaning = question ?? (choice === null ? null : isDown(choice) ? 'down' : meaningOf(choice))
         const known = numbers.get(number) ?? { meaning: null, otherUntilMs: -Infinity }
         const hasEnded = known.meaning !== null && known.meaning !== meaning

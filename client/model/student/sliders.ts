@@ -8,16 +8,16 @@ import { texts } from '../../texts/play.ts'
 import type { Action, Hands, Dial } from './desk.ts'
 import { secondsText } from '#shared/i18n/format.ts'
 
-/** A slider that has not moved for so long, in ms, is where the hand wants it: then the number is sent. */
+/** A value is sent once its slider has not moved for this long. */
 export const REST_MS = 300
-/** Never more than six sliders at once, as there are never more keys. */
+/** The same limit as for buttons. */
 const DIALS_MAX = 6
 
 type Spec = ActionSpec<Shape, Shape['action']>
 type Integer = Extract<Field, { type: 'integer' }>
 const isNumber = (entry: [string, Field]): entry is [string, Integer] => entry[1].type === 'integer'
 
-/** Whether an action does nothing but set numbers of the node, and can tell what they are. */
+/** Returns whether an action only sets numeric parameters and can report their current values. */
 const setsNumbers = (spec: Spec): boolean =>
   spec.now !== undefined &&
   Object.values(spec.fields).some(({ type }) => type === 'integer') &&
@@ -27,9 +27,7 @@ const asksPeer = ({ fields }: Spec): string | null =>
 const settersOf = (scenario: Scenario): [string, Spec][] =>
   Object.entries<Spec>(scenario.actions).filter(([, spec]) => setsNumbers(spec))
 
-/**
- * What a mission has to set: nothing, numbers of the node, or also numbers for one peer, which has to be picked first.
- */
+/** Returns what a mission lets students tune: nothing, parameters of the node, or also per-peer parameters. */
 export function settable(scenario: Scenario): 'nothing' | 'numbers' | 'peers too' {
   const setters = settersOf(scenario)
   return setters.length === 0
@@ -39,7 +37,7 @@ export function settable(scenario: Scenario): 'nothing' | 'numbers' | 'peers too
       : 'numbers'
 }
 
-/** The highest value of a number that physics does not refuse, with all else as it is. */
+/** Returns the highest value of a field that the action does not refuse, with the other fields unchanged. */
 function mostOf(spec: Spec, self: Self, action: Action, name: string, { least, most, step }: Integer): number {
   let value = most
   while (value > least && (spec.refusal?.(self, { ...action, [name]: value }) ?? null) !== null) value -= step
@@ -47,9 +45,8 @@ function mostOf(spec: Spec, self: Self, action: Action, name: string, { least, m
 }
 
 /**
- * The numbers that the student may set, whatever the node does just now: at L3 that changes faster than a hand moves.
- * Only a role that was dealt has numbers of its own. A number for one peer is there once that peer is picked
- * (`target`).
+ * Returns the node's sliders. They do not depend on what the node is doing, which changes too fast at L3, but only on
+ * its assigned role. Per-peer sliders appear once `target` is selected.
  */
 export function dialsOf(scenario: Scenario, self: Self, target: NodeId | null): Dial[] {
   return settersOf(scenario)
@@ -85,19 +82,18 @@ export function dialsOf(scenario: Scenario, self: Self, target: NodeId | null): 
     .slice(0, DIALS_MAX)
 }
 
-/** A number in words, with its unit. */
 export const valueText = (value: number, unit: string): string =>
   unit === 'ms' ? secondsText(value) : unit === '' ? String(value) : `${value} ${unit}`
 
-/** What is in the hand that moves sliders. */
+/** The input state of the sliders. */
 export interface Dials {
-  /** What the slider shows: where the hand has it until the node has done it, else what the number is. */
+  /** Returns the position to show: the student's value until the node applies it, then the node's. */
   at(dial: Dial): number
   state(dial: Dial): 'still' | 'moving' | 'sending' | 'under way'
   move(dial: Dial, value: number): void
-  /** Has the rule set it again. */
+  /** Returns control of the value to its rule. */
   handBack(dial: Dial): void
-  /** The figures as they were when a number was last sent: what came of it is seen beside them. */
+  /** The metrics when a value was last sent, for comparison with the current ones. */
   readonly before: ReadonlySignal<FiguresTold['values'] | null>
 }
 
@@ -108,10 +104,7 @@ export interface DialTools {
   figures(): FiguresTold['values'] | null
 }
 
-/**
- * Sliders of one page. A number is sent when its slider rests; those of one action that were moved together go
- * together.
- */
+/** Creates the controller. Values are debounced, and those of one action are sent together. */
 export function makeDials({ hands, live, say, figures }: DialTools): Dials {
   const held = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
   const before = signal<FiguresTold['values'] | null>(null)
@@ -123,7 +116,7 @@ export function makeDials({ hands, live, say, figures }: DialTools): Dials {
     return resting.has(group) || isUnderWay(group) ? values : {}
   }
 
-  /** The action of a slider with the numbers that wait at the node: after a reload only the room knows them. */
+  /** Returns a slider's action that is still queued at the node. After a reload, only the server knows its values. */
   const pendingOf = (action: Action): Action | undefined =>
     hands
       .waiting()
@@ -136,7 +129,7 @@ export function makeDials({ hands, live, say, figures }: DialTools): Dials {
     resting.delete(group)
     before.value = figures()
     hands.set(group, { ...action, ...pendingOf(action), ...values })
-    // Where nothing was sent the slider goes back.
+    // Trigger a re-render, so that the slider snaps back if nothing was sent.
     held.value = { ...held.value, [group]: values }
   }
 

@@ -22,9 +22,9 @@ const OPERATIONS_KEPT = 64
 const ANSWERED_KEPT = 64
 
 /**
- * All a student's page knows, folded from what the room sends. `now`: page time in ms. `onGap` is called when a step
- * does not fit what the page has, so that it can ask for everything again; `onWelcome` hands over the token to keep;
- * `onDid` tells what came of the student's clicks. `missionOf`: null for a mission that this page does not know.
+ * Creates the student's model, which is built from server messages. `now` returns page time in ms. `onGap` is called
+ * when a step cannot be applied, so that the page can resync. `onWelcome` receives the seat token, and
+ * `onActionOutcome` the results of the student's actions. `missionOf` returns null for an unknown mission.
  */
 export function makeStudent(
   now: () => number,
@@ -49,7 +49,7 @@ export function makeStudent(
   const recentFigures = signal<FiguresTold['recent'] | null>(null)
   const quality = signal<QualityTold | null>(null)
   const clock = nodeClock()
-  /** Runs from the moment at which the node's own clock stops. */
+  /** Measures how long the node has been paused. */
   const stopwatch = nodeClock()
   const woke = signal<Student['woke']['value']>(null)
   const operations = new Map<number, string>()
@@ -85,7 +85,7 @@ export function makeStudent(
     ].slice(0, OUTCOMES_KEPT)
   }
 
-  /** `live`: it happens now, so it is shown happening; otherwise it is history that came with a snapshot. */
+  /** Applies a visible fact. Only live facts are animated and announced, not the history in a snapshot. */
   function take(here: Seat, one: Seen, live: boolean): void {
     switch (one.kind) {
       case 'requested': {
@@ -163,7 +163,7 @@ export function makeStudent(
   const hear: Student['hear'] = {
     welcome(message) {
       studentId.value = message.student
-      // The room says so if something is still asked.
+      // The server resends a question that is still open.
       question.value = null
       onWelcome(message.token)
     },
@@ -175,7 +175,7 @@ export function makeStudent(
       const before = seat.value
       if (before === null) return onGap()
       let self: Self
-      // The old `self` stays as it is: a screen that is being drawn must not change under its own hands.
+      // Do not mutate the old `self`: a render may be using it.
       try {
         self = applyPatch(before.self, message.patch, true, false).newDocument
       } catch {
@@ -220,7 +220,7 @@ export function makeStudent(
     },
     figures: message => {
       figures.value = message.values
-      // A screen that stands still shows nothing new.
+      // A paused node's screen shows nothing new.
       if (frozen.value) return
       recentFigures.value = message.recent
       chart.value = message.chart
@@ -262,7 +262,7 @@ export function makeStudent(
   }
 }
 
-/** Notes one thing more, and forgets the oldest beyond `most`. */
+/** Sets an entry, and evicts the oldest if there are more than `max`. */
 function keep(map: Map<number, string>, key: number, value: string, most: number): void {
   map.set(key, value)
   const oldest = map.keys().next()

@@ -1,7 +1,7 @@
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 
-/** A timer of the node that runs: what it is called, and what is left of it, 0 to 1 and in ms. */
+/** A running timer, with its remaining time in ms and as a fraction. */
 export interface RunningAlarm {
   label: string
   fraction: number
@@ -9,8 +9,8 @@ export interface RunningAlarm {
 }
 
 /**
- * Follows a node's timers. They are a function of state and say only when they are due: how long each has run is seen
- * by whoever looks on.
+ * Returns a function that lists a node's running timers. The node's state has only their due times, so the tracker
+ * remembers when it first saw each.
  */
 export function alarmWatch(): (scenario: Scenario, self: Self, clockMs: ClockMs) => RunningAlarm[] {
   const since = new Map<string, { dueMs: ClockMs; fromMs: ClockMs }>()

@@ -14,24 +14,24 @@ import type { Round } from '../replay/replay.ts'
 
 const texts = all.whatIf
 
-/** One thing that could be otherwise from a time on. `key` is the same for as long as it is the same thing. */
+/** A change to a round from some time on. Equal changes have equal keys. */
 export interface Alternative {
   key: string
   label: string
   changes: readonly Change[]
 }
 
-/** What a node was at a time; null where that is not known. */
+/** Returns a node's state at a time, or null if it is unknown. */
 export type SelfAt = (ms: SimMs, seat: number) => Self | null
 
-/** More than this nobody weighs against each other. */
+/** Most alternatives offered at once. */
 const ALTERNATIVES_MAX = 6
 const FAULTS_ACTIVE_MAX = 2
 const OTHERS_MAX = 2
 export const AS_PLAYED = 'as played'
 export const ALL_GOOD = 'good'
 
-/** A fault of the recording that still acts at a time, or begins later. `words`: what it does to whom. */
+/** A recorded fault that is active at the fork time or starts later. */
 export interface FaultThen {
   no: InputNo
   atMs: SimMs
@@ -39,7 +39,7 @@ export interface FaultThen {
   words: string
 }
 
-/** What could be taken away at a time: faults that act, and those to come. */
+/** Returns the faults that are active at `atMs` or start later. */
 export function faultsFrom(round: Round, atMs: SimMs): FaultThen[] {
   return inputsOf(round.replayed.recording).flatMap((input, no): FaultThen[] => {
     const seen =
@@ -58,7 +58,7 @@ export function faultsFrom(round: Round, atMs: SimMs): FaultThen[] {
   })
 }
 
-/** A fault ends at the fork, or never comes. */
+/** Returns the alternative in which the fault ends at the fork or never starts. */
 export const withoutFault = ({ no, acts, words }: FaultThen): Alternative => ({
   key: `drop ${no}`,
   label: acts ? texts.ends(words) : texts.never(words),
@@ -66,8 +66,8 @@ export const withoutFault = ({ no, acts, words }: FaultThen): Alternative => ({
 })
 
 /**
- * What to ask about at a time: the round as it was, a fault that ends or never comes, the next decision taken
- * otherwise, another player. `picked`: the node that is looked at.
+ * Suggests alternatives at a time: the round as played, removing a fault, changing the next decision, and letting a
+ * correct bot play. `selectedNode` restricts the last two to one node.
  */
 export function alternativesAt(round: Round, atMs: SimMs, picked: NodeId | null, selfAt: SelfAt): Alternative[] {
   const { recording } = round.replayed
@@ -101,19 +101,19 @@ export function alternativesAt(round: Round, atMs: SimMs, picked: NodeId | null,
     .slice(0, ALTERNATIVES_MAX)
 }
 
-/** A decision of a student to come, and how it could have gone otherwise. */
+/** A student's decision after the fork time, with its alternatives. */
 export interface Decision {
   input: InputNo
   node: NodeId
   atMs: SimMs
-  /** What the key said, and the values that went with it. */
+  /** The button's label and the action's values. */
   did: string
   otherwise: readonly Alternative[]
-  /** What else could have been done, but for values that somebody must say; the same action first. */
+  /** Alternative actions that need values from the user. The recorded action comes first. */
   open: readonly OpenAction[]
 }
 
-/** The next decisions of students from a time on, of one seat or of all. */
+/** Returns the next `limit` student decisions from a time on, for one seat or, if it is null, for all. */
 export function decisionsFrom(
   round: Round,
   atMs: SimMs,
@@ -149,7 +149,7 @@ export function decisionsFrom(
   })
 }
 
-/** A decision taken as another action, with these values. */
+/** Returns the alternative in which a decision is replaced by another action with these values. */
 export function decidedAs(
   { input, node, did }: Pick<Decision, 'input' | 'node' | 'did'>,
   open: OpenAction,
@@ -163,7 +163,6 @@ export function decidedAs(
   }
 }
 
-/** A recorded action with what the machine filled in. */
 function withFills(round: Round, self: Self, action: RecordedAction): RecordedAction {
   const spec = (round.scenario.actions as { readonly [kind: string]: ActionSpec<Shape, Shape['action']> | undefined })[
     action.kind
@@ -171,7 +170,7 @@ function withFills(round: Round, self: Self, action: RecordedAction): RecordedAc
   return { ...spec?.fill?.(self, onOf(round, self, action)), ...action }
 }
 
-/** What else could have been done about what an action answers, with what the machine fills in by itself. */
+/** Returns the other actions that were offered for the same message or request. */
 function othersOf(round: Round, self: Self, action: RecordedAction): OpenAction[] {
   const about = action.letter !== undefined ? 'letter' : action.request !== undefined ? 'request' : null
   const on = about === null ? null : onOf(round, self, action)
@@ -185,7 +184,7 @@ function othersOf(round: Round, self: Self, action: RecordedAction): OpenAction[
   })
 }
 
-/** The letter or request that an action is about, as it lay before the node. */
+/** Finds the message or request that an action refers to in the node's state. */
 function onOf(round: Round, self: Self, action: RecordedAction): Letter | OpenRequest | null {
   const { facts } = round.replayed
   const came = facts.find(
@@ -199,8 +198,7 @@ function onOf(round: Round, self: Self, action: RecordedAction): Letter | OpenRe
 }
 
 /**
- * The same alternative at another fork time; null where it has no meaning there. A fault that it adds begins at the
- * fork.
+ * Returns the fork plan for an alternative at `atMs`, or null if it is invalid there. Added faults start at the fork.
  */
 export function planAt(round: Round, { changes }: Pick<Alternative, 'changes'>, atMs: SimMs): ForkPlan | null {
   const plan = {

@@ -12,7 +12,7 @@ import type { Round } from '../replay/replay.ts'
 
 const texts = all.whatIf
 
-/** A fault that begins at the fork. `params`: no words for nodes are left in them. */
+/** Returns the alternative that starts a fault at the fork. Node selectors in `params` must already be resolved. */
 export function addedFault(
   round: Round,
   { type, fault, params, durationMs }: { type: string; fault: Fault; params: FaultParams; durationMs: number | null },
@@ -32,7 +32,9 @@ export function addedFault(
   }
 }
 
-/** Another player at a seat from the fork on: the good rules (`belief` null), or somebody with a wrong idea. */
+/**
+ * Returns the alternative in which a bot plays the node from the fork on, with a misconception or, if null, correctly.
+ */
 export function otherPlayer(round: Round, node: NodeId, belief: string | null): Alternative {
   const seat = round.replayed.recording.header.nodes.indexOf(node)
   const idea = belief === null ? '' : (round.scenario.misconceptions[belief]?.idea ?? belief)
@@ -43,7 +45,7 @@ export function otherPlayer(round: Round, node: NodeId, belief: string | null): 
   }
 }
 
-/** What a change is about: two of the same cannot both be. */
+/** Returns a key for what a change affects. Changes with equal keys conflict. */
 const aboutOf = (change: Change): string =>
   change.kind === 'play'
     ? `seat ${change.seat}`
@@ -51,7 +53,7 @@ const aboutOf = (change: Change): string =>
       ? `fault ${change.fault.id}`
       : `input ${change.input}`
 
-/** One alternative of several; what comes later takes the place of what is about the same. */
+/** Combines several alternatives into one. */
 export function joined(parts: readonly Alternative[]): Alternative {
   return {
     key: parts.map(({ key }) => key).join(' and '),
@@ -60,19 +62,19 @@ export function joined(parts: readonly Alternative[]): Alternative {
   }
 }
 
-/** The parts with one more, without what it takes the place of. */
+/** Adds a part, removing those that conflict with it. */
 export function withPart(parts: readonly Alternative[], part: Alternative): Alternative[] {
   const about = new Set(part.changes.map(aboutOf))
   return [...parts.filter(({ changes }) => !changes.some(change => about.has(aboutOf(change)))), part]
 }
 
-/** The recorded faults that parts take away. */
+/** Returns the recorded faults that the parts remove. */
 export const goneIn = (parts: readonly Alternative[]): ReadonlySet<InputNo> =>
   new Set(
     parts.flatMap(({ changes }) => changes.flatMap(change => (change.kind === 'drop-fault' ? [change.input] : []))),
   )
 
-/** The parts, with these of the recorded faults taken away and no others. `faults`: all that could be. */
+/** Updates the parts so that they remove exactly the faults in `removed`. `faults` lists all removable ones. */
 export function withoutFaults(
   parts: readonly Alternative[],
   faults: readonly FaultThen[],
@@ -86,7 +88,7 @@ export function withoutFaults(
     : [...rest, taken.length > 1 && taken.length === faults.length ? { ...one, label: texts.noFaults } : one]
 }
 
-/** Why it cannot be asked at that time, in a sentence; null when it can. */
+/** Returns why the alternative is invalid at that time, or null if it is valid. */
 export function refusalOf(round: Round, { changes }: Alternative, atMs: SimMs): string | null {
   return wrongFork(round.scenario, round.replayed.recording, round.endMs, { atMs, changes })
 }

@@ -17,34 +17,30 @@ import type { Round } from '../replay/replay.ts'
 const texts = all.fork
 type Act = Extract<Input, { kind: 'act' }>
 
-/** Another history beside the round, ready to be looked at at any time. */
+/** Another history that is shown beside the round: a fork, or another cluster's round. */
 export interface Beside {
-  /** What it is, as a heading. */
   title: string
   round: Round
-  /** What first happens otherwise; null where nothing does. */
+  /** Null if the histories are the same. */
   firstDifference: Difference | null
-  /** A what-if: what was changed and what came of it. Null for the round of another cluster. */
+  /** Null for another cluster's round. */
   fork: Forking | null
-  /**
-   * Of another cluster: the first decision of a student that is not the same in both; null for none, and for a what-if.
-   */
+  /** The first student decision that differs in another cluster's round. Null if there is none, and for a fork. */
   decision: { node: NodeId; atMs: SimMs; did: string } | null
 }
 
-/** What a what-if changed, and what had no place in it. */
+/** What a fork changed, and which recorded decisions it could not replay. */
 interface Forking {
   label: string
   atMs: SimMs
   kept: number
   taken: readonly NodeId[]
-  /** Decisions that have no place in it. `did`: what the key said. */
+  /** Recorded decisions that no longer apply in the fork. */
   dropped: readonly { node: NodeId; atMs: SimMs; did: string; cause: Forked['dropped'][number]['cause']; why: string }[]
 }
 
 /**
- * Where two histories part: in each the fact that the other lacks there, null where it has ended; and when the first of
- * the two happens.
+ * Where two histories diverge: the first differing fact of each (null if it has ended), and the earlier of their times.
  */
 export interface Difference {
   own: FactNo | null
@@ -52,7 +48,7 @@ export interface Difference {
   atMs: SimMs
 }
 
-/** Changes of the world and of who plays: they are what is otherwise, not what comes of it. */
+/** Changes of faults and players. They are the cause of a divergence, so the comparison skips them. */
 const CHANGES: ReadonlySet<FactKind> = new Set<FactKind>([
   'seat-changed',
   'level-changed',
@@ -62,7 +58,7 @@ const CHANGES: ReadonlySet<FactKind> = new Set<FactKind>([
   'fault-refused',
 ])
 
-/** Makes another history of a round, in slices. Null where the alternative has no meaning at that time. */
+/** Simulates a fork of the round, yielding periodically. Returns null if the alternative is invalid at that time. */
 export function* branchSteps(
   round: Round,
   alternative: Alternative,
@@ -117,7 +113,7 @@ function* quietly<R>(steps: Generator<unknown, R, void>): Generator<void, R, voi
   }
 }
 
-/** The round of another cluster beside this one; a sentence where the two cannot be compared. */
+/** Compares with another cluster's round. Fails if the mission or the cluster size differs. */
 export function compared(round: Round, other: Round): { ok: true; beside: Beside } | { ok: false; error: string } {
   const own = round.replayed.recording.header
   const its = other.replayed.recording.header
@@ -135,10 +131,7 @@ export function compared(round: Round, other: Round): { ok: true; beside: Beside
   }
 }
 
-/**
- * The first decision that students of the two took differently, or that one took and the other did not, as the other
- * history has it, or else this one.
- */
+/** Returns the first student decision that differs between two rounds, or that only one of them has. */
 function firstDecision(round: Round, other: Round): Beside['decision'] {
   const [ours, theirs] = [round, other].map(({ replayed }) =>
     inputsOf(replayed.recording).filter(input => input.kind === 'act'),
@@ -146,7 +139,7 @@ function firstDecision(round: Round, other: Round): Beside['decision'] {
   const at = ours.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(theirs[n]))
   const place = at >= 0 ? at : theirs.length > ours.length ? ours.length : -1
   if (place < 0) return null
-  // What comes first of the two is what parted them.
+  // The earlier of the two is the point of divergence.
   const own = ours[place]
   const its = theirs[place]
   const [act, whose] =
@@ -160,7 +153,7 @@ function firstDecision(round: Round, other: Round): Beside['decision'] {
   }
 }
 
-/** The first thing that happens otherwise in another history, of all from a time on; before it they have one past. */
+/** Returns where two histories first diverge from `fromMs` on, or null. They must be the same before that time. */
 export function firstDifference(own: readonly Fact[], its: readonly Fact[], fromMs: SimMs): Difference | null {
   const ours = happenings(own, fromMs)
   const theirs = happenings(its, fromMs)
@@ -181,10 +174,7 @@ function* happenings(facts: readonly Fact[], fromMs: SimMs): Generator<Fact, und
   for (const fact of facts) if (fact.atMs >= fromMs && !CHANGES.has(fact.kind)) yield fact
 }
 
-/**
- * What happened, whoever decided it. A message that will take another time is sent as before: what differs is its
- * arrival.
- */
+/** Returns a key for what happened, ignoring who decided it. A changed latency shows at the delivery, not the send. */
 function told(fact: Fact): string {
   return lived(
     fact.kind === 'sent' ? { ...fact, arrivals: [] } : fact.kind === 'acted' ? { ...fact, rule: null } : fact,

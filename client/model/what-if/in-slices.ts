@@ -1,7 +1,7 @@
-/** Longest time in ms that a page stands still for long work. */
+/** Longest time that the main thread is blocked. */
 const SLICE_MS = 15
 
-/** Runs a generator to its end, in slices of `sliceMs` between which the page lives. */
+/** Runs a generator to completion, yielding to the event loop every `sliceMs`. Rejects if `signal` aborts. */
 export async function inSlices<Y, R>(
   steps: Generator<Y, R, void>,
   signal: AbortSignal,

@@ -14,18 +14,18 @@ import type { Round } from '../replay/replay.ts'
 type Spec = ActionSpec<Shape, Shape['action']>
 export type Values = { readonly [name: string]: Json }
 
-/** An action but for some values, such as a timeout or whom to suspect, which are asked for. */
+/** An action with fields that the user must still fill in, such as a timeout or the peer to suspect. */
 export interface OpenAction {
   action: RecordedAction
   label: string
   asks: readonly Asked[]
-  /** What a form begins with. */
+  /** The form's initial values. */
   values: Values
-  /** It is what the student did. */
+  /** Whether this is the action that the student performed. */
   isSame: boolean
 }
 
-/** An action with what is known of it; all else that a student would be asked for is open. */
+/** Wraps a partial action. Its missing fields are left for the user to fill in. */
 export function openAction(spec: Spec, self: Self, action: RecordedAction): OpenAction {
   const asks = askedOf(spec).filter(({ name }) => action[name] === undefined)
   const now = spec.now?.(self, null) ?? {}
@@ -38,7 +38,7 @@ export function openAction(spec: Spec, self: Self, action: RecordedAction): Open
   }
 }
 
-/** What a student did, with the values open that they said themselves. */
+/** Wraps a recorded action so that the values the student entered can be edited. Returns null for an unknown action. */
 export function sameAction(scenario: Scenario, self: Self, action: RecordedAction): OpenAction | null {
   const spec = Object.hasOwn(scenario.actions, action.kind)
     ? (scenario.actions as { readonly [kind: string]: Spec })[action.kind]
@@ -54,7 +54,7 @@ export function sameAction(scenario: Scenario, self: Self, action: RecordedActio
   }
 }
 
-/** Fields that a form can ask for; what an action answers is not among them. */
+/** Returns the fields that a form can edit, which excludes the message or request being answered. */
 function askedOf({ fields }: Spec): Asked[] {
   return Object.entries(fields).flatMap(([name, field]): Asked[] =>
     field.type === 'letter' || field.type === 'request' || field.type === 'durable' ? [] : [{ name, field }],
@@ -74,7 +74,7 @@ function usualOf(field: Asked['field'], self: Self): Json {
   }
 }
 
-/** An action in words with its values, e.g. `All timeouts (18 s)`. */
+/** Describes an action with its values, e.g. `All timeouts (18 s)`. */
 export function saidOf({ label, asks }: OpenAction, values: Values): string {
   const said = asks.flatMap(({ name, field }) => (values[name] === undefined ? [] : [valueOf(field, values[name])]))
   return said.length === 0 ? label : `${label} (${said.join(', ')})`
@@ -94,8 +94,8 @@ function valueOf(field: Asked['field'], value: Json): string {
 }
 
 /**
- * Tells why a student's click in place of a recorded one would have been refused, as the student would have read it;
- * null when it would not. The cluster is played up to that click once.
+ * Returns a function that checks a replacement for a recorded action, and gives the refusal that the student would have
+ * seen, or null. The cluster is simulated up to that input only once.
  */
 export function refuserAt(round: Round, no: InputNo): (action: RecordedAction) => string | null {
   const input = inputsOf(round.replayed.recording)[no]

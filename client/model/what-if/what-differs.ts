@@ -1,3 +1,5 @@
+// Compares the futures of an alternative with those of the round as played.
+
 import type { Shares } from '#shared/fork/futures.ts'
 import { luckOf } from '#shared/fork/futures.ts'
 import { originOf, runFork } from '#shared/fork/run.ts'
@@ -9,19 +11,17 @@ import type { Alternative } from './alternatives.ts'
 import { firstDifference } from './fork-view.ts'
 import { percentOf } from './what-if.ts'
 
-/** Why the futures of an alternative end otherwise than those of the round as it was played, in figures. */
-
 export interface ClaimDiffers {
   claim: string
-  /** Shares in percent of the futures that break it. */
+  /** The percentage of futures that violate it, as played and (`other`) in the alternative. */
   asPlayed: number
   other: number
 }
 
-/** Differences smaller than this, in percent, are luck. */
+/** Differences below this many percentage points are treated as noise. */
 const LUCK_PERCENT = 10
 
-/** The claims that an alternative breaks in another share of futures, what changes most first. */
+/** Returns the invariants whose violation rate differs, largest difference first. */
 export function claimsDiffer(asPlayed: Shares, other: Shares): ClaimDiffers[] {
   return [...new Set([...Object.keys(asPlayed.claims), ...Object.keys(other.claims)])]
     .map(claim => ({ claim, asPlayed: percentOf(asPlayed, claim) ?? 0, other: percentOf(other, claim) ?? 0 }))
@@ -29,9 +29,7 @@ export function claimsDiffer(asPlayed: Shares, other: Shares): ClaimDiffers[] {
     .toSorted((a, b) => Math.abs(b.other - b.asPlayed) - Math.abs(a.other - a.asPlayed))
 }
 
-/**
- * When two futures with the same luck part, the one as played and the one of an alternative; null where they never do.
- */
+/** Returns when two alternatives diverge under the same seed, or null if they never do. */
 export function partingMs(round: Round, asPlayed: Alternative, other: Alternative, atMs: SimMs): SimMs | null {
   const origin = { ...originOf(round.scenario, round.replayed, atMs), facts: null }
   const luck = luckOf(origin.header.seed, 1)

@@ -9,19 +9,16 @@ import type { Alternative } from './alternatives.ts'
 import type { Crew } from './worker-pool.ts'
 import type { Round } from '../replay/replay.ts'
 
-/** Futures of each alternative at a time, and of each fork time of the curve. */
+/** Futures simulated per alternative and fork time. */
 export const FUTURES = 100
 export const CURVE_TIMES = 60
-/** The curve is drawn in passes: its shape is there after the first. Up to which future each goes. */
+/** The curve is computed in passes, so that its shape appears early. Each entry is the last future of a pass. */
 const PASSES: readonly number[] = [5, 30, FUTURES]
-/**
- * So many futures of what is chosen at the cursor say roughly what comes; they go before the curve's shape, and the
- * others after it.
- */
+/** Futures of the chosen alternative that are simulated before the curve, for a quick estimate. */
 export const FIRST_FUTURES = 30
 /**
- * What goes first: a rough answer at the cursor, then the curve's shape, then the rest at the cursor, then what makes
- * the curve finer.
+ * Lower runs first: an estimate at the cursor, the curve's first pass, the rest of the chosen alternative, the other
+ * alternatives, and the curve's later passes.
  */
 const URGENCY = { chosen: 0, shape: 1, exact: 2, other: 3, finer: 4 }
 
@@ -29,26 +26,28 @@ export interface CurvePoint {
   atMs: SimMs
   shares: Shares
 }
-/** What is left to play of one pass at one fork time. */
+/** The remaining futures of one pass at one fork time. */
 interface Left {
   plan: ForkPlan
   urgency: number
   futures: readonly number[]
 }
 
-/** The share in percent of the futures that break a claim; null of none. `claim` null: any claim. */
+/**
+ * Returns the percentage of futures that violate an invariant (any, if it is null), or null if there are no futures.
+ */
 export function percentOf({ of, any, claims }: Shares, claim: string | null): number | null {
   return of === 0 ? null : (100 * (claim === null ? any : (claims[claim] ?? 0))) / of
 }
 
-/** The claims that some of these futures break. */
+/** Returns the invariants that any of these futures violate. */
 export function claimsIn(all: readonly Shares[]): ReadonlySet<string> {
   return new Set(all.flatMap(({ claims }) => Object.keys(claims)))
 }
 
 const numbers = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, at) => from + at + 1)
 
-/** The fork times of a curve, coarse to fine: each next one halves the largest gap. */
+/** Returns the indices below `count` in bit-reversed order, so that each one halves the largest gap. */
 export function coarseToFine(count: number): number[] {
   const bits = Math.ceil(Math.log2(count))
   const reversed = (n: number): number =>
@@ -56,7 +55,7 @@ export function coarseToFine(count: number): number[] {
   return Array.from({ length: 2 ** bits }, (_, n) => reversed(n)).filter(n => n < count)
 }
 
-/** Plays the futures of a round: those of the alternatives at the cursor, and the curve over the fork time. */
+/** Simulates a round's futures: for each alternative at the cursor, and for a curve over all fork times. */
 export class WhatIf {
   readonly #round: Round
   readonly #crew: Crew
@@ -76,31 +75,28 @@ export class WhatIf {
     this.#crew = crew
   }
 
-  /** By alternative: how its futures at the cursor end. */
+  /** The results at the cursor, by alternative key. */
   get shares(): ReadonlySignal<ReadonlyMap<string, Shares>> {
     return this.#shares
   }
-  /** By time. */
+  /** The curve's points in time order. */
   get curve(): ReadonlySignal<readonly CurvePoint[]> {
     return this.#curve
   }
-  /** How much of the curve is done, 0 to 1; null when all of it is, and while there is none. */
+  /** The completed fraction of the curve; null when it is complete or there is none. */
   get done(): ReadonlySignal<number | null> {
     return this.#done
   }
-  /** Whether the rest of the curve waits until somebody wants it. */
+  /** Whether computing the curve is paused. */
   get stopped(): ReadonlySignal<boolean> {
     return this.#stopped
   }
-  /** What went wrong in a worker, in a sentence. */
+  /** A worker's error message. */
   get error(): ReadonlySignal<string | null> {
     return this.#error
   }
 
-  /**
-   * Looks at a time: its futures are played at once, those of the chosen alternative first. What was under way
-   * elsewhere is forgotten.
-   */
+  /** Simulates the alternatives at a fork time, the chosen one first. Cancels the previous evaluation. */
   look(atMs: SimMs, alternatives: readonly Alternative[], chosen: string): void {
     this.#looking.abort()
     const { signal: aborted } = (this.#looking = new AbortController())
@@ -122,7 +118,7 @@ export class WhatIf {
     }
   }
 
-  /** Draws the curve of an alternative, coarse to fine; what is drawn already, or was stopped, is not drawn again. */
+  /** Starts an alternative's curve, coarse to fine. Does nothing if that curve was already started. */
   draw(alternative: Alternative): void {
     if (this.#drawn === alternative.key) return
     this.#drawn = alternative.key
@@ -145,13 +141,13 @@ export class WhatIf {
     this.goOn()
   }
 
-  /** Stops drawing the curve; what there is of it stays. */
+  /** Pauses the curve and retains its results so far. */
   stop(): void {
     this.#drawing.abort()
     this.#stopped.value = true
   }
 
-  /** Plays what is left of the curve. */
+  /** Computes the rest of the curve. */
   goOn(): void {
     this.#drawing.abort()
     const { signal: aborted } = (this.#drawing = new AbortController())
@@ -181,7 +177,7 @@ export class WhatIf {
     this.#crew.end()
   }
 
-  /** From when on the curve's claim was as good as broken; null where it never was, or while the curve has gaps. */
+  /** Returns the time from which a violation was almost inevitable, or null if there is none or the curve has gaps. */
   noReturnMs(claim: string | null): SimMs | null {
     if (this.#curve.value.length < this.#times) return null
     return pointOfNoReturn(

@@ -3,17 +3,14 @@ import type { PlayedRound } from '#shared/fork/run.ts'
 import type { FromWorker, ToWorker } from '../../workers/futures-worker.ts'
 import { watchWorker } from '../../link/page/updates.ts'
 
-/** What a crew needs of a worker. */
+/** The pool's interface to a worker. */
 export interface Hand {
   post(message: ToWorker): void
   onAnswer: (answer: FromWorker) => void
   end(): void
 }
 
-/**
- * Futures that a hand plays at a time: few enough that what is urgent never waits for long, and that all hands are
- * through at about the same time.
- */
+/** Futures per job. Small, so that urgent jobs never wait long and all workers finish at about the same time. */
 const FUTURES_AT_ONCE = 5
 
 interface Job {
@@ -25,7 +22,7 @@ interface Job {
   fail: (error: Error) => void
 }
 
-/** Plays futures on several workers, the most urgent first; those of an aborted signal are forgotten. */
+/** Simulates futures on several workers, in priority order. Aborted jobs are dropped. */
 export class Crew {
   readonly #hands: readonly Hand[]
   readonly #idle: Hand[]
@@ -38,7 +35,7 @@ export class Crew {
     this.#idle = [...hands]
     for (const hand of hands) {
       hand.onAnswer = answer => this.#take(answer)
-      // Facts are not needed there, and are most of it.
+      // Workers do not need the facts, which are most of the data.
       hand.post({
         kind: 'round',
         round: { recording: round.recording, checkpoints: round.checkpoints, endMs: round.endMs, facts: null },
@@ -47,8 +44,8 @@ export class Crew {
   }
 
   /**
-   * What each of these futures breaks; `tell` hears of them as they come, some at a time, and which they are. Lower
-   * `urgency` goes first. Never settles once aborted; rejects with the sentence of a worker that failed.
+   * Simulates the futures and passes each batch's violations to `onBatch`. A lower `priority` runs first. Never settles
+   * once aborted; rejects if a worker fails.
    */
   async run(
     plan: ForkPlan,
@@ -98,7 +95,7 @@ export class Crew {
     }
   }
 
-  /** The most urgent of the jobs, of those the oldest; aborted ones are dropped on the way. */
+  /** Removes and returns the oldest job of the lowest priority value, after dropping aborted jobs. */
   #next(): Job | undefined {
     for (let at = this.#jobs.length - 1; at >= 0; at--)
       if (this.#jobs[at]?.signal.aborted === true) this.#jobs.splice(at, 1)
@@ -109,7 +106,7 @@ export class Crew {
   }
 }
 
-/** As many workers as the machine has use for. */
+/** Starts one worker per CPU core, up to four. */
 export function workers(): Hand[] {
   const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency))
   return Array.from({ length: count }, () => {

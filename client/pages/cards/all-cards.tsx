@@ -9,13 +9,16 @@ import { texts } from '../../texts/cards.ts'
 import { partName, Readings } from './reading.tsx'
 import { printCards } from './state.ts'
 
-/** So much of a wrong address is quoted, in characters. */
+/** Maximum number of characters of an unknown card id to quote in the error. */
 const QUOTED_LENGTH_MAX = 40
 
-/** Of four columns the cards of a part take so many at most; what there is to read has the rest. */
+/** Maximum number of the four grid columns that a part's cards occupy. Its reading list takes the rest. */
 const ACROSS_MAX = 3
 
-/** All cards by the lesson's parts. Printed, they are the slides. `unknown`: what the address asked for in vain. */
+/**
+ * Shows all cards, grouped by lesson part. When printed, they are the slides. `unknownId` is a URL fragment that
+ * matched no card.
+ */
 export function AllCards({ unknown }: { unknown: string | null }) {
   return (
     <main class="cards-all">

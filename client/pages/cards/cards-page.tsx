@@ -14,7 +14,10 @@ import { asked, theme, toggleTheme } from './state.ts'
 
 const VIEWS = ['all', 'reading', 'terms'] as const
 
-/** A button that the mouse pressed does not keep the focus: Space would press it again instead of turning the card. */
+/**
+ * Removes focus from a button clicked with the mouse, so that Space advances the card instead of pressing the button
+ * again.
+ */
 function letGo({ detail }: MouseEvent): void {
   if (detail > 0 && document.activeElement instanceof HTMLButtonElement) document.activeElement.blur()
 }

@@ -16,7 +16,7 @@ const missionNames = (ids: readonly string[]): string =>
     language === 'es' ? 'y' : 'and',
   )
 
-/** The terms of the lesson and of all missions, to be searched. The missions are loaded when it is opened. */
+/** Searchable glossary of the lesson's and all missions' terms. Loads the missions on mount. */
 export function Glossary() {
   const [typed, setTyped] = useState('')
   const [ofMissions, setOfMissions] = useState<OfMissions | 'loading' | 'failed'>('loading')

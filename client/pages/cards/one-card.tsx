@@ -11,10 +11,10 @@ import { texts } from '../../texts/cards.ts'
 import { Readings } from './reading.tsx'
 import { hasNotes, toggleNotes, turnTo } from './state.ts'
 
-/** Page Up and Page Down are what a presenter's remote control sends. */
+/** Presentation remotes send Page Up and Page Down. */
 const STEPS: { readonly [key: string]: number } = { ' ': 1, ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }
 
-/** The answer to a card's question, on request: for whoever reads the cards alone. */
+/** Shows the answer to a card's question on demand, for self-study. */
 function Answer({ id }: { id: CardId }) {
   const [isShown, setShown] = useState(false)
   useKeys(({ key }) => {
@@ -30,7 +30,7 @@ function Answer({ id }: { id: CardId }) {
   )
 }
 
-/** One card as large as the window allows, with or without the lecturer's notes. */
+/** Shows one card as large as the window allows, optionally with the instructor's notes. */
 export function OneCard({ id }: { id: CardId }) {
   const place = CARD_IDS.indexOf(id)
   const { title, minutes } = cardOf(id)
@@ -43,7 +43,7 @@ export function OneCard({ id }: { id: CardId }) {
   }
   useKeys(event => {
     const { key, target } = event
-    // Space presses the button that the keyboard has gone to.
+    // Leave Space to a focused button.
     if (key === ' ' && document.fullscreenElement === null && target instanceof HTMLButtonElement) return
     const step = STEPS[key]
     if (step !== undefined) {

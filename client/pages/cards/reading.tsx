@@ -9,7 +9,7 @@ import { texts as courseTexts } from '../../texts/course.ts'
 
 export const partName = (part: CardPart): string => ({ ...courseTexts.parts, ...texts.parts })[part]
 
-/** What there is to read about one part: each source with its minutes, and the question that it answers. */
+/** Lists the readings for one lesson part, each with its reading time and the question it answers. */
 export function Readings({ part }: { part: CardPart }) {
   return (
     <ul class="readings">
@@ -28,7 +28,7 @@ export function Readings({ part }: { part: CardPart }) {
   )
 }
 
-/** The whole reading list, by the lesson's parts. */
+/** Shows the full reading list, grouped by lesson part. */
 export function ReadingList() {
   return (
     <main class="cards-text">

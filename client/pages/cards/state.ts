@@ -2,19 +2,22 @@ import { effect, signal } from '@preact/signals'
 import { showAddress } from '../../link/page/history-entry.ts'
 import { keepTheme, keptTheme } from '../../link/storage/seats.ts'
 
-/** What the address names after `#`: a card, `reading`, `terms`, or nothing for all cards. */
+/** The URL fragment without `#`: a card id, `reading`, `terms`, or empty for all cards. */
 export const asked = signal(location.hash.slice(1))
 addEventListener('hashchange', () => {
   asked.value = location.hash.slice(1)
 })
 
-/** Goes to another card without a step in the browser's history: Back leaves the deck, however far one has come. */
+/** Navigates without adding a history entry, so the browser's Back button always leaves the deck. */
 export function turnTo(fragment: string): void {
   showAddress(`#${fragment}`)
   asked.value = fragment
 }
 
-/** Whether the lecturer's notes stand beside a card. The address has it as `?notes`, so that it can be kept. */
+/**
+ * Whether the instructor's notes are displayed beside the card. Mirrored in the URL as `?notes` so that it can be
+ * bookmarked.
+ */
 export const hasNotes = signal(new URLSearchParams(location.search).has('notes'))
 
 export function toggleNotes(): void {
@@ -36,7 +39,7 @@ const { dataset } = document.documentElement
 effect(() => {
   dataset['theme'] = theme.value
 })
-// Paper is light, whoever asks for it: a key of ours, or the browser's menu.
+// Always print in the light theme, whether printing starts from the page or from the browser's menu.
 addEventListener('beforeprint', () => {
   dataset['theme'] = 'light'
 })
@@ -44,7 +47,7 @@ addEventListener('afterprint', () => {
   dataset['theme'] = theme.value
 })
 
-/** Opens the browser's dialog for printing. `print.css` makes a page of each card. */
+/** Opens the browser's print dialog. `print.css` puts each card on its own page. */
 export function printCards(what: 'slides' | 'notes'): void {
   dataset['print'] = what
   print()

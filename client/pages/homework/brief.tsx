@@ -12,7 +12,7 @@ import { texts as playTexts } from '../../texts/play.ts'
 import { inOwnWords } from '../../texts/said.ts'
 import type { Homework } from './homework.ts'
 
-/** What is asked, who does it, and the tries so far. */
+/** Shows the exercise, the student's name and their attempts so far. */
 export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
   const { exercise, mission } = homework.task
   const { name, tries: keptTries } = homework.kept.value
@@ -24,7 +24,7 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
     event.preventDefault()
     const cleaned = cleanName(name)
     if (seat === null && !cleaned.ok) return setRefused(inOwnWords(cleaned.reason))
-    // Nobody waits for it: without a network the name goes into the code, and handing in asks again.
+    // Not awaited: when offline, the name goes into the submission code, and submitting retries the enrolment.
     void homework.takeSeat()
     onPlay()
   }

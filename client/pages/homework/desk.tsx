@@ -22,12 +22,12 @@ import { useSheets } from './use-sheets.ts'
 
 interface Props {
   homework: Homework
-  /** Whether it opens with the first worksheet, if there is one. */
+  /** Whether to open the first worksheet, if there is one. */
   atSheets: boolean
   onPlay: () => void
 }
 
-/** Before and after a round: the exercise, its worksheets, and below them all the key that hands it in. */
+/** The homework screen outside a round: the exercise, its worksheets and the submit bar. */
 export function Desk({ homework, atSheets, onPlay }: Props) {
   const { exercise } = homework.task
   const titles = sheetTitles(exercise)

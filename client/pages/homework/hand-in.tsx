@@ -16,10 +16,13 @@ import type { Homework } from './homework.ts'
 import { send } from './sending.ts'
 import type { OwnPieces } from './sending.ts'
 
-/** Many chats take no longer message, in characters. */
+/** Maximum message length of many chat apps, in characters. */
 const CHAT_LENGTH_MAX = 2_000
 
-/** `why`: what kept it from being handed in; null where the code was asked for. */
+/**
+ * A code for submitting offline. `submitError` is why the online submission failed, or null if the student requested
+ * the code.
+ */
 interface Made {
   code: string
   name: string
@@ -27,7 +30,10 @@ interface Made {
   why: string | null
 }
 
-/** What is handed in so far, the key that hands in, and the code for where that fails. `sheets`: as in `useSheets`. */
+/**
+ * Shows the submission status and the submit button, and falls back to a submission code on failure. `sheets` comes
+ * from `useSheets`.
+ */
 export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: SheetWork[] | null; own: OwnPieces }) {
   const { task } = homework
   const chosen = homework.chosen.value

@@ -10,10 +10,10 @@ import { Playing } from '../solo/playing.tsx'
 import { Desk } from './desk.tsx'
 import type { Homework } from './homework.ts'
 
-/** A round is kept so often, in ms: a laptop that loses its power says no goodbye. */
+/** A running round is saved periodically, because no unload event fires when a laptop loses power. */
 const KEEP_EVERY_MS = 5_000
 
-/** `/homework`: the desk with the exercise and its worksheets, and the round that is played from there. */
+/** `/homework`: switches between the workspace and the round that is started from it. */
 export function HomeworkPage({ homework }: { homework: Homework }) {
   const { exercise, mission } = homework.task
   const choice: SoloChoice = { ...exercise, mission, chaos: true, hidden: false }
@@ -54,7 +54,7 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
   )
 }
 
-/** In place of the page, where there is no exercise to show. */
+/** Replaces the page when the exercise cannot be loaded. */
 export function Unopened({ reason }: { reason: string }) {
   return (
     <FogPanel>

@@ -13,28 +13,31 @@ import { keepAt, keptAt, keyOf } from './kept.ts'
 import type { Kept } from './kept.ts'
 import type { Opened, OwnSeat } from './opening.ts'
 
-/** Tries that are kept; beyond that the poorest one goes, unless it is chosen. */
+/** Maximum number of stored attempts. Beyond it, the lowest-scoring attempt that is not selected is dropped. */
 const TRIES_MAX = 6
 
-/** `code`: what it is kept as, and what is handed in for its round. */
+/** A finished attempt. `code` is its encoded form, which is both stored and submitted. */
 export interface KeptTry {
   code: string
   solution: Solution
 }
 
-/** What the page knows of one student's homework. */
+/** Page state for one student's homework. */
 export interface Homework extends Omit<Opened, 'seat'> {
   readonly kept: ReadonlySignal<Kept>
-  /** False in a browser that keeps nothing, or no more. */
+  /** False if browser storage is unavailable or the last write failed. */
   readonly isKept: ReadonlySignal<boolean>
   readonly seat: ReadonlySignal<OwnSeat | null>
-  /** The oldest first; without those that another version of the game has played. */
+  /** Oldest first. Omits attempts played with another version of the game. */
   readonly tries: ReadonlySignal<readonly KeptTry[]>
   readonly chosen: ReadonlySignal<KeptTry | null>
   keep(change: Partial<Kept>): void
-  /** Keeps a round that is over, and gives its code. */
+  /** Stores a finished round as an attempt and returns its code. */
   keepTry(solo: Solo): string
-  /** The seat; without one, a new one under the typed name. It is never somebody else's, whatever the name. */
+  /**
+   * Returns the student's seat, enrolling under the typed name if there is none. Never takes over another student's
+   * seat, even one with the same name.
+   */
   takeSeat(): Promise<Asked<OwnSeat>>
 }
 
@@ -51,7 +54,7 @@ export function makeHomework(opened: Opened): Homework {
       return read.ok ? [{ code: one, solution: read.solution }] : []
     }),
   )
-  // A second tab writes here too: each goes on from what the other wrote.
+  // Another tab may write the same key, so pick up its changes.
   addEventListener('storage', event => {
     if (event.key === key) kept.value = keptAt(key)
   })

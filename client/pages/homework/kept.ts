@@ -1,31 +1,30 @@
 import { z } from 'zod'
 import { attempt } from '../../link/storage/attempt.ts'
 
-/** What a browser keeps of one exercise, over a reload and until another day. */
+/** The state of one exercise in `localStorage`. */
 
 const keptShape = z.object({
-  /** What was typed where there is no seat. */
+  /** The name typed by a student who has no seat yet. */
   name: z.string(),
-  /** The round that is on the screen, as `textOfRound` makes it. */
+  /** The round in progress, serialised. */
   round: z.string().nullable(),
-  /** Each try that was played to an end, as a code without name and worksheets; and the one that is handed in. */
+  /** Finished attempts, as codes without name or worksheets. `chosen` is the one to submit. */
   tries: z.array(z.string()),
   chosen: z.string().nullable(),
-  /** What is written on worksheets, by `formOf`. */
+  /** Worksheet answers, keyed by `formKey`. */
   answers: z.record(z.string(), z.string()),
 })
 export type Kept = z.infer<typeof keptShape>
 
 const nothing: Kept = { name: '', round: null, tries: [], chosen: null, answers: {} }
 
-/** Where it is kept. */
 export const keyOf = (code: string, exercise: string): string => `netsplit-homework-${code}-${exercise}`
 
-/** What somebody else wrote there counts as nothing. */
+/** Returns the stored state, or an empty one if it is missing or malformed. */
 export const keptAt = (key: string): Kept =>
   attempt(() => keptShape.parse(JSON.parse(localStorage.getItem(key) ?? '')), nothing)
 
-/** Says whether the browser keeps it. */
+/** Writes the state and returns whether that succeeded. */
 export const keepAt = (key: string, kept: Kept): boolean =>
   attempt(() => {
     localStorage.setItem(key, JSON.stringify(kept))

@@ -6,12 +6,12 @@ import { keptSeat } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { texts } from '../../texts/homework.ts'
 
-/** The page shows nothing before it has all that it will ever need: from then on it asks for no file. */
+/** Loads everything the homework page needs before it renders, so that the page then works offline. */
 
-/** A student's place on the list of the class. */
+/** A student's entry on the class roster, with its access token. */
 export type OwnSeat = OwnPass & { token: string }
 
-/** `code`, `title`: of the class. `seat`: the one that this browser holds there. */
+/** `code` and `title` belong to the class. `seat` is the seat that this browser holds in it. */
 export interface Opened {
   code: string
   title: string
@@ -19,7 +19,7 @@ export interface Opened {
   seat: OwnSeat | null
 }
 
-/** The exercise that an address names, or a sentence that says why there is none. */
+/** Loads the exercise named in the query string, or returns a displayable reason for the failure. */
 export async function open(search: string): Promise<{ ok: true; value: Opened } | { ok: false; reason: string }> {
   const asked = new URLSearchParams(search)
   const code = readCode(asked.get('class') ?? '')
@@ -31,7 +31,8 @@ export async function open(search: string): Promise<{ ok: true; value: Opened } 
     token === '' ? null : askOwnPass({ code, key: token }, id),
   ])
   if (!told.ok) return told
-  // Only a seat that the server has said no to is given up: whoever took a new one would stand on the list twice.
+  // Give up a seat only if the server rejected it. Enrolling again after a transient error would list the student
+  // twice.
   if (own?.ok === false && own.passing === true) return own
   const { title, exercise } = told.value
   const seat = own?.ok === true ? { ...own.value, token } : null
@@ -41,7 +42,8 @@ export async function open(search: string): Promise<{ ok: true; value: Opened } 
     await Promise.all([
       import('../../stage/mount.ts'),
       mission.counterfactual?.load(),
-      // A browser fetches a face when its first letter is drawn. One that forbids faces draws with its own.
+      // Browsers fetch a font only on first use, so preload them all. If web fonts are blocked, fallback fonts are
+      // used.
       Promise.allSettled(Array.from(document.fonts, face => face.load())),
     ])
     return { ok: true, value: { code, title, task: { exercise, mission }, seat } }

@@ -10,7 +10,7 @@ import { pieceWriter } from '../../link/api/work.ts'
 import { texts } from '../../texts/homework.ts'
 import type { Homework, KeptTry } from './homework.ts'
 
-/** What the server has of this student, as far as it has answered. */
+/** This student's submissions, as last fetched from the server. */
 export interface OwnPieces {
   pieceOf(item: Item): OwnHead | undefined
   refresh(): Promise<void>
@@ -31,8 +31,8 @@ export function useOwnPieces({ code, seat }: Homework): OwnPieces {
 }
 
 /**
- * Hands in a try and the sheets on which something is written. Null once all of it is on the server's disk; else a
- * sentence that says why not. To do it again does no harm.
+ * Submits an attempt and all non-blank worksheets. Returns null once the server has persisted everything, otherwise an
+ * error message. Safe to retry.
  */
 export async function send(homework: Homework, chosen: KeptTry, sheets: readonly SheetWork[]): Promise<string | null> {
   const { exercise } = homework.task
@@ -43,7 +43,7 @@ export async function send(homework: Homework, chosen: KeptTry, sheets: readonly
   if (!own.ok) return own.reason
   const pieces: [Item, Json][] = [
     [roundItemOf(exercise), chosen.code],
-    // A sheet is plain JSON, by its shapes.
+    // The worksheet schemas guarantee plain JSON.
     ...sheets
       .filter(one => !isBlank(one))
       .map((one): [Item, Json] => [sheetItemOf(exercise, one.sheet), { ...one } as Json]),

@@ -8,8 +8,8 @@ import { useSteps } from '../../components/hooks/use-steps.ts'
 import type { Homework, KeptTry } from './homework.ts'
 
 /**
- * Names the fields of a sheet. Tries whose sheet has the same fields share what is written in them; where another try
- * gives other rows, each keeps its own. So trying again loses nothing.
+ * Returns a key that identifies a worksheet's set of fields. Attempts whose worksheets have the same fields share their
+ * answers; others have their own, so a new attempt never loses answers.
  */
 const formOf = ({ sheet, given }: SheetWork): string =>
   `${sheet} ${hexOfText(JSON.stringify(sheetOf(sheet).blank(given)))}`
@@ -20,7 +20,10 @@ function* blankSteps({ task }: Homework, { solution }: KeptTry): Generator<unkno
   return yield* blankSheetSteps(task, played.outcome)
 }
 
-/** The worksheets about the chosen try, with what is written on them; null without a try, and while it is replayed. */
+/**
+ * Returns the worksheets for the selected attempt, with the student's answers. `sheets` is null if there is no attempt
+ * or while it is being replayed.
+ */
 export function useSheets(homework: Homework): { sheets: SheetWork[] | null; write: (work: SheetWork) => void } {
   const chosen = homework.chosen.value
   const { answers } = homework.kept.value

@@ -30,14 +30,18 @@ import { theme } from './state/theme.ts'
 import { takePlan } from './faults/plans.ts'
 import { takeAddress } from './state/class-key.ts'
 
-/** Which class the page runs, from its address. */
+/** The class code and secret from the URL, or null if the URL names no class. */
 const address = signal(takeAddress())
 
-/** What was clicked with the mouse does not keep the keyboard: the space bar pauses. */
+/** Blurs a button after a mouse click, so that the space bar pauses the round and does not press the button again. */
 function releaseFocus(event: MouseEvent): void {
   if (event.detail > 0 && event.target instanceof Element) event.target.closest('button')?.blur()
 }
 
+/**
+ * Root of the instructor page. Shows the form that opens a class, or the view for the current phase of the class in the
+ * URL.
+ */
 export function App() {
   useEffect(() => {
     const follow = (): void => {
@@ -59,7 +63,7 @@ export function App() {
   return <InClass key={`${at.code}.${at.secret}`} code={at.code} secret={at.secret} />
 }
 
-/** The cockpit opens with the one mission that its class has set up. */
+/** Returns true while the mission that the class has selected is still being loaded. */
 const isLoadingMission = (session: Session, lobby: LobbyView): boolean =>
   lobby.phase !== 'closed' && stopOf(lobby.scenario) !== undefined && session.scenario() === null
 
@@ -115,7 +119,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   )
 }
 
-/** What lies over the page, in whichever phase. */
+/** Renders the open modal sheet, in any phase. */
 function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
   switch (session.sheet.value) {
     case 'ask':
@@ -139,7 +143,7 @@ function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
   }
 }
 
-/** The sheet of session plans has their reader and their editor, which a cockpit does not load at first. */
+/** Loads the session plans sheet on demand, to keep the plan parser and editor out of the initial bundle. */
 function Plans(props: InRound) {
   const parts = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
   return parts && <parts.PlansSheet {...props} />
@@ -150,7 +154,7 @@ function Refused({ session }: { session: Session }) {
   const [canComeBack, setCanComeBack] = useState(false)
   const [isGone, setIsGone] = useState(false)
   useEffect(() => {
-    // The key of a link was wrong, and this browser has another.
+    // The secret in the link was wrong, but this browser has stored a different one: try that.
     if (
       (by === 'badSecret' || by === 'malformed') &&
       (heldClass(session.code)?.secret ?? session.secret) !== session.secret
@@ -183,7 +187,7 @@ function Refused({ session }: { session: Session }) {
   )
 }
 
-/** Nobody else finds this class any more; whoever opened it brings it back here. */
+/** Page for a class that was deleted when its retention period ended. Its primary instructor can restore it here. */
 function DeletedByDate({ session }: { session: Session }) {
   return (
     <div class="host-wait">
@@ -198,7 +202,8 @@ function DeletedByDate({ session }: { session: Session }) {
 }
 
 /**
- * `forgets`: the code of a class that is no more. Of any other, Back finds the address, which may hold its only key.
+ * Button that leaves this class. `codeToForget` names a deleted class to remove from browser storage. The current URL
+ * stays in the history because it may hold the only copy of the secret.
  */
 function OpenAnother({ kind, forgets }: { kind?: 'primary'; forgets?: string | undefined }) {
   const leave = (): void => {

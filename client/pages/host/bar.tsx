@@ -12,7 +12,7 @@ import { lengthText } from '#shared/i18n/format.ts'
 
 const texts = all.bar
 
-/** The bar of real things: the class, its time, and what holds for all clusters at once. */
+/** Top bar during a round: class code, attendance, time left, and the controls that apply to all clusters. */
 export function Bar({ session, lobby }: InRound) {
   const bots = lobby.clusters.flatMap(cluster => cluster.seats).filter(seat => seat.playedBy !== 'student').length
   const sound = soundOn.value ? texts.soundOff : texts.soundOn
@@ -95,12 +95,12 @@ export function Bar({ session, lobby }: InRound) {
   )
 }
 
-/** To the next event of the cluster on the stage; the others come along. */
+/** Advances all clusters to the time of the selected cluster's next event. */
 export function step(session: Session): void {
   void session.command({ kind: 'step', cluster: selectedCluster(session)?.cluster ?? null })
 }
 
-/** One more minute. */
+/** Extends the round by one minute. */
 export function extend(session: Session): void {
   void session.command({ kind: 'extend' })
 }

@@ -2,7 +2,7 @@ import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { NodeGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
 import { useIdle } from '../../components/hooks/use-idle.ts'
 
-/** Shares of the picture's width and height. */
+/** Positions are fractions of the illustration's width and height. */
 const own = { x: 0.45, y: 0.55 }
 const peers = [
   { id: 'A', x: 0.2, y: 0.25, fill: 'full', pennant: true, state: 'ok', ring: 0.78 },
@@ -22,7 +22,8 @@ const packets = [
 const percent = (share: number): string => `${share * 100}%`
 
 /**
- * What the game is, in one picture: you in the middle, and fog. It is two thirds of the page, and comes after the form.
+ * Illustrates the game: the student's node surrounded by fog. Renders once the browser is idle, so that the form
+ * appears first.
  */
 export function Art() {
   const isIdle = useIdle()

@@ -20,7 +20,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 import { keepInTab } from '../../link/storage/tab.ts'
 
-/** What is known of the class with the typed code. */
+/** State of the lookup of the typed class code. */
 type Looked =
   | { state: 'nothing' | 'looking' | 'none' }
   | { state: 'silent'; why: string }
@@ -29,7 +29,7 @@ type Looked =
 const lookAgainMs = 3_000
 const aName = (): string => proposeName(Math.floor(Math.random() * 1_000_000), language)
 
-/** Looks a complete code up, again and again while the server does not answer. */
+/** Looks up a class code once it is complete, and retries until the server responds. */
 function useLook(code: string): Looked {
   const [looked, setLooked] = useState<Looked>({ state: 'nothing' })
   useEffect(() => {
@@ -111,7 +111,7 @@ function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) 
   )
 }
 
-/** Code, name, in. A seat that this browser holds already comes before a new one. */
+/** The student's join form. Offers a seat that this browser already holds in preference to a new one. */
 function StudentForm({ start }: { start: string }) {
   const [code, setCode] = useState(start)
   const [name, setName] = useState(aName)
@@ -121,14 +121,14 @@ function StudentForm({ start }: { start: string }) {
   const [lost, setLost] = useState<LeftOut | null>(null)
   const nameField = useRef<HTMLInputElement>(null)
   const form = useRef<HTMLFormElement>(null)
-  /** Pressed Join before the server had answered. */
+  /** True if Join was pressed before the lookup finished. */
   const [isKeen, setIsKeen] = useState(false)
   const looked = useLook(code)
   const open = looked.state === 'found' && looked.found.phase !== 'closed'
   const seat = open && !isSomebodyElse ? keptSeat(code) : null
   const held = seat?.token === null || seat === null ? null : seat
-  // A browser may bring this page back as it was left, when no seat was kept yet; joining again would take a second
-  // one.
+  // The back/forward cache may restore the page as it was before a seat was stored. Re-render, or joining again would
+  // take a second seat.
   useEffect(() => {
     const shown = (event: PageTransitionEvent): void => {
       if (!event.persisted) return
@@ -146,15 +146,15 @@ function StudentForm({ start }: { start: string }) {
   const submit = (event: Event): void => {
     event.preventDefault()
     if (looked.state === 'none' || (looked.state === 'found' && !open)) {
-      // The line below the code says why already.
+      // The status below the code already explains the problem.
       if (event.currentTarget instanceof HTMLFormElement) event.currentTarget.querySelector('input')?.focus()
       return
     }
-    // The code is whole a moment before it is looked up.
+    // The code can be complete while its lookup is still pending.
     const isTyped = code.length === CODE_LENGTH
     setIsKeen(!open && isTyped)
     if (!open) return setError(isTyped ? texts.soon : texts.needCode)
-    // Whoever presses Back finds the class and the seat there, not an empty form.
+    // Put the code in the URL, so that Back returns to this class and seat instead of an empty form.
     showAddress(pathTo(`/?code=${code}`))
     if (held !== null) return location.assign(wayToPlay(code, held.name, true))
     const clean = cleanName(name)
@@ -163,7 +163,7 @@ function StudentForm({ start }: { start: string }) {
       nameField.current?.focus()
       return
     }
-    // The seat that is kept stays until the class has given another.
+    // Do not overwrite the stored seat until the server has assigned a new one.
     const isSecond = typeof keptSeat(code)?.token === 'string'
     if (isSecond) keepInTab('somebody-else', clean.name)
     location.assign(wayToPlay(code, clean.name, !isSecond && keepSeat(code, { name: clean.name, token: null })))
@@ -239,7 +239,7 @@ function StudentForm({ start }: { start: string }) {
   )
 }
 
-/** `/`: a student joins, or somebody opens a class. `code`: from the address, may be ''. */
+/** `/`: a student joins a class, or an instructor opens one. `code` comes from the URL and may be empty. */
 export function JoinPage({ code }: { code: string }) {
   const [teaches, setTeaches] = useState(false)
   return (

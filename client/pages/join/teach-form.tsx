@@ -8,8 +8,8 @@ import { texts } from '../../texts/join.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /**
- * Opens a class and goes to its cockpit, or back to one that this browser opened before. The secret travels in the
- * fragment, which no server and no log ever sees.
+ * Opens a new class and navigates to its instructor view. Also lists the classes opened earlier in this browser. The
+ * secret goes in the URL fragment, so it does not appear in the page request or in access logs.
  */
 export function TeachForm() {
   const [title, setTitle] = useState('')
@@ -23,7 +23,7 @@ export function TeachForm() {
     setError(null)
     openClass(title.trim()).then(
       ({ code, secret }) => {
-        // The cockpit keeps the key by itself, but does not know the name yet.
+        // The instructor view stores the secret itself, but does not know the title yet.
         holdClass({ code, secret, title: title.trim() })
         location.assign(pathTo(`/host#${code}.${secret}`))
       },

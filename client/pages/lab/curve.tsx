@@ -1,10 +1,10 @@
 export interface CurveProps {
-  /** What a screen reader hears of it. */
+  /** Description for screen readers. */
   label: string
   points: readonly { x: number; y: number }[]
-  /** The point that is set now, and its words. */
+  /** The point for the current settings, and its label. */
   mark: { x: number; y: number; words: string }
-  /** What stands at the axes. */
+  /** Formatters for the axis labels. */
   xText: (value: number) => string
   yText: (value: number) => string
 }
@@ -15,10 +15,10 @@ const left = 52
 const right = 14
 const top = 16
 const bottom = 30
-/** Lines across the chart. */
+/** Maximum number of grid intervals along an axis. */
 const linesMost = 5
 
-/** Round numbers from 0 on, a handful of them, the last one not below the most. */
+/** Returns a few evenly spaced round numbers from 0 to at least `max`. */
 function ticksTo(most: number): number[] {
   const rough = Math.max(most, 1e-6) / linesMost
   const unit = 10 ** Math.floor(Math.log10(rough))
@@ -26,7 +26,7 @@ function ticksTo(most: number): number[] {
   return Array.from({ length: Math.ceil(most / step - 1e-9) + 1 }, (_, at) => at * step)
 }
 
-/** One curve with its axes. */
+/** Line chart with axes and a marked point. */
 export function Curve({ label, points, mark, xText, yText }: CurveProps) {
   const from = points[0]?.x ?? 0
   const to = points.at(-1)?.x ?? 1

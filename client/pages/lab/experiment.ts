@@ -2,13 +2,13 @@ import { expectedShare, labCurve, labStrips, LESSON } from '#shared/lab/heartbea
 import type { LabPoint, LabSettings, LabStrip } from '#shared/lab/heartbeat.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 
-/** Runs that the charts are made of, and their length: few enough to be drawn anew while a dial is moved. */
+/** Number and duration of the runs behind the charts. Small enough to recompute while a slider is dragged. */
 const RUNS_MOST = 200
 const RUNS_LEAST = 30
 export const RUN_S = 30
-/** What the strip chart shows. */
+/** Duration covered by the strip chart. */
 export const STRIP_S = 20
-/** Timeouts between the ends of a chart. */
+/** Number of timeout intervals along a chart's x axis. */
 const STEPS = 40
 
 export interface Lab {
@@ -20,7 +20,7 @@ export interface Lab {
   runs: number
 }
 
-/** Everything that the page shows, for some settings. `timeoutS` may lie outside the chart. */
+/** Computes everything the lab page displays. `timeoutS` may lie outside the charts' range. */
 export function labOf(settings: LabSettings, seed: Seed): Lab {
   const {
     intervalS,
@@ -30,7 +30,8 @@ export function labOf(settings: LabSettings, seed: Seed): Lab {
   } = settings
   const meanS = intervalS + (slowShare * (least + most)) / 2
   const lessonS = LESSON.intervalS + (LESSON.slowShare * (LESSON.extraS[0] + LESSON.extraS[1])) / 2
-  // Short gaps cost more: as many beats as with the lesson's numbers, or nearly.
+  // Shorter intervals cost more per run, so scale the runs to simulate about as many heartbeats as the lesson's
+  // settings do.
   const runs = Math.max(RUNS_LEAST, Math.min(RUNS_MOST, Math.round((RUNS_MOST * meanS) / lessonS)))
   const from = intervalS * 1.5
   const to = Math.max(intervalS + most, intervalS * 2) + 0.1

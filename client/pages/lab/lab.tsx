@@ -13,7 +13,7 @@ import { pathTo } from '../../link/page/paths.ts'
 const secondsWords = (seconds: number): string => texts.seconds(inSeconds(seconds * 1_000, 'hundredths'))
 const percentWords = (share: number, decimals = 1): string => texts.percent(inPercent(share, decimals))
 
-/** The experiment: dials on the left, what comes of them on the right, drawn anew as they move. */
+/** `/lab`: the failure-detector timeout experiment. The charts are recomputed as the sliders move. */
 export function LabPage() {
   const [settings, setSettings] = useState<LabSettings>(LESSON)
   const [seed, setSeed] = useState(1)

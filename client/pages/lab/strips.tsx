@@ -10,7 +10,7 @@ const left = 30
 const right = 24
 const tickS = 5
 
-/** One run: a row for each node, a stroke for each beat, a bar for each suspicion. */
+/** Strip chart of one run: a row per node, a tick per heartbeat and a bar per suspicion. */
 export function Strips({ strips, seconds }: { strips: readonly LabStrip[]; seconds: number }) {
   const ids = nodeIds(strips.length)
   const x = (atS: number): number => left + (atS / seconds) * (width - left - right)

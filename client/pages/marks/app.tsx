@@ -15,20 +15,21 @@ import { forgetPieceInAddress } from './piece-address.ts'
 import type { Tab, TabProps } from './tab.ts'
 import { tabs } from './tabs.ts'
 
-/** What was handed in appears within so long, in ms. */
 const ASK_EVERY_MS = 3_000
 
 const allTabs: Readonly<Record<string, Tab>> = tabs
 const tabIds = Object.keys(allTabs)
 
-/** The class of the address, with the key that this browser holds; one that keeps nothing has it behind the `#`. */
+/**
+ * Returns the class in the URL with its stored secret. A browser without storage has the secret in the URL fragment.
+ */
 function accessInAddress(): Access | null {
   const code = readCode(new URLSearchParams(location.search).get('class') ?? '')
   const key = code === null ? '' : (heldClass(code)?.secret ?? location.hash.slice(1))
   return code === null || key === '' ? null : { code, key }
 }
 
-/** What a class has handed in, for its instructors. */
+/** Root of the grades page, where instructors review what a class has submitted. */
 export function App() {
   const [access] = useState(accessInAddress)
   if (access !== null) return <OfClass access={access} />
@@ -97,7 +98,7 @@ function OfClass({ access }: { access: Access }) {
 }
 
 function OpenTab({ id, ...props }: TabProps & { id: string }) {
-  // In an object: a function that is put into a state would be called.
+  // Wrap the component in an object: a state setter would call a bare function.
   const loaded = useLoaded(() => allTabs[id]?.load().then(Shown => ({ Shown })), [id])
   return loaded === null ? null : <loaded.Shown {...props} />
 }

@@ -2,7 +2,7 @@ import { itemKey } from '#shared/wire/work.ts'
 import type { HandedPiece } from '#shared/wire/work.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 
-/** An address of this page may name a piece of work: its tab opens at it. */
+/** Identifies a piece of work in the page's URL, so that its tab opens at that piece. */
 
 type Named = Pick<HandedPiece, 'student' | 'item'>
 
@@ -14,13 +14,13 @@ export function addressOf({ student, item }: Named): string {
   return address.href
 }
 
-/** The one of these that the page's address names, if any. */
+/** Returns the piece that the page's URL refers to, if any. */
 export function pieceInAddress<Piece extends Named>(pieces: readonly Piece[]): Piece | undefined {
   const asked = new URLSearchParams(location.search)
   return pieces.find(({ student, item }) => student === asked.get('student') && itemKey(item) === asked.get('item'))
 }
 
-/** For whoever leaves the tab: it does not open at that piece again. */
+/** Removes the piece from the URL, so that returning to its tab does not open it again. */
 export function forgetPieceInAddress(): void {
   const address = new URL(location.href)
   for (const name of ['item', 'student']) address.searchParams.delete(name)

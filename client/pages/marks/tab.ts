@@ -2,17 +2,16 @@ import type { ComponentType } from 'preact'
 import type { ClassWork } from '#shared/wire/work.ts'
 import type { Access } from '../../link/api/access.ts'
 
-/** What every tab of the page is given. */
 export interface TabProps {
-  /** The class, and the instructor's key. */
+  /** The class code and the instructor's secret. */
   access: Access
-  /** Asked for anew every few seconds; the same object for as long as nothing has changed. */
+  /** Polled every few seconds. The object's identity changes only when its content does. */
   work: ClassWork
-  /** Asks for `work` now, after the tab has changed something. */
+  /** Refetches `work` immediately. Call it after a change. */
   refresh: () => Promise<void>
 }
 
-/** A tab: its words in the bar, and what it shows, which is loaded when it is opened. */
+/** A tab's label and its lazily loaded component. */
 export interface Tab {
   label: string
   load: () => Promise<ComponentType<TabProps>>

@@ -9,7 +9,7 @@ import { pathTo } from '../../link/page/paths.ts'
 
 const texts = all.missing
 
-/** What every address shows that leads nowhere: so much, and the way to the start page. */
+/** The "not found" page, with a link to the start page. */
 document.documentElement.dataset['theme'] = keptTheme()
 document.title = `Netsplit: ${texts.title}`
 mount(

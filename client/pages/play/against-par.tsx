@@ -3,7 +3,7 @@ import { texts } from '../../texts/play.ts'
 import type { Score } from '#shared/analysis/public-figures.ts'
 import { sumText } from '../../model/cluster/figure-words.ts'
 
-/** Once par is reckoned: how a result came about, and whether the difference from it is more than luck. */
+/** Once par is computed, shows how the score adds up and whether it differs from par by more than chance. */
 export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par: Range | null }) {
   const words = texts.againstPar
   return (

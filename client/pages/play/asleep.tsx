@@ -10,7 +10,7 @@ import type { Game } from '../../model/student/game.ts'
 import type { Seat } from '../../model/student/known.ts'
 import { texts } from '../../texts/play.ts'
 
-/** A shorter pause is a stutter, and the player stays in the node. In simulated ms. */
+/** Pauses shorter than this, in simulated ms, only freeze the screen and show no overlay. */
 export const ASLEEP_AFTER_MS = 2_000
 
 const GUESSES = ['nothing', 'clock', 'peers'] as const
@@ -18,7 +18,7 @@ type Guess = (typeof GUESSES)[number]
 const keptGuess = (): Guess | undefined => GUESSES.find(one => one === keptInTab('guess'))
 export const GUESS_LETTERS = 'XYZ'
 
-/** Answers the question of a pause or a bet, if one is shown and a key is one of its letters. */
+/** Answers the visible pause question or bet if `key` is one of its shortcuts. */
 export function pressGuess(key: string): void {
   document
     .querySelectorAll<HTMLElement>('.asleep .key, .bet .key')
@@ -26,8 +26,8 @@ export function pressGuess(key: string): void {
 }
 
 /**
- * Around the screen of a paused node: the page's words, not the node's. They tell no cause and no end. The answers
- * have letters, since the node's keys keep their numbers.
+ * Overlay for a paused node. It reveals neither the cause of the pause nor when it will end. The answers use letter
+ * shortcuts because the digits belong to the node's actions.
  */
 export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: number }) {
   const [guess, setGuess] = useState(keptGuess)
@@ -40,7 +40,7 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
       const woke = student.woke.peek()
       const guessed = keptGuess()
       keepInTab('guess', null)
-      // A pause may end in a crash too, or with the round.
+      // A pause can also end with a crash or with the end of the round.
       if (woke === null || woke === before || guessed === undefined) return
       const said = student.said.peek()
       student.say(

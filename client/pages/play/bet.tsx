@@ -16,9 +16,12 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 
 const LOOK_EVERY_MS = 500
 
-/** A question for a quiet minute. Its keys are letters, since the node's keys keep their numbers. */
+/**
+ * Offers a bet while the node has little to do. The answers use letter shortcuts because the digits belong to the
+ * node's actions.
+ */
 export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; seat: Seat }) {
-  // A till that hears nothing is drawn anew by nothing else, and just then a bet is due.
+  // Nothing else re-renders a node that receives no messages, which is exactly when a bet is due.
   useTick(LOOK_EVERY_MS)
   const { student } = game
   const nowMs = Math.round(elapsedAt(lobby, game.now()))
@@ -41,7 +44,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
     )
   const agoMs = Math.max(0, nowMs - asked.aboutMs)
   const place = async (answer: number): Promise<void> => {
-    // The finger was on its way to the question before.
+    // Ignore a press that was probably meant for the previous question.
     if (game.now() - shownMs < STEADY_MS) return
     setPlaced({ askedMs: asked.askedMs, answer: bet.answers[answer] ?? '' })
     const given = await game.link.request('bet', { bet: asked.bet, values: asked.values, answer, agoMs })

@@ -17,7 +17,7 @@ import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '#shared/analysis/earned.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
-/** What the class chose, in a mission that sets prices on its answers. */
+/** Shows the class's settings, for a mission that prices its responses. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Scenario; lobby: LobbyView }) {
   if (mission.pay.priceOf === undefined) return null
   const round = timingsOf(mission, level, clusterSize, chosen)
@@ -29,7 +29,7 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: S
   )
 }
 
-/** The mission in sixty words, its rules, and how to hold the screen. */
+/** The screen before a round: the mission's summary, its rules and how to use the controls. */
 export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
   usePictureEarly()
   const place = game.place.value

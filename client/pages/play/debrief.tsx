@@ -26,11 +26,13 @@ import { pathTo } from '../../link/page/paths.ts'
 
 const questionsShown = 3
 
-/** After the round: the reveal. Below it the way to the replay of the own cluster, and what to talk about. */
+/**
+ * The screen after a round: the debrief summary, links to the cluster's replay and report, and discussion questions.
+ */
 export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const seat = game.student.seat.value
   const recording = game.student.recording.value
-  // The lobby names the next mission as soon as the instructor chooses one.
+  // `lobby` names the next mission as soon as the instructor selects one.
   const played = seat?.round === lobby.round ? seat.scenario.id : (recording?.scenario ?? lobby.scenario)
   const mission = missionNow(played) ?? undefined
   const place = game.place.value
@@ -40,12 +42,12 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const parts = revealParts()
   const cards = useCardLinks()
   const isAsking = game.student.question.value !== null
-  // A page that was loaded after the round was never told its node. The class still says which one it was.
+  // A page loaded after the round has no seat view, so it takes its node from the class state.
   const node = seat?.round === lobby.round ? seat.self.id : recording === null ? undefined : place?.node
   const [rematch, setRematch] = useState<SoloChoice | null>(null)
   const [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming')
   const isRevealed = parts !== null && node !== undefined && !isAsking && picture !== 'failed'
-  // Par takes a core for seconds: the picture comes first.
+  // Computing par occupies a core for seconds, so wait until the summary has rendered.
   const par =
     usePars(recording === null || (isRevealed && picture === 'coming') ? [] : [recording.id]).get(
       recording?.id ?? '',

@@ -5,10 +5,12 @@ import type { QualityTold } from '#shared/analysis/public-figures.ts'
 import { texts } from '../../texts/play.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
-/** So many are shown: the first ones. */
+/** Maximum number of questionable decisions listed, earliest first. */
 export const MISSED_SHOWN = 3
 
-/** What a decision was about, in a few words. Which timer it was, the key that was pressed says better. */
+/**
+ * Describes briefly what prompted a decision. Timers are not named, because the chosen action identifies them better.
+ */
 function aboutWords(scenario: Scenario, about: string): string {
   const [on = '', name = ''] = about.split(' ')
   if (on === 'message') return scenario.messages[name]?.name ?? name
@@ -17,8 +19,8 @@ function aboutWords(scenario: Scenario, about: string): string {
 }
 
 /**
- * How the own decisions were, and the first ones that are worth another look, with a rule that fits. `selfAt`: the node
- * as it was then, or was last.
+ * Shows the student's decision quality and the first questionable decisions, each with a rule that applied. `selfAt`
+ * returns the node's state at that time, or its last known state.
  */
 export function Decisions({
   told: { offered, agreed, missed },

@@ -19,10 +19,10 @@ import type { Tutorial } from './tutorial.tsx'
 
 const pictureDelayMs = 1_500
 
-/** The picture's program is large: it comes while the student reads. */
+/** Preloads the large stage bundle while the student reads. */
 export function usePictureEarly(): void {
   useEffect(() => {
-    // A failure here is no news: the stage asks again when it is needed, and says so itself.
+    // Ignore a failure: the stage retries when it is needed and reports its own errors.
     const timer = setTimeout(() => {
       import('../../stage/mount.ts').catch(() => undefined)
     }, pictureDelayMs)
@@ -88,16 +88,16 @@ export function notePractised(): void {
   try {
     localStorage.setItem(playedKey, '1')
   } catch {
-    /* it is offered again */
+    /* Without storage, the tutorial is simply offered again. */
   }
 }
 
-/** The way into the practice, first of all; its program comes when it is wanted. */
+/** Button that lazily loads the tutorial. */
 export function Practise({ onPart }: { onPart: (part: TutorialPart) => void }) {
   const [failed, setFailed] = useState(false)
   const again = hasPractised()
   const load = (): void => {
-    // Vite would put a `then` on the import inside of its own loading, whose failure nobody would catch.
+    // Do not chain `then` directly: Vite would move it inside its preload wrapper, whose rejection would be unhandled.
     const loading = import('./tutorial.tsx')
     loading.then(
       part => onPart(part.Tutorial),
@@ -137,8 +137,8 @@ function ThreeThings() {
 }
 
 /**
- * Before the round: a minute and a half of practice, meet your node, and three things to know; later the rounds that
- * were played.
+ * The waiting screen: the tutorial, an introduction to the student's node, and three key ideas or the rounds played so
+ * far.
  */
 export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
   usePictureEarly()

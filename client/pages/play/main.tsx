@@ -16,7 +16,7 @@ const code = codeInAddress({ search: location.search, hash: '', pathname: '' })
 const carried = seatInAddress(location.hash)
 const kept = keptSeat(code)
 
-/** Who has neither seat nor name in this browser gets both on the join page. */
+/** Starts the game, or redirects to the join page if there is neither a seat nor a name. */
 function play(seat: KeptSeat | null): void {
   if (seat === null) return location.replace(pathTo(code === '' ? '/' : `/?code=${code}`))
   const game = startGame(code, seat)
@@ -29,7 +29,8 @@ function play(seat: KeptSeat | null): void {
 }
 
 if (!isCode(code)) play(null)
-// A mere name wants a seat only where this browser keeps none, or where this very tab said "I am somebody else".
+// A name without a token requests a new seat only if this browser has none stored, or if the student chose "I am
+// somebody else" in this tab.
 else if (carried === null || carried.token === null)
   play(keptInTab('somebody-else') === carried?.name ? carried : (kept ?? carried))
 else if (carried.token === kept?.token || carried.token === historyEntry().seat) play(carried)
@@ -39,7 +40,7 @@ else {
   mount(<WhoseSeat carried={carried} own={own} onTake={() => play(carried)} onLeave={() => play(own)} />)
 }
 
-// An address that is pasted over this one differs only behind its `#`, and loads nothing by itself.
+// Pasting a URL that differs only in its fragment does not reload the page.
 addEventListener('hashchange', () => {
   if (seatInAddress(location.hash) !== null) location.reload()
 })

@@ -2,7 +2,7 @@ import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 
-/** Who sits in your cluster, and what you all wait for. */
+/** Footer that lists the cluster's seats and what the class is waiting for. */
 export function Mates({ game, note, rest = texts.keepOpen }: { game: Game; note: string; rest?: string }) {
   const place = game.place.value
   return (

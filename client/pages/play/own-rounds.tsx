@@ -16,27 +16,27 @@ import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-/** The seat that the page plays stands in its address, in a browser that keeps nothing too. */
+/** Returns the seat's token. The URL takes precedence, which also works without browser storage. */
 const tokenIn = (code: string): string | null => seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
 
-/** Homework that is set at the end of a lesson is on the students' pages before they leave. In ms. */
+/** Short enough that homework set at the end of a lesson appears before the students leave. */
 const ASK_EVERY_MS = 20_000
 
-/** A student's work, and the seat that opens it. */
+/** A student's work, with the credentials to access it. */
 interface SeatsWork {
   code: string
   token: string
   own: OwnWork
 }
 
-/** The student's work, kept up to date; null until the server has told it. A page calls this once. */
+/** Polls the student's work. Returns null until the first response. Call once per page. */
 export function useOwnWork({ code }: Game): SeatsWork | null {
   const token = tokenIn(code) ?? ''
   const own = usePolled(askOwnWork, { code, key: token }, ASK_EVERY_MS).value
   return own === null ? null : { code, token, own }
 }
 
-/** What shows a student's work. It is loaded once it `isWanted`, and nothing is shown if it does not come. */
+/** Lazily loads the homework components once `isWanted`. Returns null until then, or if loading fails. */
 function useWorkPart(isWanted: boolean): typeof Work | null {
   const [part, setPart] = useState<typeof Work | null>(null)
   useEffect(() => {
@@ -45,21 +45,21 @@ function useWorkPart(isWanted: boolean): typeof Work | null {
   return part
 }
 
-/** The homework that this student can do, and their latest marks. */
+/** Shows the student's open homework and latest grades. */
 export function OwnHomework({ work }: { work: SeatsWork | null }) {
   const part = useWorkPart(work !== null && work.own.exercises.length + work.own.pieces.length > 0)
   return part === null || work === null ? null : <part.OpenHomework {...work} />
 }
 
-/** The short ways to this student's work, after a round of `mission`. */
+/** Shortcuts to the student's work after a round of `mission`. */
 export function OwnWorkKeys({ work, mission }: { work: SeatsWork | null; mission: string }) {
   const part = useWorkPart(true)
   return part === null || work === null ? null : <part.WorkKeys {...work} mission={mission} />
 }
 
 /**
- * The rounds in which this student had a seat. `before`: rounds from this one on are left out; `children`: stands there
- * when there is none.
+ * Lists the rounds in which the student had a seat, up to but excluding `beforeRound`. Renders `children` if there are
+ * none.
  */
 export function OwnRounds({
   game: { code },
@@ -85,7 +85,7 @@ export function OwnRounds({
   )
 }
 
-/** The class is over; what the student played can still be watched, and their work handed in. */
+/** The screen for a closed class. The student can still watch replays and submit work. */
 export function Over({ game }: { game: Game }) {
   const work = useOwnWork(game)
   return (

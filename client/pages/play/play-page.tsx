@@ -20,7 +20,7 @@ import { useRevealReady } from './reveal/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { wayToPlay } from '../../link/storage/seats.ts'
 
-/** No way back in by itself: why, and what to do. */
+/** Explains why the page will not reconnect automatically, and what the student can do. */
 function Refused({ game }: { game: Game }) {
   const by = game.link.refusedBy.value
   if (by === 'ended') return <Over game={game} />
@@ -65,7 +65,7 @@ function Refused({ game }: { game: Game }) {
 
 const noClearings = [] as const
 
-/** The frame at once; the dots clear when facts come. */
+/** Placeholder screen, fully fogged, until the first facts arrive. */
 function Waiting({ game, text }: { game: Game; text: string }) {
   const blocked = game.link.blocked.value
   return (
@@ -79,7 +79,7 @@ function Waiting({ game, text }: { game: Game; text: string }) {
   )
 }
 
-/** `/play`: the phase of the class, and between rounds the questions before or after the course over it. */
+/** `/play`: the screen for the class's current phase. Between rounds, the pre- or post-course survey may cover it. */
 export function PlayPage({ game }: { game: Game }) {
   const told = game.student.survey.value
   const part = useLoaded(() => (told === null ? undefined : import('./survey/survey.tsx')), [told === null])
@@ -93,11 +93,11 @@ export function PlayPage({ game }: { game: Game }) {
   )
 }
 
-/** What the student sees in every phase of the class. */
+/** Selects the student's screen for the current phase. */
 function InPhase({ game }: { game: Game }) {
   const lobby = game.link.lobby.value
   const seat = game.student.seat.value
-  // Who comes in the middle of a round has seen no briefing.
+  // A student who joins mid-round has not seen the briefing.
   const briefed = useRef(false)
   const plays = lobby?.phase === 'round' && seat?.round === lobby.round
   if (lobby?.phase === 'briefing') briefed.current = true
@@ -119,7 +119,7 @@ function InPhase({ game }: { game: Game }) {
       </div>
     )
   switch (lobby.phase) {
-    // The fog is painted in the theme's colours, once.
+    // The fog is painted once in the theme's colours, so remount when the theme changes.
     case 'lobby':
       return <Lobby key={game.theme.value} game={game} lobby={lobby} />
     case 'briefing':

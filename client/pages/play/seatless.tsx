@@ -10,7 +10,7 @@ import { pathTo } from '../../link/page/paths.ts'
 
 const noClearings = [] as const
 
-/** Practice against bots, in a tab of its own: this one stays in the class. */
+/** Opens solo practice in a new tab, so that this tab stays in the class. */
 export function Alone() {
   return (
     <p>
@@ -22,10 +22,7 @@ export function Alone() {
   )
 }
 
-/**
- * Every seat of this round has its student: something to do until the next one, to which the class takes this page
- * along.
- */
+/** The screen for a student when all seats of the round are taken. Offers practice until the next round. */
 export function Seatless({ game }: { game: Game }) {
   usePictureEarly()
   const [practice, setPractice] = useState<{ Part: TutorialPart } | null>(null)

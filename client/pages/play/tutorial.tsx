@@ -18,7 +18,7 @@ const mission = tutorialMission as unknown as Scenario
 const SEED = 7
 const NODES = 3
 const DURATION_MS = 20 * 60_000
-/** A pause lasts at most 45 s; the slow one is paused anew before it wakes up by itself. */
+/** A pause lasts at most 45 s, so the slow node's pause is renewed before it ends. */
 const PAUSE_MS = 45_000
 const PAUSE_AGAIN_MS = 40_000
 
@@ -37,7 +37,7 @@ function begin(name: string): LocalGame {
   return localGame({ scenario: mission, seed: SEED, settings, steps: [], seat: 0, name, cluster: texts.cluster })
 }
 
-/** The first ninety seconds: three nodes, by hand. `onClose`: the student leaves, `done` or not. */
+/** The 90-second tutorial, with three nodes played by hand. `onClose` receives whether the student completed it. */
 export function Tutorial({ name, onClose }: { name: string; onClose: (done: boolean) => void }) {
   const { game, link } = useMemo(() => begin(name), [])
   const [progress, setProgress] = useState<Progress>(BEGIN)

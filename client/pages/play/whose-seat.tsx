@@ -4,7 +4,7 @@ import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 
 interface Props {
-  /** The seat that the address leads to. Whoever made the address chose its name. */
+  /** The seat in the URL. Its name is untrusted, since it is chosen by the URL's author. */
   carried: KeptSeat
   /** The seat that this browser holds in the same class. */
   own: KeptSeat | null
@@ -12,7 +12,9 @@ interface Props {
   onLeave: () => void
 }
 
-/** An address with a seat that this browser does not hold: it may have been pasted into the class's chat. */
+/**
+ * Asks before taking a seat from a URL that this browser does not hold, since the URL may have been shared in a chat.
+ */
 export function WhoseSeat({ carried, own, onTake, onLeave }: Props) {
   const words = texts.whoseSeat
   return (

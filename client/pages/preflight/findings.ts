@@ -4,21 +4,21 @@ import { texts as boot } from '../../texts/boot.ts'
 import { OLDEST } from '../../boot/oldest.ts'
 
 /**
- * What the test of a laptop has seen, and what that means: a function of measurements, so that each case can be tried
- * without its network.
+ * Turns the measurements of the preflight test into verdicts and advice. The functions are pure, so that every case can
+ * be tested without a real network.
  */
 
 /**
- * `silent`: not even a page comes from the server. `shut`: pages come, and the line does not open. `busy`: the server
- * tests too many.
+ * State of the test WebSocket. `silent`: the server does not even answer HTTP. `shut`: HTTP works, but the WebSocket
+ * does not open. `cut`: it was dropped. `busy`: the server is running too many tests.
  */
 export interface LineSeen {
   readonly state: 'opening' | 'open' | 'silent' | 'shut' | 'cut' | 'busy'
   readonly roundTripsMs: readonly number[]
-  /** The oldest question without an answer has waited so long. */
+  /** Age of the oldest unanswered ping. */
   readonly waitsMs: number
   readonly openMs: number
-  /** The first line was cut after so long, and a second one tried; null while there was one only. */
+  /** How long the first connection lasted before it was dropped, or null if it has not been dropped. */
   readonly cutAfterMs: number | null
 }
 export interface PictureSeen {
@@ -27,19 +27,18 @@ export interface PictureSeen {
   readonly failed: boolean
 }
 export interface ClockSeen {
-  /** Ahead of the server's clock; null while not compared. Right to a second. */
+  /** This computer's clock minus the server's, to within a second. Null until measured. */
   readonly aheadMs: number | null
   readonly jumpedMs: number
-  /** The longest time for which no timer of the page went off. */
+  /** Longest delay of the page's timers. */
   readonly heldUpMs: number
-  /** Somebody looked at something else meanwhile: browsers then slow a page down, rightly. */
+  /** Whether the page was hidden at some point, in which case browsers throttle it. */
   readonly wasAway: boolean
 }
-/** `unreached`: no place, or no line to it. `failed`: the page's own code threw. `why`: what the error said. */
+/** `unreached`: the seat reservation or the connection failed. `failed`: the page's own code threw. */
 export interface JoinSeen {
   readonly state: 'joining' | 'joined' | 'proxy' | 'unreached' | 'failed'
   readonly why: string
-  /** Names of what the browser lacks. */
   readonly lacks: readonly string[]
   readonly keepsNothing: boolean
 }
@@ -51,9 +50,9 @@ export interface Seen {
   readonly clock: ClockSeen
 }
 
-/** `untested`: the test itself came to nothing, which says neither good nor bad of the laptop. */
+/** `untested` means that the test was inconclusive. */
 export type Verdict = 'good' | 'fair' | 'untested' | 'bad'
-/** `ask`: what to do, or whom to ask for what; null where nothing is wrong. */
+/** The result of one check. `advice` says what to do or whom to ask, and is null if nothing is wrong. */
 export interface Finding {
   readonly verdict: Verdict | 'measuring'
   readonly says: string
@@ -68,13 +67,13 @@ export const NOTHING_SEEN: Seen = {
   clock: { aheadMs: null, jumpedMs: 0, heldUpMs: 0, wasAway: false },
 }
 
-/** A page takes its line for broken after six seconds without an answer; half of that is felt. */
+/** A page treats its connection as lost after six seconds without a response. Half of that is noticeable. */
 const stallMsMax = 3_000
-/** From here on the game's own badge calls a network slow. */
+/** Round-trip time above which the game's connection badge shows "slow". */
 const slowMs = 400
-/** The picture reads well at six frames a second, and is smooth above this. */
+/** The stage is readable at 6 frames per second, and smooth above this rate. */
 const framesPerSecondMin = 15
-/** Networks cut a line after a set time, give or take this. */
+/** Tolerance for networks that drop connections after a fixed time. */
 const cutMarginMs = 3_000
 const heldUpMsMax = 1_500
 const jumpMsMax = 1_000
@@ -87,7 +86,7 @@ const finding = (
   figures: string | null = null,
 ): Finding => ({ verdict, says, figures, ask })
 
-/** `host`: the server as the page names it. `done`: nothing more will be seen. */
+/** Assesses the WebSocket connection. `done` is true once the measurements are final. */
 export function lineFinding(
   { state, roundTripsMs, waitsMs, openMs, cutAfterMs }: LineSeen,
   host: string,
@@ -100,7 +99,7 @@ export function lineFinding(
   const figures = median === undefined ? null : words.figures(String(Math.round(median)), String(Math.round(worstMs)))
   const cut = finding('bad', words.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), words.askCut(host), figures)
   switch (state) {
-    // Once the time is over, a line that never opened is shut.
+    // A connection that has not opened by the end counts as blocked.
     case 'opening':
       if (cutAfterMs !== null)
         return done ? cut : finding('measuring', words.tryingAgain(inSeconds(cutAfterMs, 'whole')), null, figures)
@@ -133,13 +132,15 @@ export function lineFinding(
 }
 
 /**
- * How long the line must still be watched, in ms: a second one longer than the first lasted, or a network that cuts
- * every line after as long would pass.
+ * Returns how much longer the connection must be observed. A second connection must outlast the first, or a network
+ * that drops every connection after a fixed time would pass.
  */
 export const lineNeedsMs = ({ state, openMs, cutAfterMs }: LineSeen): number =>
   cutAfterMs === null || (state !== 'open' && state !== 'opening') ? 0 : cutAfterMs + cutMarginMs - openMs
 
-/** `line`: what was found of the connection. Where that fails, it says why, and joining has nothing to add. */
+/**
+ * Assesses the test join. If the connection itself failed, its finding has the reason and joining counts as untested.
+ */
 function joinFinding({ state, why, lacks, keepsNothing }: JoinSeen, line: Finding, done: boolean): Finding {
   const words = texts.join
   const another = boot.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari)
@@ -173,7 +174,7 @@ export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen
   const figures = aheadMs === null ? words.unknown : words.figures(inSeconds(Math.abs(aheadMs), 'whole'))
   if (!done) return finding('measuring', words.watching, null, aheadMs === null ? null : figures)
   if (wasAway) return finding('fair', words.away, words.askAway, figures)
-  // A laptop that slept held its page up too: the jump says more.
+  // Check for a jump first: a laptop that slept also stalls its timers, and the jump is more informative.
   if (jumpedMs > jumpMsMax) return finding('fair', words.jumped(inSeconds(jumpedMs, 'whole')), words.askJumped, figures)
   if (heldUpMs > heldUpMsMax)
     return finding('fair', words.heldUp(inSeconds(heldUpMs, 'whole')), words.askHeldUp, figures)
@@ -184,7 +185,7 @@ export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen
 export type Findings = { readonly [Part in keyof Seen]: Finding }
 
 export function findingsOf(seen: Seen, host: string, done: boolean): Findings {
-  // A proxy that spoils the join shuts the line too: the network is not to blame.
+  // A proxy that breaks the join also blocks the WebSocket, so do not blame the network.
   const line =
     seen.join.state === 'proxy' && seen.line.state === 'shut'
       ? finding('untested', texts.join.proxy)
@@ -197,7 +198,7 @@ export function findingsOf(seen: Seen, host: string, done: boolean): Findings {
   }
 }
 
-/** The worst of them; null while one is still being measured and none is bad. */
+/** Returns the worst verdict, or null if a check is still running and none is bad. */
 export function overallOf(findings: Findings): Verdict | null {
   const verdicts = Object.values(findings).map(({ verdict }) => verdict)
   return verdicts.includes('bad')
@@ -211,7 +212,7 @@ export function overallOf(findings: Findings): Verdict | null {
           : 'good'
 }
 
-/** All of it as plain text, for a mail to whoever can help. `browser`: as it names itself. */
+/** Formats the findings as plain text, to be sent to an administrator. */
 export function reportOf(findings: Findings, host: string, browser: string, at: Date): string {
   const overall = overallOf(findings)
   return [

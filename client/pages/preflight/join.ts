@@ -11,10 +11,9 @@ import { language } from '../../texts/language.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { lobbyView } from '../../link/room/lobby-view.ts'
 
-/** A join that is not through after so long, in ms, will not get through. */
 const joinMsMax = 20_000
 
-/** What a student's page does between "Join the class" and its round, with the same functions. Rejects as they do. */
+/** Joins a test room and loads a mission with the same functions as a student's page. Rejects with their errors. */
 async function join(givenUp: AbortSignal): Promise<void> {
   const named = cleanName(proposeName(0, language))
   if (!named.ok) throw new Error(named.reason)
@@ -22,7 +21,7 @@ async function join(givenUp: AbortSignal): Promise<void> {
   await new Promise<void>((heard, failed) => {
     const closed = (code: number | null): void => failed(new DialError(common.link.noAnswer, code, true))
     givenUp.addEventListener('abort', () => closed(null))
-    // The room's message comes after its state: a browser that cannot read that one has thrown by then.
+    // The room's message follows its state, so a browser that cannot decode the state has thrown by then.
     let hasLobby = false
     wire = dial(
       TRIAL_PLACE.roomId,
@@ -46,7 +45,7 @@ async function join(givenUp: AbortSignal): Promise<void> {
   await Promise.all(Object.keys(missions).slice(0, 1).map(loadMission))
 }
 
-/** Joins by the game's own way in. Gives what was seen so far, and a way to stop. */
+/** Starts a test join. Returns a getter for the result so far, and a function that stops the test. */
 export function tryJoin(): { seen(): JoinSeen; stop(): void } {
   const mine = new AbortController()
   const late = setTimeout(() => mine.abort(), joinMsMax)

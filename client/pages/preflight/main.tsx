@@ -5,7 +5,7 @@ import { mount } from '../../components/mount.ts'
 import { texts } from '../../texts/preflight.ts'
 import { PreflightPage } from './preflight-page.tsx'
 
-/** How long the test takes, in seconds; 10 to 60; `?seconds=10` is a quick look. */
+/** Test duration, 10 to 60 s. Override it with `?seconds=10` for a quick check. */
 const seconds = Math.min(60, Math.max(10, Number(new URLSearchParams(location.search).get('seconds') ?? 45) || 45))
 
 document.documentElement.dataset['theme'] = keptTheme()

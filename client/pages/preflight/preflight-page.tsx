@@ -15,7 +15,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import { tryJoin } from './join.ts'
 
 const lookMs = 250
-/** The picture and the clock need so long; where no line opens there is nothing else to wait for. */
+/** Time needed by the rendering and clock checks. The test ends after it if no connection opens. */
 const leastMs = 12_000
 
 function Part({ title, finding: { verdict, says, figures, ask } }: { title: string; finding: Finding }) {
@@ -38,7 +38,7 @@ function Part({ title, finding: { verdict, says, figures, ask } }: { title: stri
   )
 }
 
-/** One test, from its first question to its result. */
+/** Runs the test once and shows its findings. */
 function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void }) {
   const stage = useRef<HTMLDivElement>(null)
   const [seen, setSeen] = useState<Seen>(NOTHING_SEEN)
@@ -122,7 +122,9 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
   )
 }
 
-/** `/preflight`: does the game work on this laptop and in this network, and if not, who can mend what. */
+/**
+ * The `/preflight` page. Tests whether the game works on this computer and network and, if not, says who can fix what.
+ */
 export function PreflightPage({ lengthMs }: { lengthMs: number }) {
   const [trial, setTrial] = useState(1)
   return (

@@ -3,31 +3,34 @@ import type { LineSeen } from './findings.ts'
 import { endpoint } from '../../link/room/join-room.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-/** The server answers a request for this to every page, and notes it nowhere. */
+/** An endpoint that needs no authentication and is not logged. */
 const anyAnswer = pathTo('/api/addresses')
 const answerMsMax = 8_000
 const openMsMax = 6_000
-/** Between two questions, in ms; the game itself asks less often. */
+/** Shorter than the game's own ping interval. */
 const everyMs = 200
 /**
- * When so many have no answer, none is asked: after a standstill they arrive together, and the server ends a line that
- * asks too much at once.
+ * Pinging pauses at this many unanswered pings. After a stall they arrive together, and the server closes a connection
+ * that sends too many at once.
  */
 const unansweredMax = 10
-/** After a cut the server is asked so often, and for so long: one that restarts is back sooner. */
+/**
+ * After a dropped connection, the server is polled at this interval until the timeout, which is long enough for a
+ * restart.
+ */
 const backEveryMs = 1_500
 const backMsMax = 20_000
 
 /**
- * Asks the server something by HTTP, and gives its clock, in ms since 1970 and right to half a second; null when nobody
- * answers.
+ * Estimates this computer's clock minus the server's from an HTTP `Date` header, to within half a second. `atMs` is the
+ * local time of the measurement. Resolves to null if the server does not respond.
  */
 export async function serverClock(): Promise<{ atMs: number; aheadMs: number | null } | null> {
   const askedMs = Date.now()
   try {
     const answer = await fetch(anyAnswer, { cache: 'no-store', signal: AbortSignal.timeout(answerMsMax) })
     const said = Date.parse(answer.headers.get('date') ?? '')
-    // Whatever answers in the server's place, such as a page to log into the network, is not the server.
+    // Reject anything that answers in the server's place, such as a captive portal.
     if (!answer.ok || answer.headers.get('content-type')?.includes('json') !== true) return null
     const atMs = (askedMs + Date.now()) / 2
     return { atMs, aheadMs: Number.isNaN(said) ? null : atMs - said - 500 }
@@ -37,8 +40,8 @@ export async function serverClock(): Promise<{ atMs: number; aheadMs: number | n
 }
 
 /**
- * Opens a line as the game does, and asks over it until it is stopped. One that is cut is opened once more: only a
- * network cuts it again. Gives what was seen so far, and a way to stop.
+ * Opens a WebSocket as the game does and pings over it until stopped. A dropped connection is reopened once, because a
+ * second drop points to the network. Returns a getter for the measurements so far, and a function that stops the test.
  */
 export function tryLine(): { seen(): LineSeen; stop(): void } {
   const roundTripsMs: number[] = []
@@ -92,7 +95,7 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
   const again = (): void => {
     const cutMs = performance.now()
     clearInterval(asking)
-    // What was on its way is lost with the line, and waits for nothing.
+    // Pings in flight were lost with the connection and must not count as waiting.
     asked.clear()
     cutAfterMs = cutMs - openedMs
     openedMs = 0
@@ -130,7 +133,7 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
       clearInterval(asking)
       clearTimeout(late)
       clearTimeout(back)
-      // What the line was until now counts, not that it ends here.
+      // Freeze the measurements, so that this deliberate close does not count as a drop.
       endedMs ||= performance.now()
       if (line !== null) {
         line.onclose = null

@@ -4,10 +4,10 @@ import { aboveScene } from '../../stage/sample.ts'
 import type { StageHandle, StageScene } from '../../stage/scene.ts'
 
 const tickMs = 100
-/** The stage chooses how it draws in its first seconds: those frames do not count. */
+/** Frames in this initial period are not counted, because the stage is still choosing its renderer. */
 const settleMs = 4_000
 
-/** Watches the clock and the page's timers until it is stopped. */
+/** Measures clock offset, clock jumps and timer stalls until stopped. */
 export function watchClock(): { seen(): ClockSeen; stop(): void } {
   const difference = (): number => Date.now() - performance.now()
   const first = difference()
@@ -37,7 +37,7 @@ export function watchClock(): { seen(): ClockSeen; stop(): void } {
   }
 }
 
-/** A round in which nothing is broken: whoever tests a laptop should not wonder what the tear means. */
+/** Returns a sample scene without faults, so that the user does not mistake them for test results. */
 function calmScene(): StageScene {
   const scene = aboveScene()
   return {
@@ -48,7 +48,7 @@ function calmScene(): StageScene {
   }
 }
 
-/** Draws the game's own picture into `host` and counts its frames, as long as somebody may look. */
+/** Draws the game's stage into `container` and measures its frame rate while the page is visible. */
 export function watchPicture(host: HTMLElement, theme: 'dark' | 'light'): { seen(): PictureSeen; stop(): void } {
   let stage: StageHandle | null = null
   let failed = false
@@ -59,7 +59,7 @@ export function watchPicture(host: HTMLElement, theme: 'dark' | 'light'): { seen
   let startMs = 0
   let asked = 0
   const frame = (nowMs: number): void => {
-    // Time in which the page was hidden had no frames to count.
+    // Time during which the page was hidden is not counted.
     if (lastMs !== null && nowMs - startMs > settleMs) {
       frames += 1
       countedMs += nowMs - lastMs

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 
-// From the whole list and not by name: what this page alone shared with the start page would be one more file for that
-// one to load.
+// Imported through the index: a module shared only by this page and the start page would become an extra chunk for the
+// start page to load.
 import { spaced, Wordmark } from '../../components/index.ts'
 import { ClassKeeping } from '../../components/class/class-keeping.tsx'
 import { askServerKeeps } from '../../link/api/retention.ts'
@@ -16,7 +16,10 @@ import { pathTo } from '../../link/page/paths.ts'
 
 const { server, until, who, browser } = texts
 
-/** What is stored, where, for how long and for whose eyes; and for whoever teaches, their own classes. */
+/**
+ * Explains what data is stored, where, for how long, and who can see it. Instructors can also manage their own classes
+ * here.
+ */
 export function PrivacyPage() {
   const [keeps, setKeeps] = useState<ServerKeeps | null>(null)
   useEffect(() => {
@@ -93,12 +96,12 @@ export function PrivacyPage() {
   )
 }
 
-/** The classes whose keys this browser holds, the one that the address names opened. */
+/** Lists the classes whose secrets this browser holds, expanding the one named in the URL fragment. */
 function Classes() {
   const [classes, setClasses] = useState(heldClasses)
   const [open, setOpen] = useState(() => (isCode(location.hash.slice(1)) ? location.hash.slice(1) : ''))
   const [said, setSaid] = useState('')
-  // Who comes from a report is led to its class, which is there only now.
+  // Scroll to the class in the fragment. The browser cannot, because the element has only just been rendered.
   useEffect(() => {
     if (open !== '') document.getElementById(open)?.scrollIntoView()
   }, [])

@@ -9,10 +9,10 @@ import { Open } from './open.tsx'
 import { RoundPage } from './round/round.tsx'
 import { ownPath } from '../../link/page/paths.ts'
 
-/** Progress is told from here on: a round that comes at once needs no words. */
+/** Progress text appears only after this delay, so that fast loads do not flash it. */
 const wordsAfterMs = 400
 
-/** The replay page: a recording of the server's by its address, or a file of this computer. */
+/** The replay page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
   const id = idOf(ownPath())
   const [loading, setLoading] = useState<Loading>({ state: 'idle' })
@@ -60,7 +60,6 @@ export function App() {
   }
 }
 
-/** The frame, with everything unknown. */
 function Waiting({ words }: { words: string }) {
   const [late, setLate] = useState(false)
   useEffect(() => {

@@ -12,11 +12,10 @@ import type { Round } from '../../model/replay/replay.ts'
 import { texts } from '../../texts/replay.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-// Compiling checks from text is forbidden on our pages (Content-Security-Policy); asking whether it is would be
-// reported as an attempt.
+// Our Content-Security-Policy forbids `eval`, and even zod's probe for it would be reported as a violation.
 config({ jitless: true })
 
-/** Where a page with a recording is on its way. */
+/** The state of loading a recording. */
 export type Loading =
   | { state: 'idle' }
   | { state: 'fetching'; words: string }
@@ -25,25 +24,25 @@ export type Loading =
   | {
       state: 'ready'
       round: Round
-      /** The server's, null for a file. */
+      /** The recording's id on the server; null for a local file. */
       id: string | null
       text: string
       name: string
       opened: number
     }
 
-/** No recording is larger; a browser's tab would not bear it. */
+/** Largest recording that is loaded. */
 const BYTES_MAX = RECORDING_CHARS_MAX
 
 let opened = 0
 
-/** The recording's id in a path such as `/replay/ID`; null for none. */
+/** Returns the id in a path such as `/replay/ID`, or null. */
 export function idOf(path: string): string | null {
   const id = path.split('/')[2] ?? ''
   return id === '' ? null : id
 }
 
-/** Thrown for whatever the viewer can be told in one sentence. */
+/** An error whose message can be shown to the user. */
 class Failed extends Error {
   readonly retry: boolean
 
@@ -53,7 +52,7 @@ class Failed extends Error {
   }
 }
 
-/** Fetches and replays the recording of an id; tells every change of state. Never rejects. */
+/** Fetches and replays a recording, reporting each state to `onState`. Never rejects. */
 export async function loadId(id: string, tell: (now: Loading) => void, signal: AbortSignal): Promise<void> {
   await orFail(tell, signal, async () => {
     tell({ state: 'fetching', words: texts.fetching(0, 0) })
@@ -72,7 +71,7 @@ export async function loadId(id: string, tell: (now: Loading) => void, signal: A
   })
 }
 
-/** Reads and replays a file of this computer, packed or not. Never rejects. */
+/** Reads and replays a local file, which may be gzipped. Never rejects. */
 export async function loadFile(file: File, tell: (now: Loading) => void, signal: AbortSignal): Promise<void> {
   await orFail(tell, signal, async () => {
     tell({ state: 'fetching', words: texts.fetching(0, 0) })
@@ -95,7 +94,7 @@ async function unpackedOrFail(file: Blob, signal: AbortSignal): Promise<string> 
   throw new Failed(read.why === 'tooLarge' ? texts.links.tooLarge(BYTES_MAX / 1_000_000) : texts.links.damaged)
 }
 
-/** Replays a recording that another page of this tab handed over. Never rejects. */
+/** Replays a recording that another page in this tab passed on. Never rejects. */
 export async function loadText(
   text: string,
   name: string,
@@ -119,11 +118,11 @@ async function orFail(tell: (now: Loading) => void, signal: AbortSignal, work: (
   }
 }
 
-/** The body as text, with progress where its length is known. */
+/** Reads a response body as text. The progress share is null if the length is unknown. */
 async function textOf(response: Response, progress: (share: number | null, bytes: number) => void): Promise<string> {
   const reader = response.body?.getReader()
   if (reader === undefined) return response.text()
-  // A compressed body is longer than its Content-Length says: then there is no share to tell.
+  // Content-Length gives the compressed size, so it cannot measure the progress of a compressed body.
   const length = response.headers.has('content-encoding') ? NaN : Number(response.headers.get('content-length') ?? NaN)
   const decoder = new TextDecoder()
   let text = ''
@@ -140,7 +139,7 @@ async function textOf(response: Response, progress: (share: number | null, bytes
   }
 }
 
-/** The facts that the server kept of a round, as text; null when it has none. */
+/** Fetches the facts that the server stored for a round, or returns null if it has none. */
 async function keptFacts(id: string, signal: AbortSignal): Promise<string | null> {
   const response = await fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/facts`), { signal }).catch(() => null)
   return response?.ok === true ? textOf(response, () => undefined) : null
@@ -161,8 +160,8 @@ async function show(
 }
 
 /**
- * The round as it was: played again, or, where another version made it and this one plays it otherwise, from the facts
- * that were kept.
+ * Replays a recording. If another version made it and the replay cannot be verified, uses the server's stored facts
+ * where they exist.
  */
 async function replayedOf(
   { recording, damage }: { recording: Recording; damage: string | null },
@@ -174,7 +173,7 @@ async function replayedOf(
   const again = await inSlices(replaySteps(recording, damage), signal, share =>
     tell({ state: 'replaying', words: texts.replaying(share) }),
   ).catch((error: unknown) => {
-    // Whatever this version makes of another one's words, its facts may still be there.
+    // If another version's inputs fail to replay, its stored facts may still be available.
     if (isOwn || signal.aborted) throw error
     return null
   })

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { FilePick, FogPanel, TopBar } from '../../components/index.ts'
 import { texts } from '../../texts/replay.ts'
 
-/** Without a recording: open a file of this computer. */
+/** Offers to open a local recording. */
 export function Open({ onFile, failure }: { onFile: (file: File) => void; failure?: ComponentChildren }) {
   return (
     <div class="replay-plain">

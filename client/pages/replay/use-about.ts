@@ -2,7 +2,9 @@ import { useEffect, useState } from 'preact/hooks'
 import type { RecordingAbout } from '#shared/wire/about.ts'
 import { askAbout } from '../../link/api/recording-info.ts'
 
-/** What the server tells this browser of a recording; null for a file, and for as long as it has told nothing. */
+/**
+ * Fetches the server's information about a recording. Returns null for a local file, and until the response arrives.
+ */
 export function useAbout(id: string | null): RecordingAbout | null {
   const [about, setAbout] = useState<RecordingAbout | null>(null)
   useEffect(() => {

@@ -8,7 +8,7 @@ import { loadReport } from './load-report.ts'
 import type { Making } from './load-report.ts'
 import { ownPath } from '../../link/page/paths.ts'
 
-/** The report page: on a recording of the server's by its address, or on a file of this computer. */
+/** The report page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
   const id = idOf(ownPath())
   const [making, setMaking] = useState<Making | null>(null)

@@ -4,8 +4,7 @@ import { loadReport } from './load-report.ts'
 import type { Loaded } from './load-report.ts'
 
 /**
- * The reports of a class as they come, one after the other. `progress`: in words, null when all have come. `failed`:
- * what is missing, and why.
+ * The reports of a class loaded so far. `progress` is a status text, or null when done. `failed` has the error texts.
  */
 export interface WholeClass {
   loaded: readonly Loaded[]
@@ -13,7 +12,7 @@ export interface WholeClass {
   failed: readonly string[]
 }
 
-/** Loads the other clusters of a round once they are `wanted`. What came stays. */
+/** Loads the round's other clusters one by one while `isEnabled`. Loaded reports are retained. */
 export function useClass(first: Loaded, wanted: boolean): WholeClass {
   const [reports, setReports] = useState<ReadonlyMap<string, Loaded>>(
     new Map(first.id === null ? [] : [[first.id, first]]),

@@ -26,7 +26,7 @@ const columns = [
   'quality',
   'breaches',
 ] as const
-/** Short names for the columns of a wide table; what has none is called as in the figures. */
+/** Short column headings. */
 const short: { readonly [key: string]: string } = {
   inTime: all.inTime,
   p50: 'p50',
@@ -40,7 +40,7 @@ const short: { readonly [key: string]: string } = {
   breaches: all.broke,
 }
 
-/** The values of one row, in the order of the columns; null where there is nothing to say. */
+/** Returns one row's formatted values in column order, with null for a missing one. */
 function rowOf(reports: readonly Report[]): (string | null)[] {
   const lines = new Map(
     figureGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
@@ -57,7 +57,7 @@ function rowOf(reports: readonly Report[]): (string | null)[] {
   })
 }
 
-/** The report on all clusters of a round. */
+/** The report for all clusters of a round. */
 export function ClassView({
   loaded,
   progress,

@@ -18,10 +18,10 @@ import { clockText } from '#shared/i18n/format.ts'
 import { texts as common } from '../../texts/common.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-/** So many breaches are told; a round with more has few stories to tell, and the table has all. */
+/** Most violations listed. The CSV export has all of them. */
 const breachesMost = 60
 
-/** The report on a cluster. */
+/** The report for one cluster. */
 export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node: NodeId) => void }) {
   const { report, id, scenario, par } = loaded
   const { nodes, level, seed, endMs } = report
@@ -97,7 +97,7 @@ export function Heading({
   )
 }
 
-/** What whoever reads the figures should know. */
+/** Warns about a damaged, unverified or unfinished recording. */
 export function Warnings({ report }: { report: Report }) {
   const said = [
     report.damage !== null ? texts.damaged(report.damage) : !report.trusted ? texts.untrusted : null,
@@ -113,7 +113,7 @@ export function Warnings({ report }: { report: Report }) {
   )
 }
 
-/** What the first of them is made of. */
+/** Explains how the score is composed. */
 function HowEarned({ report, scenario, withPar }: { report: Report; scenario: Scenario; withPar: boolean }) {
   const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.figures.earned
   const { figure } = scenario.pay
@@ -127,7 +127,7 @@ function HowEarned({ report, scenario, withPar }: { report: Report; scenario: Sc
   )
 }
 
-/** The few figures that one looks for first. */
+/** Shows the most important metrics. */
 export function Glance({ reports, par = null }: { reports: readonly Report[]; par?: Par | null }) {
   const lines = new Map(
     figureGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
@@ -167,10 +167,7 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
   )
 }
 
-/**
- * Breaches with their sentences, and the way to watch each; the rule that would have prevented them once for each
- * claim.
- */
+/** Lists violations with links to the replay. Each invariant's prevention rule is shown once. */
 export function Breaches({
   breaches,
   id,
@@ -180,7 +177,7 @@ export function Breaches({
   breaches: readonly BreachTold[]
   id: string | null
   empty: string
-  /** How many are told. */
+  /** Most violations to list. */
   most?: number
 }) {
   return (

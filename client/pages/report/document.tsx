@@ -16,23 +16,23 @@ import { SeatView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { SaveTables } from '../../components/tables/save-tables.tsx'
 
-/** What is shown: the cluster, the class, or one of its nodes. */
+/** The report to show: the cluster, the class, or one node. */
 export type View = 'cluster' | 'class' | { node: NodeId }
 
-/** What a link opens: a student's own seat where it says so, else the cluster. */
+/** Returns the student's own seat if the URL's hash asks for it, otherwise the cluster. */
 export function firstView(hash: string, seats: readonly NamedSeat[]): View {
   const own = hash === OWN_SEAT ? seats.find(seat => seat.own) : undefined
   return own === undefined ? 'cluster' : { node: own.seat.node }
 }
 
-/** A report with all that one can do with it. */
+/** A report with its navigation, print and download controls. */
 export function Document({ loaded }: { loaded: Loaded }) {
   const { about, id } = loaded
   const seats = namedSeats(loaded)
   const [view, setView] = useState<View>(() => firstView(location.hash, seats))
   const [each, setEach] = useState(false)
   const [saving, setSaving] = useState(false)
-  // Whoever may read everybody's name teaches the class, and may look at all of it.
+  // Only instructors may view the whole class.
   const clusters = about?.clusters ?? []
   const teaches = about?.viewer === 'instructor'
   const whole = useClass(loaded, teaches && view === 'class')
@@ -48,7 +48,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
     setView(next)
     scrollTo(0, 0)
   }
-  // What was pressed is gone: the keyboard goes on from what it opened.
+  // The pressed button disappears, so move focus to the page that it opened.
   const open = (node: NodeId): void => {
     show({ node })
     paper.current?.focus({ preventScroll: true })

@@ -7,7 +7,7 @@ import { figureText, objectiveText } from '../../model/cluster/figure-words.ts'
 import { reportWords } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 
-/** Figures with their values; one without says why. */
+/** Lists metrics with their values, or the reason why a value is missing. */
 export function Lines({ lines }: { lines: readonly Line[] }) {
   return (
     <dl class="report-lines">
@@ -21,12 +21,12 @@ export function Lines({ lines }: { lines: readonly Line[] }) {
   )
 }
 
-/** All figures of one or more clusters, a card for each group. */
+/** Shows all metrics of one or more clusters, with a card per group. */
 export function FigureCards({ reports }: { reports: readonly Report[] }) {
   return (
     <div class="report-cards">
       {figureGroups(reports, reportWords).map(({ key, title, lines }) => {
-        // One reason for all of them is said once.
+        // If all values are missing for the same reason, show it once.
         const [why] = lines.map(line => line.why)
         const same = why !== null && why !== undefined && lines.every(line => line.why === why)
         return (
@@ -40,7 +40,7 @@ export function FigureCards({ reports }: { reports: readonly Report[] }) {
   )
 }
 
-/** The mission's own figures, and whether they meet what is asked of them. */
+/** Shows the mission's metrics and whether they meet their objectives. */
 export function MissionFigures({ figures }: { figures: readonly MissionFigure[] }) {
   return (
     <table class="report-table">

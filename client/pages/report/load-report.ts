@@ -15,28 +15,28 @@ import { MISSED_SHOWN } from '../play/decisions.tsx'
 import { loadFile, loadId } from '../replay/load.ts'
 import type { Loading } from '../replay/load.ts'
 
-/** A report ready to be shown. The round itself is let go: a class has many. */
+/** A report ready to be shown. It does not hold on to the round, because a class has many. */
 export interface Loaded extends Named {
-  /** By which the server knows the recording; null for a file. */
+  /** The recording's id on the server; null for a local file. */
   id: string | null
   scenario: Scenario
-  /** What bots that play well earn in this round; null where it was not asked for, and where only facts were kept. */
+  /** The score of correct bots in this round; null if it was not requested or only stored facts are available. */
   par: Par | null
-  /** What a node knew when it took a decision that is shown; throws for any other time. */
+  /** Returns a node's state at one of the listed decisions. Throws for any other time. */
   selfAt: (node: NodeId, atMs: SimMs) => Self
-  /** Name for files made of it, without an ending. */
+  /** The base name for downloads, without an extension. */
   stem: string
 }
 
-/** Where a report is on its way. */
+/** The state of loading a report. */
 export type Making =
   | { state: 'waiting'; words: string }
   | { state: 'failed'; words: string; retry: boolean }
   | { state: 'ready'; loaded: Loaded }
 
 /**
- * Loads a recording, by its id or from a file, plays it and reports on it. Tells every change of state; never rejects.
- * `withPar`: plays it a hundred times more, with bots.
+ * Loads a recording by id or from a file, replays it and builds its report. Reports each state to `onState` and never
+ * rejects. `withPar` simulates the round another hundred times with bots.
  */
 export async function loadReport(
   source: string | File,
@@ -93,7 +93,7 @@ export async function loadReport(
   }
 }
 
-/** What nodes knew at certain times. In the order of time, so that nothing is played twice. */
+/** Captures node states at the given times. Visits them in time order, so that nothing is replayed twice. */
 function selvesOf(round: Round, wanted: readonly { seat: number; node: NodeId; atMs: SimMs }[]): Loaded['selfAt'] {
   const selves = new Map<string, Self>()
   for (const { seat, node, atMs } of wanted.toSorted((a, b) => a.atMs - b.atMs)) {

@@ -9,10 +9,10 @@ import { Lines } from './figures.tsx'
 import type { Loaded } from './load-report.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
-/** So many fit on its page. */
+/** As many as fit on a printed page. */
 const breachesMost = 8
 
-/** The report on one seat, to be handed to whoever played it. */
+/** The report for one seat, to hand to its student. */
 export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own: NamedSeat }) {
   const { report, id, scenario, selfAt, par } = loaded
   const { node, quality, spans } = seat

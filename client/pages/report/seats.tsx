@@ -8,7 +8,7 @@ import { texts } from '../../texts/report.ts'
 
 const columns = texts.seatColumns
 
-/** Seats, one a row; names where the reader may read them. `clusters`: they are of several. */
+/** A table of seats, with names if the reader may see them. */
 export function SeatTable({
   rows,
   clusters = false,

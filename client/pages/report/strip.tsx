@@ -3,10 +3,10 @@ import type { RequestFigures } from '#shared/report/report.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
 import { texts } from '../../texts/report.ts'
 
-/** Marks nearer than this share of the strip would cover each other's words. */
+/** Markers closer than this share of the strip are merged, because their labels would overlap. */
 const ROOM = 0.07
 
-/** How long each answer took: a stroke an answer, and marks at the percentiles; those that fall together are one. */
+/** Plots each response's latency as a tick, with markers at the percentiles. */
 export function LatencyStrip({ customers: { tookMs, latencyMs } }: { customers: RequestFigures }) {
   const mostMs = tookMs.at(-1) ?? 0
   if (mostMs === 0) return null

@@ -3,10 +3,10 @@ import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { ITEM_WORD, occasionOf, readOccasion } from '#shared/wire/work.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 
-/** `unknown`: the name of a sheet that there is not. */
+/** `unknownSheet` is a sheet name in the URL that matches no worksheet. */
 export type ReadAddress = SheetAddress & { unknown?: string }
 
-/** Reads what `sheetPath` wrote. A part that makes no sense is left out. */
+/** Parses a query string written by `sheetPath`. Ignores invalid parameters. */
 export function addressIn(search: string): ReadAddress {
   const asked = new URLSearchParams(search)
   const whole = (name: string): number | undefined =>

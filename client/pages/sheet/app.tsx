@@ -13,7 +13,6 @@ import { findSitter, openSheet } from './open.ts'
 import type { OpenSheet, Sitter, Unanswered } from './open.ts'
 import { SheetPage } from './sheet-page.tsx'
 
-/** A server that did not answer is asked again after so long, in ms. */
 const ASK_AGAIN_MS = 5_000
 
 async function open(
@@ -23,12 +22,12 @@ async function open(
   if (sitter.is === 'unanswered') return sitter
   const sheet = address.sheet === undefined ? null : await openSheet(address.sheet, address, sitter)
   if (sheet?.is === 'unanswered') return sheet
-  // A reload finds the same piece, whatever the class has played meanwhile.
+  // Pin the occasion in the URL, so that a reload opens the same submission even after further rounds.
   if (sheet?.occasion) showAddress(sheetPath({ ...address, occasion: sheet.occasion }) + location.hash)
   return { is: 'ready', sitter, sheet }
 }
 
-/** Why nothing can be handed in, although the address names a class. */
+/** Explains why work cannot be submitted although the URL names a class. */
 function WhyAlone({ sitter, code = '' }: { sitter: Sitter; code: string | undefined }) {
   if (sitter.is === 'student' || sitter.why === 'no-class') return null
   return sitter.why === 'gone' ? (
@@ -40,7 +39,7 @@ function WhyAlone({ sitter, code = '' }: { sitter: Sitter; code: string | undefi
   )
 }
 
-/** One worksheet, or the list of all. */
+/** `/sheet`: one worksheet, or the list of all worksheets. */
 export function App({ address }: { address: ReadAddress }) {
   const [tries, setTries] = useState(0)
   const opened = useLoaded(() => open(address), [tries])

@@ -7,16 +7,16 @@ import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import type { SheetKeeper } from '../../model/sheets/keeper.ts'
 import { texts } from '../../texts/sheet.ts'
 
-/** The way back waits so long for the server to have the draft, in ms. */
+/** Longest wait for the server to store the draft before returning to the class. */
 const SAVE_WAIT_MS_MAX = 1_500
 
-/** The class as a sheet's tab knows it. */
+/** The class's state, as a worksheet tab sees it. */
 export interface ClassNow {
   /** Null while no tab of this browser is in the class. */
   news: ClassNews | null
-  /** The class was shown this sheet, and is no longer. */
+  /** True if the instructor presented this sheet and has since moved on. */
   hasGoneOn: boolean
-  /** The end of the time for this sheet, by the server's clock, in ms since 1970; null for none. */
+  /** Deadline for this sheet in epoch ms, by the server's clock. Null if there is none. */
   untilMs: number | null
 }
 
@@ -38,19 +38,19 @@ interface BackProps {
   keeper: SheetKeeper
 }
 
-/** Says when the class wants the student back, or the sheet is handed in during a class, with the way there. */
+/** Offers a way back when the class needs the student, or when the sheet has been submitted during a class. */
 export function BackToClass({ code, now: { news, hasGoneOn, untilMs }, keeper }: BackProps) {
   const head = keeper.head.value
   const isHanded = head !== null && head.handed !== null && !head.hasDraft && !keeper.isAhead.value
   const why = news?.calls ?? (hasGoneOn ? 'goneOn' : isHanded && (news !== null || untilMs !== null) ? 'handed' : null)
   const goBack = async (): Promise<void> => {
-    // A draft that the browser holds need not wait for a slow server.
+    // If the draft is stored in the browser, do not wait long for a slow server.
     const saved = keeper.save()
     await (keeper.isInBrowser.value
       ? Promise.race([saved, new Promise(done => setTimeout(done, SAVE_WAIT_MS_MAX))])
       : saved)
     if (news !== null) window.close()
-    // A browser may refuse to close a tab. The seat then moves to this one.
+    // If the browser refuses to close the tab, the seat moves to this tab.
     if (!window.closed) location.assign(pathTo(`/play?code=${code}`) + location.hash)
   }
   return (

@@ -3,12 +3,12 @@ import { TopBar } from '../../components/panels.tsx'
 import type { TopBarProps } from '../../components/panels.tsx'
 
 interface FrameProps extends TopBarProps {
-  /** Stays in sight while the page scrolls. */
+  /** Stays visible while the page scrolls. */
   notice?: ComponentChildren
   children: ComponentChildren
 }
 
-/** What the screen shows of the page. None of it is printed. */
+/** On-screen layout of the page. It is hidden in print. */
 export function Frame({ left, right, notice, children }: FrameProps) {
   return (
     <div class="sheet-frame ws-screen">

@@ -24,11 +24,11 @@ import type { Sitter } from './open.ts'
 
 const say = texts.list
 
-/** A sheet of a homework is written beside its round. */
+/** Homework sheets are edited on the homework page. */
 const pathOf = (code: string, sheet: SheetId, occasion: Occasion): string =>
   'round' in occasion ? sheetPath({ code, sheet, occasion }) : pathTo(exercisePath(code, { id: occasion.homework }))
 
-/** How far the sitter is with a sheet: in a class, a line for each time that they worked on it. */
+/** Shows the user's progress on a sheet. In a class, there is one line for each occasion. */
 function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
   if (sitter.is === 'alone') {
     const draft = draftIn(draftSlot('', sheet).read(), sheet)
@@ -61,7 +61,7 @@ function filledBy(sheet: SheetId): string {
   return missions === 'any' ? say.anyRound : say.filledBy(missions.map(missionName).join(` ${say.or} `))
 }
 
-/** All worksheets, each with how far the sitter is. Printed, it is the sheets themselves, blank. */
+/** Lists all worksheets with the user's progress. Printing it produces the blank sheets. */
 export function SheetList({
   sitter,
   address: { code, isHanded = false },

@@ -17,12 +17,12 @@ import type { Remote } from '../../model/sheets/keeper.ts'
 import { roundMeant } from '../../model/sheets/occasion.ts'
 import { beginAlone, beginInClass } from './own-round.ts'
 
-/** Who sits before the page: a student of a class, or somebody alone, and then why. */
+/** The user of the page: a student in a class, or someone working alone, with the reason. */
 export type Sitter =
   | { is: 'student'; access: Access; own: OwnWork }
   | { is: 'alone'; why: 'no-class' | 'no-seat' | 'gone' }
 
-/** The server did not answer, which is worth another try. */
+/** The server did not respond, so the request can be retried. */
 export interface Unanswered {
   is: 'unanswered'
   reason: string
@@ -30,7 +30,7 @@ export interface Unanswered {
 
 export async function findSitter(code: string | undefined): Promise<Sitter | Unanswered> {
   if (code === undefined) return { is: 'alone', why: 'no-class' }
-  // A browser that keeps nothing brings its seat along in the address.
+  // Without browser storage, the seat token is in the URL.
   const key = seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
   if (key === null) return { is: 'alone', why: 'no-seat' }
   const told = await askOwnWork({ code, key })
@@ -43,9 +43,9 @@ export async function findSitter(code: string | undefined): Promise<Sitter | Una
 export interface OpenSheet {
   is: 'open'
   keeper: SheetKeeper
-  /** The sheet as it would begin now. */
+  /** The sheet's initial state if it were started now. */
   fresh: SheetWork
-  /** The student has a round, and it could not be fetched. */
+  /** True if the student's round could not be fetched. */
   isRoundLost: boolean
   /** Null without a class. */
   occasion: Occasion | null
@@ -56,7 +56,7 @@ function freshOf(sheet: SheetId, begun: SheetWork | null, question?: number): Pi
   return { fresh: { ...work, answers: sheetOf(sheet).blank(work.given, question) }, isRoundLost: begun === null }
 }
 
-/** Opens a sheet: what was kept of it, or else a blank one about the student's round. Never rejects. */
+/** Opens a sheet with its saved work, or else blank and based on the student's round. Never rejects. */
 export async function openSheet(
   sheet: SheetId,
   address: SheetAddress,

@@ -10,13 +10,13 @@ import { askServer } from '../../link/api/http.ts'
 import type { Access } from '../../link/api/access.ts'
 import type { Loading } from '../replay/load.ts'
 
-/** Each round that is tried is played again in the page. */
+/** Limited because each candidate round is replayed in the browser. */
 const ROUNDS_TRIED_MAX = 3
 const answerMsMax = 8_000
 
 type Replayed = Omit<OwnRound, 'node'>
 
-/** Plays a recording again; null where that fails. Missions and simulation are loaded only now. */
+/** Replays a recording, or returns null on failure. Loads the missions and the simulation lazily. */
 async function replayOf(source: { id: string } | { text: string }): Promise<Replayed | null> {
   const loading = import('../replay/load.ts')
   const loader = await loading.catch(() => null)
@@ -32,8 +32,8 @@ async function replayOf(source: { id: string } | { text: string }): Promise<Repl
 }
 
 /**
- * A blank sheet about the student's newest round that can fill it, of `rounds` (the latest first); without one, about
- * the example. Null when the server did not tell of a round.
+ * Creates a blank sheet from the student's latest suitable round, or from the example if there is none. `rounds` is
+ * sorted newest first. Returns null if a round cannot be fetched or replayed.
  */
 export async function beginInClass(
   sheet: SheetId,
@@ -42,7 +42,7 @@ export async function beginInClass(
 ): Promise<SheetWork | null> {
   for (const { clusters } of rounds.filter(({ scenario }) => isFilledBy(sheet, scenario)).slice(0, ROUNDS_TRIED_MAX)) {
     for (const { id } of clusters) {
-      // With this key alone: a browser that also holds the instructor's would be told of no own seat.
+      // Send only this key. If the browser also sent an instructor's key, no seat would be marked as the student's own.
       const about = await askServer<RecordingAbout>(`/api/recordings/${encodeURIComponent(id)}/about`, {
         headers: { [KEYS_HEADER]: `Bearer ${code}.${key}` },
         answerMsMax,
@@ -59,7 +59,7 @@ export async function beginInClass(
   return beginWork(sheet)
 }
 
-/** A blank sheet about a round that was played alone, given as the text of its recording; null where that is none. */
+/** Creates a blank sheet from the recording text of a solo round. Returns null if it cannot be replayed. */
 export async function beginAlone(sheet: SheetId, text: string): Promise<SheetWork | null> {
   const replayed = await replayOf({ text })
   if (replayed === null) return null

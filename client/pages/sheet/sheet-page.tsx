@@ -13,10 +13,12 @@ import { BackToClass, useClassNow } from './back-to-class.tsx'
 import { Frame } from './frame.tsx'
 import type { OpenSheet } from './open.ts'
 
-/** An address whose time is further away than this, in ms, is from another day. */
+/** A deadline further than this from now comes from a stale URL and is not displayed. */
 const TIME_SHOWN_MS_MAX = 3_600_000
 
-/** How far the server's clock is ahead of this browser's, in ms: to a second, by the date on an answer. */
+/**
+ * Returns how far the server's clock is ahead of the browser's. Uses the `Date` header, so it is accurate to a second.
+ */
 async function serverAheadMs(): Promise<number> {
   const answer = await fetch(pathTo('/sheet'), { method: 'HEAD', cache: 'no-store' }).catch(() => null)
   const serverMs = Date.parse(answer?.headers.get('date') ?? '')
@@ -40,12 +42,12 @@ function TimeLeft({ untilMs }: { untilMs: number }) {
 export interface SheetPageProps {
   sheet: OpenSheet
   address: SheetAddress
-  /** The student's; '' without a class. */
+  /** The student's name, or empty without a class. */
   name: string
   children: ComponentChildren
 }
 
-/** One worksheet: on the screen to write in, and the same for the printer. */
+/** One worksheet, in an editable and a printable version. */
 export function SheetPage({ sheet: { keeper, fresh }, address, name, children }: SheetPageProps) {
   const work = keeper.work.value
   const { from } = work

@@ -35,7 +35,7 @@ export interface AfterProps {
   offersSheets?: boolean
 }
 
-/** After the round: who believed what, what broke, and where to look. */
+/** The screen after a solo round: beliefs against the true state, the violations and where to look next. */
 export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) {
   const { mission, nodes } = solo.choice
   const { hidden } = solo
@@ -46,7 +46,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
   const [hasFailed, setFailed] = useState(false)
   const reveal = useReveal(mission, recording, solo.seat, () => setFailed(true))
   const figures = solo.game.student.figures.value
-  // In the page itself: a worker's script would have to come from the server.
+  // Computed on the main thread, because a worker's script would need the network.
   const par = useSteps(() => (reveal === null ? null : parStepsOf(mission, recording)), [reveal])
   const [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
   const [said, setSaid] = useState<string | null>(null)

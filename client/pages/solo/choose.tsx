@@ -23,7 +23,7 @@ import './choose.css'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../components/position/position-field.tsx'
 
-/** What is played, at which level, and what is hidden in it. */
+/** The setup form for a solo round: mission, help level, faults and whether a peer has a hidden misconception. */
 export function Choose({
   offered,
   before,

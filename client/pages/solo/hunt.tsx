@@ -21,7 +21,7 @@ function Diaries({ entries }: { entries: readonly DiaryEntry[] }) {
   )
 }
 
-/** In the round: what the peers noted last, newest first. */
+/** Shows the peers' latest bot log entries during the round, newest first. */
 export function LatestDiaries({ entries }: { entries: readonly DiaryEntry[] }) {
   return (
     <section class="bet">
@@ -32,7 +32,7 @@ export function LatestDiaries({ entries }: { entries: readonly DiaryEntry[] }) {
   )
 }
 
-/** After the round, before the fog lifts: the question, beside all that the peers noted. */
+/** Before the debrief, asks which peer had which misconception, beside the full bot logs. */
 export function Hunt(props: HuntProps) {
   return (
     <div class="solo-after">
@@ -51,7 +51,7 @@ interface HuntProps {
   onDone: () => void
 }
 
-/** Who, and what? Answered once; then the truth is told. */
+/** Takes a single guess at the peer and its misconception, then shows the answer. */
 function Guess({ solo, hidden, onDone }: HuntProps) {
   const { mission } = solo.choice
   const peers = solo.link.lobby.value.clusters[0]?.seats.filter(({ here }) => !here).map(({ node }) => node) ?? []

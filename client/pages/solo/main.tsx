@@ -10,5 +10,5 @@ import { SoloPage } from './solo-page.tsx'
 document.documentElement.dataset['theme'] = keptTheme()
 document.title = texts.pageTitle
 mount(<SoloPage offered={await loadOpening()} />)
-// All that a round needs comes while the choice is made: from then on the page wants no network.
+// Preload everything a round needs during setup, so that the page then works offline.
 Promise.all([loadRounds(), import('../../stage/mount.ts')]).catch(() => undefined)

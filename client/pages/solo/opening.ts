@@ -10,26 +10,23 @@ import type { Progress } from '../../model/course/ready-courses.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type * as Rounds from './round-parts.ts'
 
-/** What the page of practice loads, and when: one mission before it opens, and the rest behind the choice. */
+/** Staged loading for the solo page: one mission before the first render, and everything else during setup. */
 
-/** Null until it is loaded: whoever draws with it is drawn anew then. */
+/** Null until loaded. Components that read it re-render when it arrives. */
 export const rounds = signal<typeof Rounds | null>(null)
 
 export async function loadRounds(): Promise<void> {
   rounds.value = await import('./round-parts.ts')
 }
 
-/** How far this browser has come. */
+/** Returns the course progress stored in this browser. */
 export const progressHere = (): Progress => ({ course: followed.value, played: keptPractised() })
 
-/**
- * Loads what the page opens with, and gives the mission that it offers: the one that its address names, or else the
- * next of the course. Rejects when the network fails.
- */
+/** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
 export async function loadOpening(): Promise<Scenario> {
   const asked = stopOf(new URLSearchParams(location.search).get('mission') ?? '')
   const stop = asked ?? nextStop(stops, progressHere()) ?? stops[0]
-  // A round that this tab has kept is taken up at once.
+  // A round saved in this tab resumes immediately, so it needs the round module now.
   const [mission] = await Promise.all([loadMission(stop?.id ?? ''), keptInTab('practice') !== null && loadRounds()])
   assert(mission !== null, 'the course has a mission')
   return mission

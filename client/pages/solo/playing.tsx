@@ -10,23 +10,23 @@ import type { Solo } from '../../solo/solo-game.ts'
 import './solo.css'
 
 interface PlayingProps extends AfterProps {
-  /** Is given the round when the page may be about to go. */
+  /** Called when the page is hidden or about to unload. */
   keep?: (solo: Solo) => void
-  /** Whether it counts to its planned end, so that it can be skipped through but not ended. */
+  /** If true, the round is scored to its planned end, so it can be fast-forwarded but not ended early. */
   isWhole?: boolean
 }
 
-/** The round itself, and what comes after. */
+/** A solo round, followed by its debrief. */
 export function Playing({ solo, keep = keepRound, isWhole = false, ...after }: PlayingProps) {
   const { game, link } = solo
   const lobby = link.lobby.value
   const seat = game.student.seat.value
   useEffect(() => () => game.close(), [game])
-  // Nobody plays in a tab that is not seen, and no bot takes over here. The browser may drop such a tab.
+  // Pause and save when the tab is hidden: no bot takes over in solo play, and the browser may discard the tab.
   useEffect(() => {
     const leave = (): void => {
       if (!link.lobby.peek().paused && !solo.over.peek()) link.pause(true)
-      // A class's page comes back to its class.
+      // A retry within a class page is not saved, since a reload returns to the class.
       if (solo.choice.again === undefined) keep(solo)
     }
     const listening = new AbortController()

@@ -4,13 +4,13 @@ import { texts } from '../../texts/solo.ts'
 
 type Chosen = Pick<SoloChoice, 'mission' | 'role'>
 
-/** The role that is chosen, or else the mission's most common one; undefined where all nodes are alike. */
+/** Returns the selected role, or else the mission's first (most common) one. Undefined if the mission has no roles. */
 export function roleIn({ mission, role }: Chosen): string | undefined {
   const roles = Object.keys(mission.lesson.roles ?? {})
   return roles.find(one => one === role) ?? roles[0]
 }
 
-/** Which role is practised, and what it does. */
+/** Selects the role to practise and describes it. */
 export function RoleChoice({ choice, onChange }: { choice: Chosen; onChange: (role: string) => void }) {
   const { roles = {} } = choice.mission.lesson
   const role = roleIn(choice)

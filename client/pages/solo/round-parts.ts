@@ -1,4 +1,4 @@
-/** What a round and its end need, with every mission. The choice is shown without it, and it is loaded meanwhile. */
+/** Lazily loaded bundle with everything that a round and its debrief need, including all missions. */
 
 export { scenarios } from '../../localized/all-missions.ts'
 export { forgetRound, resumeRound } from '../../solo/kept-round.ts'

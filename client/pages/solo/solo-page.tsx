@@ -12,7 +12,7 @@ import { Notice } from '../../components/slips.tsx'
 import { keepPractised } from '../../link/storage/course.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 
-/** `asked`: what was started before a round could be shown. */
+/** `pendingChoice` is a round that was started before the round module had loaded. */
 type Shown =
   | { what: 'choose'; isUndealt?: true; asked?: SoloChoice }
   | { what: 'practice' }
@@ -24,7 +24,7 @@ function firstShown(): Shown {
   return solo === null ? { what: 'choose' } : { what: 'solo', solo }
 }
 
-/** `/solo`: choose, play, look back; all of it in this page. `offered`: the mission that is chosen at first. */
+/** `/solo`: setup, round and debrief, all in one page. */
 export function SoloPage({ offered }: { offered: Scenario }) {
   const parts = rounds.value
   const [shown, setShown] = useState(firstShown)

@@ -12,7 +12,7 @@ import {
 
 const nothing = () => undefined
 
-/** What waits for somebody: letters, requests, faults and breaches. */
+/** Samples of inbox cards, requests, faults and violations. */
 export function Cards() {
   return (
     <>

@@ -6,7 +6,7 @@ const speed = signal(1)
 const loss = signal(10)
 const nothing = () => undefined
 
-/** Keys, buttons and inputs. */
+/** Samples of buttons and inputs. */
 export function Controls() {
   return (
     <section data-part="keys">

@@ -11,7 +11,7 @@ import { Symbols } from './symbols.tsx'
 
 const cursorMs = signal(142_000)
 
-/** Every piece in every state, in one theme. */
+/** Shows every component in every state, in one theme. */
 function Guide({ theme }: { theme: 'dark' | 'light' }) {
   return (
     <div class="guide" data-theme={theme}>

@@ -1,7 +1,7 @@
 import type { Panel } from '#shared/sim/model/shown/screen.ts'
 import { ViewPanels } from '../../components/view-panels.tsx'
 
-/** What missions show beside the stage: one panel of each kind. */
+/** One sample of each kind of panel that a mission can show beside the stage. */
 const PANELS: readonly Panel[] = [
   {
     kind: 'table',

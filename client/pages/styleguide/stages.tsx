@@ -5,7 +5,7 @@ import { aboveScene, studentScene } from '../../stage/sample.ts'
 const cutting = signal(false)
 const lastCut = signal('none drawn')
 
-/** The same moment as a student knows it and from above, where a cut can be drawn. */
+/** Shows the same moment from a student's view and from the instructor's, where a partition can be drawn. */
 export function Stages({ theme }: { theme: 'dark' | 'light' }) {
   return (
     <>

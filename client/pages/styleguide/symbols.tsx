@@ -26,7 +26,7 @@ const packets = [
   { name: 'old', family: 'beat', letter: 'H', dim: true },
 ] as const
 
-/** Nodes, packets and lamps. */
+/** Samples of node, packet and invariant status symbols. */
 export function Symbols() {
   return (
     <section>

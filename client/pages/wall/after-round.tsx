@@ -19,19 +19,22 @@ import { useSteps } from '../../components/hooks/use-steps.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 import { PositionEnd } from './position-end.tsx'
 
-/** What the key says at each step: first the question, then its answer, then each cluster by its name. */
+/** Label of the "next" button at each step: the question, its answer, then the results of each cluster. */
 const NEXT = ['toAnswer', 'toClusters', 'toMoment'] as const
-/** A presenter's remote sends the keys for pages. */
+/** Presentation remotes send Page Up and Page Down. */
 const STEPS: { readonly [key: string]: number } = { ' ': 1, ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }
 
-/** The wall after a round. `clusters` draws the last step, which is the only one where no recording can be played. */
+/**
+ * The projector view after a round. `renderClusters` draws the last step, which is the only step if no recording can be
+ * replayed.
+ */
 export function AfterRound({
   view,
   part,
   clusters,
 }: {
   view: WallView
-  /** Where the cockpit has turned to; the wall's own keys go on from there. */
+  /** The step selected in the instructor view. The projector's own keys continue from there. */
   part: ResultPart | null
   clusters: (pars: ReadonlyMap<string, Par>, next: ComponentChildren) => JSX.Element
 }) {
@@ -54,7 +57,7 @@ export function AfterRound({
   const go = (by: number): void => setStep(at => (at + by + NEXT.length) % NEXT.length)
   useKeys(event => {
     const by = STEPS[event.key]
-    // A button that has the focus takes the space bar by itself.
+    // A focused button handles Space itself.
     if (by === undefined || (event.key === ' ' && event.target instanceof HTMLButtonElement)) return
     event.preventDefault()
     go(by)
@@ -101,7 +104,7 @@ export function AfterRound({
       </header>
       {words?.promise !== undefined && <p class="wall-promise">{words.promise}</p>}
       {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}
-      {/* All at once: the order in which they come would tell which is which. */}
+      {/* Show all results at once: their order of arrival would identify the clusters. */}
       <ParAxis count={ids.length} results={results.length < (recordings?.length ?? Infinity) ? [] : results} />
       <footer class="wall-foot">
         <Icon name={name === 'toAnswer' ? 'help' : 'eye'} sizePx={34} />

@@ -7,11 +7,11 @@ import './asking.css'
 interface AskingProps {
   question: AskedQuestion
   head: ComponentChildren
-  /** The concept card that the class is shown: it stays, beside the vote. */
+  /** The concept card being shown, which stays beside the poll. */
   card?: ComponentChildren
 }
 
-/** A question with its answers, and how many have answered. Then what the instructor shows of the result. */
+/** Shows a poll's question, options and number of answers, and then as much of the result as the instructor reveals. */
 export function Asking({ question, head, card = null }: AskingProps) {
   const { open, first, tally } = question
   return (

@@ -14,7 +14,7 @@ import { useSize } from '../../components/hooks/use-size.ts'
 import type { Spot } from '../../stage/scene.ts'
 import { between } from '../../stage/layout.ts'
 
-/** What the wall says of its moment. */
+/** Returns the title, question and answer for the highlighted moment of a round. */
 export function highlightWords(
   highlight: Highlight,
   mission: Scenario,
@@ -43,7 +43,7 @@ export function highlightWords(
   }
 }
 
-/** Two rows, in which nodes that reach each other stand together: a partition is then one tear. */
+/** Lays out the nodes in two rows with connected nodes adjacent, so that a partition is drawn as a single line. */
 function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Spot> {
   const ids = map.nodes.map(({ id }) => id)
   const r = Math.min(height / 7.6, width / ids.length / 3)
@@ -54,13 +54,13 @@ function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Sp
       .map((id, at) => {
         const across = (at + 0.7) / (ids.length + 0.4)
         const bow = r * 4 * (across - 0.5) ** 2
-        // The rows are bowed, so that no link runs through a third node.
+        // The rows are curved so that no link passes through a third node.
         return [id, { x: width * across, y: at % 2 === 0 ? r * 1.8 + bow * 2.2 : height - r * 2.7 - bow / 2, r }]
       }),
   )
 }
 
-/** The moment, drawn large: what each node was, the tears, and the messages that led to it. */
+/** Draws the highlighted moment: each node's state, the partitions, and the messages that led to it. */
 export function HighlightPicture({ highlight, mission }: { highlight: Highlight; mission: Scenario }) {
   const place = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(place)

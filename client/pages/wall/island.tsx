@@ -14,7 +14,7 @@ import type { Place } from './places.ts'
 
 type Outcome = NonNullable<WallCluster['play']>['last'][number]
 
-/** A customer's ticket: whole, hollow for one that ran out, torn for a wrong answer. */
+/** Draws a client request as a ticket: filled if answered, hollow if it timed out, torn if the answer was wrong. */
 export function Ticket({ outcome }: { outcome: Outcome }) {
   const words = outcome === 'answered' ? texts.answered : outcome === 'ran-out' ? texts.ranOut : texts.wrong
   const path = 'M-12-8H12V-2.4A2.4 2.4 0 0 0 12 2.4V8H-12V2.4A2.4 2.4 0 0 0-12-2.4z'
@@ -32,8 +32,8 @@ interface Said {
 }
 
 /**
- * What went wrong, the worst first: each claim once, then the objectives that were missed, and only then what broke
- * again.
+ * Lists a cluster's problems by importance: the first violation of each invariant, then missed objectives, then
+ * repeated violations.
  */
 export function wrongIn(
   { broken, figures }: Pick<WallCluster, 'broken' | 'figures'>,
@@ -58,7 +58,7 @@ export function wrongIn(
   return [...breaches.filter(({ again }) => !again), ...missed, ...breaches.filter(({ again }) => again)]
 }
 
-/** What went wrong: as much as has room, and how much more there was. */
+/** Shows as many problems as fit, and the number omitted. */
 export function Wrong({
   cluster,
   place,
@@ -86,7 +86,7 @@ export function Wrong({
   )
 }
 
-/** A cluster on the wall: its name, what may be known of it, and its nodes around. */
+/** Shows one cluster on the projector: its name, its nodes, and the results that the class may see. */
 export function Island({
   cluster,
   place,
@@ -99,7 +99,7 @@ export function Island({
   place: Place
   open: boolean
   over: boolean
-  /** Absent until the round is over and par is reckoned. */
+  /** Score of correct bots. Absent until the round is over and it has been computed. */
   par?: number | undefined
   mission: Scenario | undefined
 }) {

@@ -6,7 +6,10 @@ import { ringOf } from './places.ts'
 import type { Place } from './places.ts'
 import { Sea } from './sea.tsx'
 
-/** Before the first round: the code as large as it goes, and who has come, as letters without names. */
+/**
+ * The projector view before the first round: the class code, as large as possible, and the occupied seats without
+ * names.
+ */
 export function WallLobby({ view }: { view: WallView }) {
   const [open, host, type] = texts.open(bare(ownAddress()))
   const seats = view.clusters.reduce((sum, { seats: all }) => sum + all.length, 0)
@@ -46,10 +49,9 @@ export function WallLobby({ view }: { view: WallView }) {
   )
 }
 
-/** The picture of a node is so many times as wide as the node's radius. */
 const GLYPH = 102 / 28
 
-/** Who has come to a cluster: its seats in a ring, those without anybody dotted. */
+/** Draws a cluster's seats in a ring, with empty seats dotted. */
 function Crowd({ name, seats, place }: { name: string; seats: WallCluster['seats']; place: Place }) {
   const { radiusPx, spots, nameY } = ringOf(seats.length, place)
   return (

@@ -7,7 +7,7 @@ import { Wall, WallNotice } from './wall.tsx'
 import { mount } from '../../components/mount.ts'
 import { followOrigins } from '../../link/api/origins.ts'
 
-// The wall is light whatever the presenter's own pages are: a projector in a bright room.
+// Always use the light theme, which is easier to read on a projector in a bright room.
 document.documentElement.dataset['theme'] = 'light'
 document.title = texts.pageTitle
 const key = takeWallKey()

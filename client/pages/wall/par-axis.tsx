@@ -1,17 +1,20 @@
 import { texts } from '../../texts/reveal.ts'
 import type { Par } from '#shared/report/par.ts'
 
-/** Clusters that are nearer than so many percent of the axis stand above each other. */
+/** Clusters closer than this percentage of the axis are stacked. */
 const APART_PERCENT = 4
 
-/** All clusters on one axis against their par, without names or ranks. Dots cover what luck alone does to good bots. */
+/**
+ * Plots all clusters on one axis relative to the bots' score, without names or ranks. The dotted band is the range of
+ * correct bots across seeds.
+ */
 export function ParAxis({ count, results }: { count: number; results: readonly { earned: number; par: Par }[] }) {
   const over = results.map(({ earned, par }) => earned - par.total).toSorted((a, b) => a - b)
   const meanOf = (edge: 'low' | 'high'): number =>
     results.reduce((sum, { par }) => sum + (par[edge] - par.total) / results.length, 0)
   const luck = { low: Math.floor(meanOf('low')) - 0.5, high: Math.ceil(meanOf('high')) + 0.5 }
   const unit = Math.max(5, luck.high - luck.low)
-  // One wrong answer may cost more than a round earns: far from par the axis shrinks.
+  // One wrong answer can cost more than a whole round earns, so compress the axis far from zero.
   const scaled = (points: number): number => Math.asinh(points / unit)
   const least = scaled(Math.min(-unit, ...over))
   const most = scaled(Math.max(unit, ...over))

@@ -1,4 +1,4 @@
-/** Where things lie on the wall, in CSS pixels, for any number of clusters and nodes. Pure geometry. */
+/** Geometry of the projector view in CSS pixels, for any number of clusters and nodes. */
 
 export interface Size {
   width: number
@@ -8,22 +8,22 @@ export interface Spot {
   x: number
   y: number
 }
-/** The part of the sea that one cluster has: its middle and its size. */
+/** The centre and size of the area assigned to one cluster. */
 export interface Place extends Spot, Size {}
 
-/** What an island needs for letters of their own size, as six clusters have it at 1366x768. */
+/** Size of a cluster's card at scale 1, as with six clusters at 1366x768. */
 const ISLAND: Size = { width: 400, height: 262 }
-/** Between a node and the edge of its cluster's place. */
+/** Margin between a node and the edge of its cluster's cell. */
 const EDGE_PX = 6
-/** A node of the rim beside letters of their own size, and how much deeper the outermost lie than the topmost. */
+/** The arc of nodes at scale 1. `dropPx` is how far the outermost nodes lie below the topmost. */
 const RIM = { radiusPx: 17, dropPx: 46, widthPxMost: 460 }
 
-/** One more row has to make places so many times as large. */
+/** A row is added only if it enlarges the cells by this factor. */
 const ROW_GAIN = 1.1
 
 /**
- * Parts of the sea for so many clusters, in the rows that leave each of them the most room. `shape`: how much wider
- * than high a cluster is drawn.
+ * Divides an area into `count` cells, choosing the number of rows that makes them largest. `aspectRatio` is a cluster's
+ * width divided by its height.
  */
 export function islandPlaces(count: number, sea: Size, shape = ISLAND.width / ISLAND.height): Place[] {
   const columnsIn = (rows: number): number => Math.ceil(count / rows)
@@ -35,19 +35,19 @@ export function islandPlaces(count: number, sea: Size, shape = ISLAND.width / IS
   const height = sea.height / rows
   return Array.from({ length: count }, (_, at) => {
     const row = Math.floor(at / columns)
-    // The last row may have fewer: it stands in the middle.
+    // Centre the last row if it has fewer cells.
     const spare = columns - Math.min(columns, count - row * columns)
     return { x: ((at % columns) + 0.5 + spare / 2) * width, y: (row + 0.5) * height, width, height }
   })
 }
 
-/** How large letters and nodes are in a place, 1 where they have their own size. */
+/** Returns the scale factor for text and nodes in a cell. */
 export const sizeIn = ({ width, height }: Size): number =>
   Math.min(1.3, Math.max(0.55, Math.min(width / ISLAND.width, height / ISLAND.height)))
 
 /**
- * Nodes over the name of their cluster, on a flat arc from left to right. `height`: what the arc needs above the name;
- * the outermost hang down beside it.
+ * Places nodes on a shallow arc above the cluster's name, from left to right. `height` is the space needed above the
+ * name; the outermost nodes hang beside it.
  */
 export function rimOf(nodes: number, place: Size): { radiusPx: number; spots: Spot[]; height: number } {
   const size = sizeIn(place)
@@ -63,7 +63,7 @@ export function rimOf(nodes: number, place: Size): { radiusPx: number; spots: Sp
   }
 }
 
-/** Nodes in a ring, the first on top, and the height at which their cluster's name finds room between them. */
+/** Places nodes in a ring with the first on top. `nameY` is where the cluster's name fits between them. */
 export function ringOf(nodes: number, place: Size): { radiusPx: number; spots: Spot[]; nameY: number } {
   const side = Math.min(place.width, place.height)
   const radiusPx = Math.min(34, 0.105 * side)
@@ -76,37 +76,37 @@ export function ringOf(nodes: number, place: Size): { radiusPx: number; spots: S
   return {
     radiusPx,
     spots,
-    // Between the nodes next above the middle and those next below.
+    // Halfway between the nearest nodes above and below the centre.
     nameY: (Math.max(...heights.filter(y => y < 1)) + Math.min(...heights.filter(y => y > -1))) / 2,
   }
 }
 
-/** Letters on the wall, by what they say: at their own size, and the smallest that a class can read. */
+/** Font sizes by role: at scale 1, and the smallest that a class can read. */
 export const LETTERS = { name: [28, 18], figure: [64, 32], text: [18, 15] } as const
-/** As in `wall.css`: how high lines are beside their letters, and what stands between them, in px. */
+/** Line heights relative to the font size. These and the gaps below must match the projector's stylesheet. */
 const LINE = { name: 1.2, figure: 1.1, text: 1.35, sentence: 1.25 }
 const SENTENCE_GAP_PX = 4
 const ABOVE_PX = 8
-/** A letter is so wide beside its height, in the mean. */
+/** Average width of a character divided by its font size. */
 const WIDE = 0.5
 
-/** The height of letters in a place. */
+/** Returns the font size for a role in a cell. */
 export const lettersPx = (what: keyof typeof LETTERS, place: Size): number =>
   Math.max(LETTERS[what][1], LETTERS[what][0] * sizeIn(place))
 
-/** An island lower than this tells its main figures alone. */
+/** A shorter cell shows only the main metrics. */
 const WHOLE_PX = 220
 
-/** Whether a place has room for all figures of a round that is over. */
 export const hasRoom = (place: Size): boolean => place.height >= WHOLE_PX
 
 /**
- * How many sentences have room below the figures, the first in any case; a line is kept for how many more there are.
+ * Estimates how many sentences fit below the metrics, reserving a line for the number omitted. The first sentence
+ * always counts as fitting.
  */
 export function howManyFit(sentences: readonly string[], place: Size): number {
   const text = lettersPx('text', place)
   const size = sizeIn(place)
-  // The first line of text has a figure in it that is larger.
+  // The first line of text contains a larger number.
   const figures =
     LINE.name * lettersPx('name', place) + LINE.figure * lettersPx('figure', place) + 1.2 * LINE.text * text
   const others = hasRoom(place) ? LINE.text * text : 0

@@ -3,7 +3,7 @@ import type { Closing } from '#shared/sim/model/shown/position.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
 
-/** A start position on the wall after its round: first the picture alone, then with the answer and how it went here. */
+/** Shows the closing of a start position: first the picture alone, then with the answer and the class's outcomes. */
 export function PositionEnd({
   mission,
   closing,

@@ -5,11 +5,14 @@ import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { islandPlaces } from './places.ts'
 import type { Place } from './places.ts'
 
-/** How far the light of an island reaches, as a share of its place's height, and how much of that is fully lit. */
+/**
+ * Radius of the clearing in the fog around a cluster, as a fraction of its cell's shorter side, and the fraction of
+ * that radius that is fully clear.
+ */
 const REACH = 0.58
 const LIT = 0.5
 
-/** The clusters of a class side by side, each in an island of light, with fog between them as long as there is any. */
+/** Lays out the clusters of a class in a grid, optionally with fog between them. */
 export function Sea({
   count,
   fog = true,
@@ -18,7 +21,7 @@ export function Sea({
 }: {
   count: number
   fog?: boolean
-  /** How much wider than high a cluster is drawn. */
+  /** A cluster's width divided by its height. */
   shape?: number
   children: (places: readonly Place[]) => ComponentChildren
 }) {

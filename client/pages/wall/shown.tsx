@@ -12,7 +12,7 @@ interface WallSlideProps extends Pick<SlideViewProps, 'slide'> {
   link: WallLink
 }
 
-/** A slide as large as the wall, with the code below it for whoever comes late. */
+/** Shows a slide at full size, with the class code below it for latecomers. */
 export function WallSlide({ slide, view: { title, code, shown }, link }: WallSlideProps) {
   useTick(250)
   const forMs = (): number => (shown?.forMs ?? 0) + performance.now() - link.readAtMs.peek()

@@ -23,7 +23,7 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 const BLANK = { kind: 'blank' } as const
 
-/** One sentence on an empty wall, with what to do. */
+/** Full-screen notice with an optional hint. */
 export function WallNotice({ title, note = null }: { title: string; note?: string | null }) {
   return (
     <main class="wall wall-notice">
@@ -34,7 +34,10 @@ export function WallNotice({ title, note = null }: { title: string; note?: strin
   )
 }
 
-/** What everybody in the room may see, large, without names. It follows the class by itself. */
+/**
+ * Root of the projector view. Shows what the whole room may see, without student names, and follows the class's phase
+ * automatically.
+ */
 export function Wall({ link }: { link: WallLink }) {
   const view = link.view.value
   const state = link.state.value
@@ -95,7 +98,7 @@ export function Wall({ link }: { link: WallLink }) {
 
 interface HeadProps {
   view: WallView
-  /** Otherwise it has the title of the class: a slide is about no round. */
+  /** If false, shows the class title instead, because a slide does not belong to a round. */
   isOfMission?: boolean
   children?: preact.ComponentChildren
 }
@@ -118,7 +121,7 @@ function Head({ view, isOfMission = true, children }: HeadProps) {
   )
 }
 
-/** The mission and its rules, for a class that listens. */
+/** Shows the mission and its rules during the briefing. */
 function Briefing({ view }: { view: WallView }) {
   const mission = scenarios[view.scenario]
   const position = positionOf(mission, view.position)
@@ -151,7 +154,7 @@ function Briefing({ view }: { view: WallView }) {
   )
 }
 
-/** The round's timer between two looks at the server. */
+/** Returns the round's elapsed time, extrapolated since the last update from the server. */
 function useElapsed(view: WallView, link: WallLink): number {
   const [, turn] = useState(0)
   useEffect(() => {
@@ -165,7 +168,7 @@ function useElapsed(view: WallView, link: WallLink): number {
   )
 }
 
-/** Live and afterwards: an island of light for each cluster in the fog. */
+/** Shows a card for each cluster, during and after a round. */
 function Islands({
   view,
   link,

@@ -6,15 +6,15 @@ import type { Placed } from './placed.ts'
 import { hideSheet, showSheet, unknownAlpha } from './surface.ts'
 import type { Surface } from './surface.ts'
 
-/** A tear on the stage, and whether its cut loses what goes one way only: packets end at it. */
+/** A drawn tear, at which lost packets stop, and whether its partition is one-way. */
 export type OpenTear = Tear & Pick<StageCut, 'oneWay'>
 
-/** How far a tear has opened, in the steps in which it is painted; the last one is wide open. */
+/** Quantises a tear's opening animation to steps from 0 to 9, where 9 is fully open. */
 export const tearStep = (progress: number): number => (progress >= 1 ? 9 : Math.round(progress * 8))
 
 const sheetOf = (cut: StageCut): string => `tear ${cut.key}`
 
-/** The tears of all cuts. Those of a cut that has healed go. */
+/** Draws the tears of all partitions, and removes those of healed ones. */
 export function drawCuts(surface: Surface, { cuts }: StageScene, { spots }: Placed, isCalm: boolean): OpenTear[] {
   const { size, palette } = surface
   const here = new Set(cuts.map(sheetOf))

@@ -6,7 +6,10 @@ import type { Placed } from './placed.ts'
 import { hideSheet, showSheet } from './surface.ts'
 import type { Surface } from './surface.ts'
 
-/** What a student does not know: the fog is open round the own node, and round each peer while news of it is fresh. */
+/**
+ * Draws the fog of a student's view. It is clear around the student's node, and around each peer that was heard from
+ * recently.
+ */
 export function drawFog(surface: Surface, scene: StageScene, placed: Placed): void {
   const { size, palette } = surface
   if (scene.viewport !== 'student') {

@@ -4,11 +4,14 @@ import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
 import type { Placed } from './placed.ts'
 
-/** The dots of a link: how far apart, and how far they keep from the nodes. */
+/** The spacing of a link's dots, and their distance from the nodes. */
 const pitchPx = 9
 const offPx = 12
 
-/** A dotted line between any two nodes. A student sees those of the own node only, and none across a drawing. */
+/**
+ * Draws a dotted line between each pair of nodes. A student's view shows only that node's links, and none if it has a
+ * drawing.
+ */
 export function drawLinks(
   dots: Phaser.GameObjects.Graphics,
   palette: Palette,

@@ -5,7 +5,7 @@ import type { Placed } from './placed.ts'
 import { showSprite, unknownAlpha } from './surface.ts'
 import type { Surface } from './surface.ts'
 
-/** The image of each node, by its id. */
+/** The node images, by node id. */
 export type NodeImages = Map<string, Phaser.GameObjects.Image>
 
 export function drawNodes(surface: Surface, images: NodeImages, { nodes }: StageScene, { spots }: Placed): void {

@@ -9,18 +9,18 @@ import type { Placed } from './placed.ts'
 import { showSprite, unknownAlpha } from './surface.ts'
 import type { Surface } from './surface.ts'
 
-/** An answer points the way it flies, in so many steps of a whole turn: each has a picture of its own. */
+/** A reply points in its direction of travel. Each rotation step has its own texture. */
 const turnSteps = 24
 
-/** What packets are drawn with. Images are kept for later packets; those that nobody needs now are hidden. */
+/** The objects that draw packets. Images are pooled, and unused ones are hidden. */
 export interface PacketSprites {
   images: Phaser.GameObjects.Image[]
   tails: Phaser.GameObjects.Graphics
-  /** Where the packet is that is being drawn: one object for all, so that no frame allocates. */
+  /** Scratch object for the packet being drawn, reused to avoid allocating in each frame. */
   flight: Flight
 }
 
-/** Draws the packets that are under way at the scene's time. Returns how many are to be seen. */
+/** Draws the packets in flight at the scene's time. Returns how many are visible. */
 export function drawPackets(
   surface: Surface,
   { images, tails, flight }: PacketSprites,
@@ -50,7 +50,7 @@ export function drawPackets(
     images[shown] = image.setVisible(true).setPosition(flight.x, flight.y).setAlpha(flight.alpha)
     shown += 1
     if (place === null) drawTail(tails, flight, packetPx, colourNumber(palette[packet.family]))
-    // The first in line has a ring round it: here something is kept back.
+    // A ring around the head of a queue shows that packets are being held.
     else if (place === 0)
       tails
         .lineStyle(1.5, colourNumber(palette['ink-2']), flight.alpha)
@@ -60,7 +60,7 @@ export function drawPackets(
   return shown
 }
 
-/** The next place in the line of packets that wait at the same end of the same link. */
+/** Allocates the next slot in the queue at one end of a link. */
 function takePlace(waiting: Map<string, number>, { from, to, waits }: StagePacket): number {
   const line = `${from}>${to} ${waits}`
   const place = waiting.get(line) ?? 0
@@ -68,7 +68,10 @@ function takePlace(waiting: Map<string, number>, { from, to, waits }: StagePacke
   return place
 }
 
-/** The share of its way at which a lost packet meets the tear that loses it; undefined where none does. */
+/**
+ * Returns the fraction of its path at which a lost packet reaches the partition that drops it, or undefined if none
+ * does.
+ */
 function endAtTear(
   packet: StagePacket,
   from: Placed['spots'][string],
@@ -84,7 +87,7 @@ function endAtTear(
   return (tear && shareAtLine(from, to, tear.line, packetPx)) ?? undefined
 }
 
-/** Three dots behind a packet, ever smaller. */
+/** Draws three shrinking dots behind a packet. */
 function drawTail(
   tails: Phaser.GameObjects.Graphics,
   { x, y, angle, alpha }: Flight,

@@ -16,8 +16,8 @@ import { hideSheet, showSheet } from './surface.ts'
 import type { Surface } from './surface.ts'
 
 /**
- * All that Phaser shows of a stage. By depth, from the ground up: fog 0, links 1, cuts 3, what a fault would touch 4.5,
- * nodes 5, rings 5.2, tails 5.5, packets 6, the line of a hand 9.
+ * The Phaser objects of a stage. Depths from the bottom: fog 0, links 1, partitions 3, fault preview 4.5, nodes 5,
+ * rings 5.2, tails 5.5, packets 6, drag line 9.
  */
 export interface Picture {
   surface: Surface
@@ -25,13 +25,13 @@ export interface Picture {
   nodes: NodeImages
   rings: Phaser.GameObjects.Graphics
   packets: PacketSprites
-  /** The line that somebody draws across the stage. */
+  /** The line that the user drags across the stage. */
   handLine: Phaser.GameObjects.Graphics
-  /** Of the cuts as they were last drawn. */
+  /** The tears as last drawn. */
   tears: readonly OpenTear[]
-  /** What was last drawn of all that does not move by itself; empty: nothing. */
+  /** Identifies the static content as last drawn. Empty forces a redraw. */
   look: string
-  /** Whoever asked for less motion sees packets stand still, and a tear shut or wide open. */
+  /** With reduced motion, packets do not move and tears open without animation. */
   isCalm(): boolean
 }
 
@@ -57,7 +57,7 @@ export function createPicture(
   }
 }
 
-/** What a scene looks like but for its packets and its fog, in steps as fine as anybody could see. */
+/** Serialises everything but the packets and the fog, rounded to the finest visible step. */
 function lookOf({ viewport, dark, framed, nodes, aim, cuts }: StageScene, size: Surface['size']): string {
   return JSON.stringify([
     size,
@@ -76,7 +76,7 @@ function lookOf({ viewport, dark, framed, nodes, aim, cuts }: StageScene, size: 
   ])
 }
 
-/** Draws what does not move by itself, where it looks different from before. Returns whether it did. */
+/** Redraws the static layers if they have changed, and returns whether they had. */
 export function drawStill(picture: Picture, scene: StageScene, placed: Placed): boolean {
   const { surface, links, nodes, rings } = picture
   const look = lookOf(scene, surface.size)
@@ -93,7 +93,7 @@ export function drawStill(picture: Picture, scene: StageScene, placed: Placed): 
   return differs
 }
 
-/** Draws what moves by itself. Returns how many packets are to be seen. */
+/** Draws the animated layers. Returns how many packets are visible. */
 export function drawMoving({ surface, packets, tears, isCalm }: Picture, scene: StageScene, placed: Placed): number {
   return drawPackets(surface, packets, scene, placed, tears, isCalm())
 }
@@ -106,7 +106,7 @@ function drawAim(surface: Surface, { aim }: StageScene, { spots }: Placed): void
     )
 }
 
-/** Throws away all pictures that hold letters, so that the next drawing paints them anew. */
+/** Discards all textures that contain text, so that the next draw repaints them. */
 export function forgetLetters({ surface: { world }, nodes, packets }: Picture): void {
   for (const image of [...nodes.values(), ...packets.images]) image.destroy()
   nodes.clear()

@@ -1,14 +1,12 @@
 import { layoutNodes } from '../layout.ts'
 import type { Spot, StageScene } from '../scene.ts'
 
-/**
- * Between small nodes large packets would hide them: a packet is so many radii of the smallest, within these bounds.
- */
+/** A packet's size relative to the smallest node's radius, and its bounds. Large packets would hide small nodes. */
 const packetPerRadius = 0.9
 const packetPxLeast = 13
 const packetPxMost = 24
 
-/** Where the nodes of a scene stand, and how large packets are between them. */
+/** The positions of a scene's nodes and the size of its packets. */
 export interface Placed {
   spots: Record<string, Spot>
   packetPx: number

@@ -4,14 +4,14 @@ import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
 import type { Placed } from './placed.ts'
 
-/** The timers of each node: the one that matters now as a ring round it, the others as thin rings inside. */
+/** Draws each node's timers: the main one as a ring around the node, the others as thin rings inside it. */
 export function drawRings(
   rings: Phaser.GameObjects.Graphics,
   palette: Palette,
   { nodes }: StageScene,
   { spots }: Placed,
 ): void {
-  /** What is left of a timer, clockwise from the top. */
+  /** Draws a timer's remaining fraction, clockwise from the top. */
   const drawArc = (x: number, y: number, r: number, fraction: number, widthPx: number, colour: string): void => {
     rings
       .lineStyle(widthPx, colourNumber(colour), 1)
@@ -32,7 +32,7 @@ export function drawRings(
     const fraction = Math.min(1, node.ring.fraction)
     rings.lineStyle(1, colourNumber(palette.line), 1).strokeCircle(x, y, r)
     if (fraction <= 0) continue
-    // Not every theme has an edge round what is lit.
+    // Only some themes outline highlighted shapes.
     if (node.own && palette['packet-edge'].startsWith('#'))
       drawArc(x, y, r, fraction, widthPx + 3, palette['packet-edge'])
     drawArc(x, y, r, fraction, widthPx, node.own ? palette.lamp : palette['ink-2'])

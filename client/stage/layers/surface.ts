@@ -1,21 +1,21 @@
 import type Phaser from 'phaser'
 import type { Palette } from '../palette.ts'
 
-/** What all layers draw on. Lengths are CSS pixels. */
+/** The drawing surface that all layers share. Lengths are in CSS pixels. */
 export interface Surface {
   world: Phaser.Scene
-  /** Changes with the host's. */
+  /** Mutated when the container is resized. */
   size: { readonly width: number; readonly height: number }
-  /** Pixels of the canvas in one CSS pixel. */
+  /** Canvas pixels per CSS pixel. */
   pixelScale: number
   palette: Palette
-  /** Pictures as large as the stage, by name. */
+  /** Full-size images, by key. */
   sheets: Map<string, { image: Phaser.GameObjects.Image; look: string }>
 }
 
 type Paint = (context: CanvasRenderingContext2D) => void
 
-/** What whoever looks could not know is drawn so faintly. */
+/** Opacity of things that the viewer could not have known. */
 export const unknownAlpha = 0.3
 
 function makeTexture({ world, pixelScale }: Surface, key: string, width: number, height: number, paint: Paint): void {
@@ -27,10 +27,7 @@ function makeTexture({ world, pixelScale }: Surface, key: string, width: number,
   texture.refresh()
 }
 
-/**
- * Shows a small picture that many may share: it is painted once for each key, with 0,0 in its middle. Takes the image
- * that stands there already, if there is one.
- */
+/** Shows a sprite whose texture is painted once per key, with the origin at its centre. Reuses `image` if given. */
 export function showSprite(
   surface: Surface,
   image: Phaser.GameObjects.Image | undefined,
@@ -51,7 +48,7 @@ export function showSprite(
   return image.texture.key === key ? image : image.setTexture(key)
 }
 
-/** Shows a picture as large as the stage. It is painted anew only when its `look` is another one. */
+/** Shows a full-size image, and repaints it only when `cacheKey` changes. */
 export function showSheet(
   surface: Surface,
   { key, look, depth }: { key: string; look: string; depth: number },

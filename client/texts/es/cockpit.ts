@@ -172,7 +172,7 @@ export const texts: Words<typeof english> = {
   },
   faults: {
     label: 'Caos',
-    /** In a few words of a fault: all nodes, and the way of its messages. */
+    /** Parts of a fault's summary: its nodes and the direction of its messages. */
     whole: 'todos',
     to: 'a',
     eachToEach: 'entre sí',

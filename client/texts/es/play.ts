@@ -19,7 +19,7 @@ export const texts: Words<typeof english> = {
     again: 'Intentar otra vez',
   },
 
-  // Everywhere in play
+  // All phases
   pageTitle: node => (node === null ? 'Netsplit: jugar' : `${node}, Netsplit`),
   classCode: 'clase',
   here: count => `${count} aquí`,
@@ -177,7 +177,7 @@ export const texts: Words<typeof english> = {
   youWereSure: { 50: 'Lo habías adivinado.', 75: 'Estabas bastante seguro.', 95: 'Estabas seguro del todo.' },
   onDisk: 'en el disco, y se conserva',
   inMemory: 'en la memoria, y se ha perdido',
-  // Freeze and ask, and what the instructor says
+  // Questions and messages from the instructor
   questionTitle: 'Quien dirige pregunta',
   questionAgain: 'Háblalo con quien tienes al lado. Luego vota otra vez.',
   questionOver: 'La votación ha acabado.',
@@ -224,7 +224,7 @@ export const texts: Words<typeof english> = {
   slowestNote: 'Lo que tardó la respuesta más lenta.',
   none: 'aún nada',
   noneAtAll: 'nada',
-  // L3: numbers and figures
+  // L3: parameters and metrics
   setNow: minutes => `Pon tus números. Las cifras son de los últimos ${minutes} minutos de juego.`,
   nothingToSet: 'Esta misión no tiene números que poner. Mira las cifras.',
   pickPeer: 'Haz clic en un compañero para ponerle un número solo a él.',

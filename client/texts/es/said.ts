@@ -1,8 +1,8 @@
 import type { Sayings } from '../translate.ts'
 
-/** What the server says, by its English sentence; `{0}` stands for a number or a name. */
+/** Translations keyed by the server's English sentence. `{0}` is a placeholder for a number or a name. */
 export const sentences: Sayings = {
-  // To a student
+  // To students
   'The replay is nearly full, and you have made very many moves. Wait a while: the round goes on.':
     'La repetición está casi llena y has hecho muchísimas jugadas. Espera un poco: la ronda sigue.',
   'Your node has crashed. It comes back by itself.': 'Tu nodo ha caído. Vuelve solo.',
@@ -40,7 +40,7 @@ export const sentences: Sayings = {
   'Netsplit made a mistake, and cannot say whether this was done. Look before you try again.':
     'Netsplit cometió un error, y no puede decir si esto se hizo. Mira antes de intentarlo otra vez.',
   'Only a round at L3 runs as fast as that.': 'Solo una ronda en L3 va tan rápido.',
-  // At the door
+  // Joining a class
   'This browser has a seat in this class already.': 'Este navegador ya tiene un puesto en esta clase.',
   'This class has ended.': 'Esta clase ha acabado.',
   'This class is full.': 'Esta clase está llena.',
@@ -69,7 +69,7 @@ export const sentences: Sayings = {
   'A title has at most {0} characters.': 'Un título tiene como mucho {0} caracteres.',
   'A title needs at least one letter.': 'Un título necesita al menos una letra.',
   "This is not the instructor's key of this class.": 'Esta no es la clave de quien dirige esta clase.',
-  // To whoever directs
+  // To instructors
   'This class is open on {0} pages with this key. Close one, then try again.':
     'Esta clase está abierta en {0} páginas con esta clave. Cierra una e inténtalo otra vez.',
   'This class was opened too often. Wait a few seconds, then try again.':
@@ -157,7 +157,7 @@ export const sentences: Sayings = {
     'El servidor se reinició. No se pierde nada de lo confirmado; la ronda está en pausa donde estaba. Pulsa Seguir cuando vuelvan tus estudiantes.',
   'Round {0} {1}. It was closed at {2}; its recording is kept.':
     'La ronda {0} no pudo seguir. Se cerró en {2}; su grabación se conserva.',
-  // About work
+  // Submissions
   'A write needs "base", "writer", "count", "handIn", and a "content" at most {0} levels deep.':
     'Una escritura necesita "base", "writer", "count", "handIn" y un "content" de {0} niveles como mucho.',
   'A mark needs "of", a "level" ({0}) and a "line" of at most {1} characters.':
@@ -188,7 +188,7 @@ export const sentences: Sayings = {
     'Quien dirige ha creado un enlace nuevo a este puesto. Pídeselo.',
   'The names of this class were removed, and all its work with them.':
     'Se quitaron los nombres de esta clase, y con ellos todos sus trabajos.',
-  // About homework
+  // Homework
   'This class has no such homework. It may have been withdrawn.':
     'Esta clase no tiene esa tarea. Puede que la hayan retirado.',
   'A class has at most {0} pieces of homework.': 'Una clase tiene como mucho {0} tareas.',
@@ -204,7 +204,7 @@ export const sentences: Sayings = {
     'Una tarea necesita "mission", "level", "nodes", "seed", "dueAtMs", "minutes" ({0}) y como mucho {1} "sheets".',
   'Of homework that is set only "dueAtMs" or "par" can be changed.':
     'De una tarea ya puesta solo se puede cambiar "dueAtMs" o "par".',
-  // About a recording
+  // Recordings
   'There is no such recording.': 'No existe esa grabación.',
   'No facts are kept of this recording.': 'De esta grabación no se guardan hechos.',
   'This round is still being played.': 'Esta ronda aún se juega.',

@@ -71,7 +71,9 @@ export class Connections {
     return this.#students.get(who.id) === page && this.#students.delete(who.id)
   }
 
-  /** Calls `then` unless the student reconnects within `ms`. Does nothing if a timer is already running for them. */
+  /**
+   * Calls `onExpired` unless the student reconnects within `ms`. Does nothing if a timer is already running for them.
+   */
   expect(student: string, ms: number, then: () => void): void {
     if (this.#awaited.has(student)) return
     this.#awaited.set(
@@ -88,7 +90,6 @@ export class Connections {
     return this.#awaited.has(student)
   }
 
-  /** Cancels all grace period timers. */
   expectNobody(): void {
     for (const student of [...this.#awaited.keys()]) this.#expectNoMore(student)
   }

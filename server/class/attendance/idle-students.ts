@@ -30,7 +30,7 @@ const STAYS_MS = 20_000
 /**
  * The idle state of one student, with times in wall-clock ms. `forMs` is the total time during which work was pending
  * since the student last acted; a client that times out does not reduce it. `waits` is the work pending now, and
- * `calmMs` is how long there has been none.
+ * `nothingPendingMs` is how long there has been none.
  */
 interface Idle {
   forMs: number

@@ -10,7 +10,7 @@
 // get another seat on returning.)
 //
 // Fake names that each hold a connection cannot be distinguished from students. The instructor is warned when the
-// roster is full, and can remove one name together with the later ones from the same network (`alike`).
+// roster is full, and can remove one name together with the later ones from the same network (`findAlike`).
 
 import { joinClass, listStudent, removeStudent } from '#shared/classroom/students.ts'
 import { hasSeat, seatOf } from '#shared/classroom/seats.ts'
@@ -26,8 +26,8 @@ const PASSED_BY_MS = 20_000
 const COMES_BACK_MS = 60_000
 
 /**
- * The attendance of a student since joining the roster. `sinceMs` is the time at which `isHere` last changed, and
- * `hereMs` is the total duration of the student's earlier connections.
+ * The attendance of a student since joining the roster. `sinceMs` is the time at which `isConnected` last changed, and
+ * `connectedMs` is the total duration of the student's earlier connections.
  */
 interface Stay {
   network: string
@@ -41,7 +41,7 @@ type Wants = 'seat' | 'list'
 
 type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'absent' | 'connections'>
 
-/** The result of adding a student. `gaveWay` is the id of the student who was evicted to make room, if any. */
+/** The result of adding a student. `evictedId` is the student who was evicted to make room, if any. */
 type Listed = { ok: true; id: string; token: string; gaveWay: string | null } | { ok: false; reason: string }
 
 export class Newcomers {
@@ -55,7 +55,7 @@ export class Newcomers {
   }
 
   /**
-   * Returns the id of the student to evict for a newcomer, or null if there is room or no candidate. `wants` says
+   * Returns the id of the student to evict for a newcomer, or null if there is room or no candidate. `joinKind` says
    * whether the newcomer needs a seat as well as a roster entry.
    */
   givesWay(record: ClassRecord, wants: Wants = 'seat'): string | null {
@@ -90,7 +90,7 @@ export class Newcomers {
       })
   }
 
-  /** Counts the students that `alike` selects and how many are connected, so that a removal can be confirmed. */
+  /** Counts the students that `findAlike` selects and how many are connected, so that a removal can be confirmed. */
   countAlike(student: string): ToClient['alike'] {
     const { record, here } = this.#context
     const all = this.alike(record, student)

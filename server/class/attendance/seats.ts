@@ -19,7 +19,7 @@ export class Seats {
   readonly #dropMs: number
   readonly #broke: (error: unknown) => void
 
-  /** `broke` receives unexpected errors, which indicate a bug. */
+  /** `onError` receives unexpected errors, which indicate a bug. */
   constructor(context: Needs, dropMs: number, broke: (error: unknown) => void) {
     this.#context = context
     this.#dropMs = dropMs

@@ -20,7 +20,7 @@ export async function change(
   return refusal
 }
 
-/** Like `change`, but does not update the lobby. */
+/** Like `applyChange`, but does not update the lobby. */
 export async function changeUnseen(
   context: Pick<ClassContext, 'recordStore'>,
   by: Commanded,

@@ -28,7 +28,7 @@ export const seatsOf = (record: ClassRecord, ids: readonly string[]): Gone[] =>
 
 /**
  * Removes a student from the roster and deletes their work. During a round a bot takes the seat. With `alike`, also
- * removes the later names that the same person probably entered (see `Newcomers.alike`).
+ * removes the later names that the same person probably entered (see `Newcomers.findAlike`).
  */
 export async function remove(context: Listed, by: Commanded, student: string, alike = false): Promise<string | null> {
   let gone: readonly Gone[] = []

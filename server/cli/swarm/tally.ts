@@ -86,8 +86,8 @@ export interface ClaimTotal {
   first: { seed: Seed; breach: FactOf<'breached'> } | null
 }
 /**
- * A metric's values over all seeds that had one. `judged` counts those compared with an objective, and `met` those that
- * met it.
+ * A metric's values over all seeds that had one. `evaluated` counts those compared with an objective, and `met` those
+ * that met it.
  */
 export interface FigureTotal {
   values: number[]
@@ -102,7 +102,7 @@ export interface FirstFailure {
 }
 
 /**
- * Aggregated results of many runs. Tallies must be added in seed order, so that the result does not depend on the
+ * Aggregated results of many runs. Summaries must be added in seed order, so that the result does not depend on the
  * number of workers.
  */
 export class Totals {
@@ -113,7 +113,7 @@ export class Totals {
   /** Number of seeds with a violation. */
   failingSeeds = 0
   /**
-   * Number of seeds in which the misconception missed its objective. `shownSeeds` counts seeds with that or a
+   * Number of seeds in which the misconception missed its objective. `flaggedSeeds` counts seeds with that or a
    * violation.
    */
   exposedSeeds = 0

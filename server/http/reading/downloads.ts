@@ -49,8 +49,8 @@ export class Downloads {
   }
 
   /**
-   * Returns the compressed text of a recording, which stays cached until the response `answer` closes. Resolves to null
-   * if the response closed before the read began. Rejects with `StoreError`.
+   * Returns the compressed text of a recording, which stays cached until `response` closes. Resolves to null if the
+   * response closed before the read began. Rejects with `StoreError`.
    */
   text(
     { recordingId, classId, header }: NewRecording,

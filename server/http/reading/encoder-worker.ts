@@ -13,7 +13,7 @@ import type { Entry, Header } from '#shared/recording/format.ts'
 
 /**
  * A job to encode one recording. The worker posts 'more' on `port` and receives the next batch of entries as JSON
- * strings, or null after the last. It then posts the `Encoded` result. If the port closes earlier, the job failed or
+ * strings, or null after the last. It then posts the `EncodedRecording`. If the port closes earlier, the job failed or
  * was cancelled.
  */
 export interface EncodingJob {

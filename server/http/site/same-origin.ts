@@ -27,8 +27,8 @@ export function isOurs({ origin, host, 'x-forwarded-host': forwarded }: Incoming
 }
 
 /**
- * Rejects a request that failed `isOurs`. Other sites cannot read the response, so its text addresses an operator with
- * a misconfigured proxy.
+ * Rejects a request that failed `isSameOrigin`. Other sites cannot read the response, so its text addresses an operator
+ * with a misconfigured proxy.
  */
 export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, response: Response): void {
   const seen = HOST.test(host) ? host : '?'

@@ -35,7 +35,7 @@ interface Admitted<A extends Asker> {
 }
 
 /**
- * Creates a route handler that requires `role` and sends the result of `answer` as JSON. The role `anyone` admits all
+ * Creates a route handler that requires `role` and sends the result of `handler` as JSON. The role `anyone` admits all
  * requesters.
  */
 export type Door = <R extends Asker['role']>(
@@ -92,7 +92,7 @@ export function workDoor(ports: RecordingPorts): Door {
       if (admitted === null) return
       const told = await answer({
         visit: admitted.visit,
-        // The cast is safe because `admit` refuses other roles.
+        // The cast is safe because `authorize` refuses other roles.
         asker: admitted.asker as Extract<Asker, { role: typeof role }>,
         student: String(request.params['student']),
         exercise: String(request.params['exercise']),

@@ -86,7 +86,7 @@ export class Cluster {
   /** The number of student actions, by seat. */
   readonly #moves: number[]
   readonly #delays = new ArrivalDelays()
-  /** The messages sent since the last call of `shown`. */
+  /** The messages sent since the last call of `markDisplayed`. */
   #unshown: Sent[] = []
   readonly #digests: Digests
   #events: ClusterEvents

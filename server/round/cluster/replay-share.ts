@@ -11,7 +11,9 @@ const SPARE_FACTS_MIN = { busiest: 100_000, all: 30_000 } as const
 /** The number of actions below which a seat is never refused. */
 const MOVES_FREE = 500
 
-/** A cluster's usage so far. `moves` counts student actions by seat, and `leftMs` is the round's remaining time. */
+/**
+ * A cluster's usage so far. `actionCounts` has the student actions by seat, and `leftMs` is the round's remaining time.
+ */
 export interface ReplayUse {
   facts: number
   moves: readonly number[]

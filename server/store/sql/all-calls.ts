@@ -50,7 +50,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       classId,
     )
     if (serverId !== null && held !== null && held.by !== null && held.by !== serverId) {
-      // This no-op update locks the lease row, which serialises the claim with any renewal. An owner that renews
+      // This no-op update locks the lease row, which serialises this call with any renewal. An owner that renews
       // afterwards sees that it has lost the class.
       const isOver = yield* changes(
         `UPDATE servers SET until_ms = until_ms WHERE server_id = ? AND NOT (${RUNS}) RETURNING 1`,

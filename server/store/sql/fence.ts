@@ -13,7 +13,7 @@ export function* ownedClass(classId: string, ownerEpoch: number): Steps<{ readon
   return { open: row.closedAtMs === null }
 }
 
-/** Like `ownedClass`, but also throws if the class is closed. */
+/** Like `requireOwner`, but also throws if the class is closed. */
 export function* openClass(classId: string, ownerEpoch: number): Steps<void> {
   if (!(yield* ownedClass(classId, ownerEpoch)).open) throw refusals.classClosed(classId)
 }

@@ -6,7 +6,7 @@ import type { SqlCallsOf, Steps } from './steps.ts'
 
 const HEAD = 'student, item, version, bytes, handed_in AS "handedIn", head'
 
-/** Deletes the work of one student who is not in `kept`. Returns false if there is no such student. */
+/** Deletes the work of one student who is not in `retainedIds`. Returns false if there is no such student. */
 export function* dropOneStudent(classId: string, kept: readonly string[]): Steps<boolean> {
   const writers = yield* all<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId)
   const gone = writers.find(({ student }) => !kept.includes(student))

@@ -39,8 +39,8 @@ export interface WorkStore {
   listWork(classId: string, student: string | null): Promise<WorkHead[]>
   sizeOfWork(classId: string): Promise<WorkSize>
   /**
-   * Deletes the work of one student who is not in `kept`, and returns whether there was one. Call it until it returns
-   * false. SQLite leaves no trace of the data in its files.
+   * Deletes the work of one student who is not in `retainedIds`, and returns whether there was one. Call it until it
+   * returns false. SQLite leaves no trace of the data in its files.
    */
   trimWork(classId: string, ownerEpoch: number, kept: readonly string[]): Promise<boolean>
 }

@@ -3,21 +3,21 @@ import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { VectorClocks } from './vector-clocks.ts'
 
 /**
- * Who could know what: the knowledge horizon of a node is the past of the last fact that it lived through (Lamport,
- * 1978; Chandy and Misra, "How processes learn", 1986). Only `before` carries knowledge: along a node's own life, with
- * a message, and with a customer that goes from one node to the next. What no node lives through, such as a cut, is in
- * nobody's past; what a customer lived through is, once it asks again.
+ * Answers what each node could know. A node's knowledge horizon is the causal past of its latest fact (Lamport, 1978;
+ * Chandy and Misra, "How processes learn", 1986). Knowledge travels only along `before` edges: within a node, with a
+ * message, or with a client that moves to another node. A fact that happens at no node, such as a partition, is in no
+ * node's past. A client's facts enter a node's past when the client sends it a request.
  */
 export class Knowledge {
   readonly #facts: readonly Fact[]
   readonly #clocks: VectorClocks
   readonly #seats: ReadonlyMap<NodeId, number>
-  /** By seat: the facts that it lived through, in order. */
+  /** The facts of each seat, in order. */
   readonly #lives: readonly FactNo[][]
-  /** What follows directly from a fact that no node lives through. */
+  /** The direct successors of each fact that happens at no node. */
   readonly #next = new Map<FactNo, FactNo[]>()
 
-  /** `facts`: a whole history from fact 0, in order. */
+  /** `facts` must be a complete history, in order from fact 0. */
   constructor(facts: readonly Fact[], nodes: readonly NodeId[]) {
     this.#facts = facts
     this.#clocks = new VectorClocks(facts, nodes)
@@ -34,7 +34,7 @@ export class Knowledge {
     }
   }
 
-  /** Whether `early` is `late` itself or in its past. */
+  /** Returns true if `early` equals `late` or happened before it. */
   isInPast(early: FactNo, late: FactNo): boolean {
     if (early >= late) return early === late
     const node = this.#facts[early]?.node ?? null
@@ -43,27 +43,27 @@ export class Knowledge {
     return this.#next.get(early)?.some(one => this.isInPast(one, late)) ?? false
   }
 
-  /** The last fact that a node lived through, of those up to `until`; null before its first. */
+  /** Returns the node's last fact numbered at most `until`, or null if there is none. */
   lastOf(node: NodeId, until: FactNo): FactNo | null {
     const life = this.#lives[this.#seats.get(node) ?? -1] ?? []
     return life[countUpTo(life, n => n <= until) - 1] ?? null
   }
 
-  /** Whether a node could know a fact when all up to `until` had happened. */
+  /** Returns true if `fact` is in the node's causal past as of fact `until`. */
   couldKnow(node: NodeId, fact: FactNo, until: FactNo): boolean {
     const last = this.lastOf(node, until)
     return last !== null && this.isInPast(fact, last)
   }
 
-  /** The first fact at which a node could know of another; null when it never could. */
+  /** Returns the node's first fact that has `fact` in its causal past, or null if there is none. */
   firstKnew(node: NodeId, fact: FactNo): FactNo | null {
     const life = this.#lives[this.#seats.get(node) ?? -1] ?? []
     return life[countUpTo(life, n => !this.isInPast(fact, n))] ?? null
   }
 
   /**
-   * The first fact at which a node could know of all of these, and the one of them whose news came last. Null when it
-   * never could know of them all.
+   * Returns the node's first fact that has all of `facts` in its causal past, and which of them it learned of last.
+   * Returns null if there is no such fact.
    */
   firstKnewAll(node: NodeId, facts: readonly FactNo[]): { at: FactNo; last: FactNo } | null {
     let found: { at: FactNo; last: FactNo } | null = null
@@ -75,16 +75,13 @@ export class Knowledge {
     return found
   }
 
-  /**
-   * How news of a fact came to a node: facts from it to the first at which the node could know, each in the past of the
-   * next. Null when it never came.
-   */
+  /** Returns a causal chain from `fact` to the node's first fact that depends on it, or null if none does. */
   wayTo(node: NodeId, fact: FactNo): FactNo[] | null {
     const first = this.firstKnew(node, fact)
     if (first === null) return null
     const way = [first]
     for (let at = first; at !== fact;) {
-      // Of the causes that know of it, the earliest: it waited nowhere longer than it had to.
+      // Follow the earliest cause that depends on the fact, so that the path has no needless waits.
       const causes = (this.#facts[at]?.before ?? []).filter(cause => this.isInPast(fact, cause))
       at = Math.min(...causes)
       way.push(at)
@@ -93,8 +90,8 @@ export class Knowledge {
   }
 
   /**
-   * The horizon of a node, when all up to `until` had happened: by node, the last fact of it in its past; null for
-   * none.
+   * Returns the node's knowledge horizon as of fact `until`: for each node, its latest fact in this node's causal past,
+   * or null.
    */
   horizon(node: NodeId, until: FactNo): { node: NodeId; fact: FactNo | null; atMs: SimMs | null }[] {
     const last = this.lastOf(node, until)
@@ -107,7 +104,7 @@ export class Knowledge {
   }
 }
 
-/** How many of an ascending list satisfy what holds of its beginning only. Binary search. */
+/** Returns the length of the prefix that satisfies `predicate`, by binary search. No later element may satisfy it. */
 function countUpTo(list: readonly FactNo[], holds: (n: FactNo) => boolean): number {
   let low = 0
   let high = list.length

@@ -2,16 +2,16 @@ import type { Fact } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 
 /**
- * Vector clocks of facts (Fidge, 1988; Mattern, 1989): how many facts of each node lie in the past of one, by `before`,
- * the fact itself included. A fact that no node lives through hands on what it knows, and counts nowhere. The sum of
- * the nodes' numbers a fact.
+ * Vector clocks of facts (Fidge, 1988; Mattern, 1989). Each component counts one node's facts in the causal past given
+ * by `before`, including the fact itself. A fact that happens at no node merges its predecessors' clocks and increments
+ * nothing. Space is one integer per node and fact.
  */
 export class VectorClocks {
   private readonly width: number
   private readonly counts: Int32Array
   private readonly seats: ReadonlyMap<NodeId, number>
 
-  /** `facts`: a whole history from fact 0, in order. */
+  /** `facts` must be a complete history, in order from fact 0. */
   constructor(facts: readonly Fact[], nodes: readonly NodeId[]) {
     this.width = nodes.length
     this.seats = new Map(nodes.map((node, seat) => [node, seat]))
@@ -32,7 +32,7 @@ export class VectorClocks {
     if (own !== undefined) counts[at + own] = (counts[at + own] as number) + 1
   }
 
-  /** The clock of fact `n`, by seat. */
+  /** Returns the vector clock of fact `n`, indexed by seat. */
   of(n: number): Int32Array {
     return this.counts.subarray(n * this.width, (n + 1) * this.width)
   }

@@ -17,18 +17,14 @@ import { MISSED_TOLD } from '../public-figures.ts'
 import type { QualityTold } from '../public-figures.ts'
 
 /**
- * Decision quality: of the decisions that a student was offered, doing nothing included, how many were among those that
- * a well-playing node with the same knowledge could have taken, whatever turned out to be true. `allows` of the mission
- * says which those are.
- *
- * An event at a node offers a decision when a rule that does not run by itself at this level would act on it, and
- * something that could be done about it would be wrong. The decision is the student's first action about it; after ten
- * seconds of the node's running time, if a rule would still act, it is to let it pass. What nobody asked for, a key
- * pressed unasked, is a decision as well, about the latest event of the kind that its rule acts on; a number that is
- * set again within ten seconds is one decision, the last. What was pressed while a pause or a slow machine kept letters
- * from the student is never held against them.
- *
- * What is asked is found in `offers.ts`, one decision is judged in `judge-decision.ts`; here they are folded up.
+ * Measures decision quality: the share of a student's decisions, including doing nothing, that a correct node with the
+ * same knowledge could have made, regardless of the outcome. The mission's `allows` defines which those are.  An event
+ * offers a decision if a rule that is not automated at this help level would act on it, and some response would be
+ * wrong. The decision is the student's first action on it. After ten seconds of the node's running time, if a rule
+ * would still act, the decision is to do nothing. An unprompted action is also a decision, about the latest event of
+ * the kind that triggers its rule. Changes to one parameter within ten seconds count once, as the last. Actions taken
+ * while a pause or a slow machine hid messages never count against the student.  `offers.ts` finds the offers,
+ * `evaluate-decision.ts` evaluates one decision, and this module aggregates them.
  */
 
 export interface SeatQuality {
@@ -40,28 +36,27 @@ export interface SeatQuality {
 }
 
 export interface QualityWatch {
-  /** A fact as it happens, in order, from the simulation's sink. */
+  /** Call from the simulation's sink with each fact, in order. */
   take(fact: Fact): void
-  /** Of each seat that a student held, so far. What is open at the end is not counted. */
+  /** Returns the results so far for each seat that a student has played. Open offers are not counted. */
   result(): SeatQuality[]
 }
 
-/** What is known of a seat so far: plain data, which the functions below change in place. */
+/** Per-seat state, which the functions below mutate. */
 interface Seat {
   decisions: Decision[]
-  /** What is asked of the student now; each question once. */
+  /** Offers that await the student, without duplicate keys. */
   open: Offer[]
-  /** What came in this millisecond: rules that run by themselves may still take care of it. */
+  /** Events of the current millisecond, which automated rules may still handle. */
   fresh: Asked[]
-  /** What the student answered last: the answer may take several actions. */
+  /** The offer answered last. One answer may take several actions. */
   answered: Offer | null
-  /** For how long the node has run, counted up to `lastMs`. */
+  /** The node's total running time up to `lastMs`. */
   ranMs: number
   lastMs: SimMs
   runs: boolean
-  /** Since when its machine keeps up with what comes in; null while it does not. */
+  /** Since when the node has been running without a processing delay. Null while it is not. */
   freeSinceMs: SimMs | null
-  /** Whether a student ever held it. */
   isHeld: boolean
 }
 
@@ -79,7 +74,7 @@ const newSeat = (): Seat => ({
 
 const isPlayed = (node: NodeWorld): boolean => node.playedBy === 'student' && node.up
 
-/** Asks the student what the fresh events ask. Said again, it is the same question, asked since the first time. */
+/** Turns new events into offers. A repeated offer replaces the earlier one but retains its start time. */
 function openOffers(scenario: Scenario, seat: Seat, node: NodeWorld): void {
   for (const asked of seat.fresh.splice(0)) {
     const offer = offerOf(scenario, node, asked, seat.ranMs)
@@ -90,7 +85,10 @@ function openOffers(scenario: Scenario, seat: Seat, node: NodeWorld): void {
   }
 }
 
-/** Time goes by at a seat. What has been open for ten seconds of it was let pass. `clockMs`: reads the node's clock. */
+/**
+ * Advances the seat to `nowMs`, and records offers open for `DECIDE_MS` as decisions to do nothing. `clockMs` reads the
+ * node's clock.
+ */
 function passTime(scenario: Scenario, seat: Seat, node: NodeWorld, nowMs: SimMs, clockMs: () => ClockMs): void {
   if (seat.fresh.length > 0 && nowMs > seat.lastMs) openOffers(scenario, seat, node)
   if (seat.runs) seat.ranMs += nowMs - seat.lastMs
@@ -106,19 +104,18 @@ function passTime(scenario: Scenario, seat: Seat, node: NodeWorld, nowMs: SimMs,
   }
 }
 
-/** Takes note of whether the node runs, and whether its machine keeps up. */
 function noteMachine(seat: Seat, node: NodeWorld, nowMs: SimMs): void {
   seat.runs = node.up && node.pausedAtMs === null
   if (!seat.runs || node.workMs > 0) seat.freeSinceMs = null
   else seat.freeSinceMs ??= nowMs
 }
 
-/** The student acts. */
+/** Records a student's action as a decision. */
 function decide(scenario: Scenario, seat: Seat, node: NodeWorld, fact: FactOf<'acted'>): void {
   openOffers(scenario, seat, node)
   const asked = answeredBy(scenario, node.self, seat.open, fact.action)
   if (asked !== undefined) seat.open = seat.open.filter(({ key }) => key !== asked.key)
-  // A late answer may have changed what a request asks for: one step settles all that was asked about it.
+  // A late reply may have changed what a request needs, so one action closes all offers about that request.
   const { request } = fact.action
   if (request !== undefined)
     seat.open = seat.open.filter(({ acts }) => acts.length === 0 || acts.some(one => one.request !== request))
@@ -127,23 +124,25 @@ function decide(scenario: Scenario, seat: Seat, node: NodeWorld, fact: FactOf<'a
   seat.answered = asked ?? seat.answered
   if (decision === null || (isPartOfLast && decision.agreed)) return
   const { about, choice, agreed, atMs } = decision
-  // A number that is set again soon is one decision, the last.
+  // Quick successive changes to a parameter count as one decision, the last.
   if (about === 'start')
     seat.decisions = seat.decisions.filter(
       one => one.about !== about || one.choice !== choice || atMs - one.atMs >= DECIDE_MS,
     )
-  // A click that waited for the machine stands behind letters that the student could not see.
+  // A delayed action was queued behind messages that the student could not see, so it is not held against them.
   const isBelated = seat.freeSinceMs === null || seat.freeSinceMs === atMs
   if (agreed || !isBelated) seat.decisions.push(decision)
 }
 
-/** Watches a simulation. `simOf`: it is asked for only when facts come. The world is read, never changed. */
+/**
+ * Measures decision quality in a live simulation, without modifying it. `getSim` is first called when a fact arrives.
+ */
 export function watchQuality(scenario: Scenario, simOf: () => Simulation): QualityWatch {
   const seats: Seat[] = []
   return {
     take(fact) {
       const sim = simOf()
-      // A latecomer does not answer for the student who had the seat before.
+      // A latecomer is not accountable for the seat's previous student.
       if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') seats[sim.ids.indexOf(fact.node)] = newSeat()
       for (const [at, node] of sim.world.nodes.entries()) {
         const seat = (seats[at] ??= newSeat())
@@ -168,12 +167,12 @@ export function watchQuality(scenario: Scenario, simOf: () => Simulation): Quali
   }
 }
 
-/** Simulated ms between two points at which it may stop. */
+/** Simulated time between yields. */
 const SLICE_MS = 1_000
 
 /**
- * Decision quality of the seats of a recording until `endMs`, by playing it again: each `next()` plays at most a
- * second. What precedes a damage is judged.
+ * Computes decision quality up to `endMs` by replaying a recording, at most one simulated second per `next()`. For a
+ * damaged recording, it covers the part before the damage.
  */
 export function* qualitySteps(
   recording: Recording,
@@ -202,23 +201,23 @@ export function* qualitySteps(
   return watch.result()
 }
 
-/** The same of a whole recording, in one go. */
+/** Computes decision quality for a whole recording synchronously. */
 export const qualityOf = (recording: Recording, scenario: Scenario): SeatQuality[] =>
   runThrough(qualitySteps(recording, scenario, endOf(recording)))
 
-/** What is told of a seat's decisions. */
+/** Returns a seat's counts and its first few unsound decisions. */
 export const toldOf = ({ offered, agreed, decisions }: SeatQuality): QualityTold => ({
   offered,
   agreed,
   missed: decisions.filter(one => !one.agreed).slice(0, MISSED_TOLD),
 })
 
-/** What the student at a seat is told of the own decisions so far; null where no student ever sat. */
+/** Returns the summary so far for one seat, or null if no student has played it. */
 export function toldAt(watch: QualityWatch, seat: number): QualityTold | null {
   const own = watch.result().find(one => one.seat === seat)
   return own === undefined ? null : toldOf(own)
 }
 
-/** In percent; null where nothing was offered. */
+/** Returns the share of sound decisions in whole percent, or null if there were no decisions. */
 export const qualityShare = ({ offered, agreed }: Pick<SeatQuality, 'offered' | 'agreed'>): number | null =>
   offered === 0 ? null : Math.round((100 * agreed) / offered)

@@ -7,23 +7,23 @@ import { eventsFor } from './offers.ts'
 import type { Offer } from './offers.ts'
 import { waitingActs, waitingRules } from './pending-rules.ts'
 
-/** One decision of a student, judged by the mission's `allows` and by what the node knew then. */
+/** A student's decision, evaluated with the mission's `allows` against what the node knew at the time. */
 export interface Decision {
-  /** When it was taken, and the fact that it was about or that did it. */
+  /** When it was made, and the fact of the action or, for inaction, of the triggering event. */
   atMs: SimMs
   fact: FactNo
-  /** What it was about: `message ask-vote`, `request`, `alarm stand`. */
+  /** The trigger, e.g. `message ask-vote`, `request` or `alarm stand`. */
   about: Trigger
   /** The kind of the action, or `nothing`. */
   choice: string
   agreed: boolean
-  /** Rules that would have acted. */
+  /** Ids of the rules that would have acted. */
   would: readonly string[]
 }
 
 /**
- * To have let an offer pass. `self`: the node when its time was up. Null where that was no decision: nothing could have
- * been wrong, or no rule would do the same any more.
+ * Evaluates letting an offer expire. `self` is the node's state at the deadline. Returns null if that was not a
+ * decision, because no response could be wrong or no rule would take the same action any more.
  */
 export function judgePassed(
   scenario: Scenario,
@@ -33,7 +33,7 @@ export function judgePassed(
   atMs: SimMs,
 ): Decision | null {
   const agreed = scenario.allows(self, event, 'nothing')
-  // The next step of the same request is a new question, and an alarm that was put off asks nothing any more.
+  // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
   const isPutOff = event.on === 'alarm' && (scenario.alarms(self)[event.name] ?? Infinity) > self.clockMs
   const isStillAsked = waitingActs(scenario, level, self, event).some(
     ({ kind, request }) =>
@@ -44,8 +44,8 @@ export function judgePassed(
 }
 
 /**
- * An action of the student. `asked`: the offer that it answers. One that nothing asked for is judged by the event that
- * speaks best for it; null where that is no decision.
+ * Evaluates a student's action. `offer` is the offer that it answers. An unprompted action is evaluated against the
+ * event most favourable to it. Returns null if the action was not a decision.
  */
 export function judgeAction(
   scenario: Scenario,
@@ -53,7 +53,7 @@ export function judgeAction(
   { atMs, n, action }: FactOf<'acted'>,
   asked: Offer | undefined,
 ): Decision | null {
-  // By the time of the fact the letter counts as answered: to who decided it did not.
+  // The action has already marked the message as handled. Evaluate it against the state before that.
   const unanswered = (letter: Letter): Letter => (letter.n === action.letter ? { ...letter, handled: false } : letter)
   const self = { ...node.self, inbox: node.self.inbox.map(unanswered) }
   const isAllowed = (event: NodeEvent): boolean => scenario.allows(self, event, action)
@@ -77,7 +77,7 @@ export function judgeAction(
     const would = waitingRules(scenario, node.level, self, event).map(([id]) => id)
     return decided(triggerOf(event), allowed !== undefined, would)
   }
-  // An action that no rule takes, such as to set a number, is about nothing that happened.
+  // An action without a rule, such as setting a parameter, has no triggering event.
   return scenario.rules[action.kind] === undefined
     ? decided('start', isAllowed({ on: 'start', restarted: false }), [])
     : null

@@ -6,34 +6,34 @@ import type { FactNo, Letter, NodeEvent, OpenRequest, Self, Shape, Trigger } fro
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { waitingRules } from './pending-rules.ts'
 
-/** What a student is asked to decide: which events offer a decision, and which of them an action is about. */
+/** Finds the events that offer a student a decision, and matches the student's actions to those offers. */
 
-/** Whoever has not acted for so long has let it pass, in ms of the node's running time. */
+/** Node running time after which an unanswered offer counts as a decision to do nothing. */
 export const DECIDE_MS = 10_000
 
 type Action = Shape['action']
 
-/** An event at a node, with the fact that shows it. */
+/** An event at a node, and the fact that records it. */
 export interface Asked {
   event: NodeEvent
   fact: FactNo
 }
 
-/** An event on which a rule would act that waits for the student. */
+/** An event on which a rule would act if it were automated at this help level. */
 export interface Offer extends Asked {
-  /** What is asked: the same for every repetition of it. */
+  /** Identifies the offer. Repetitions of the event have the same key. */
   key: string
   trigger: Trigger
-  /** The node's running time when it was first asked. */
+  /** The node's running time when the offer first opened. */
   sinceRanMs: number
-  /** Rules that would act, and what they would do. */
+  /** The rules that would act, and their actions. */
   would: readonly string[]
   acts: readonly Action[]
-  /** Whether something that could be done about it would be wrong: else there is nothing to decide. */
+  /** Whether some response would be wrong. If not, there is nothing to decide. */
   isDecision: boolean
 }
 
-/** The event that a fact shows to its own node; null for a fact that asks nothing of anybody. */
+/** Returns the event that a fact presents to its node, or null if the fact needs no response. */
 export function eventOf(self: Self, fact: Fact): NodeEvent | null {
   switch (fact.kind) {
     case 'delivered': {
@@ -51,11 +51,11 @@ export function eventOf(self: Self, fact: Fact): NodeEvent | null {
   }
 }
 
-/** What a letter asks: two copies of it ask the same. */
+/** Returns the offer key of a message. Duplicates have the same key. */
 export const questionOf = (scenario: Scenario, { from, message }: Letter): string =>
   `message ${message.kind} ${from} ${scenario.messages[message.kind]?.about(message) ?? ''}`
 
-/** What an event asks. Whatever leads to the same answer of the same request is one question. */
+/** Returns the offer key of an event. Events that lead to the same response to one request share a key. */
 function keyOf(scenario: Scenario, event: NodeEvent, acts: readonly Action[]): string {
   const about = acts.find(one => one.letter === undefined && one.request !== undefined)?.request
   if (about !== undefined) return `${acts.map(({ kind }) => kind).join(' ')} ${about}`
@@ -63,7 +63,7 @@ function keyOf(scenario: Scenario, event: NodeEvent, acts: readonly Action[]): s
   return event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
 }
 
-/** What the keys on that card or ticket would do. */
+/** Returns the actions that the buttons on a message or request would perform. */
 function keysOn(scenario: Scenario, self: Self, event: NodeEvent): Action[] {
   const on: Letter | OpenRequest | null =
     event.on === 'message' ? event.letter : event.on === 'request' ? event.request : null
@@ -83,19 +83,19 @@ function keysOn(scenario: Scenario, self: Self, event: NodeEvent): Action[] {
   })
 }
 
-/** Whether something that could be done about an event would be wrong, or to do nothing until it is too late. */
+/** Returns true if some response to the event would be wrong, including doing nothing until the deadline. */
 function couldGoWrong(scenario: Scenario, self: Self, event: NodeEvent, acts: readonly Action[]): boolean {
   const isWrong = (action: Action): boolean => !scenario.allows(self, event, action)
   const later = { ...self, clockMs: self.clockMs + DECIDE_MS }
   return acts.some(isWrong) || keysOn(scenario, self, event).some(isWrong) || !scenario.allows(later, event, 'nothing')
 }
 
-/** What an event asks of the student at a node; null where no rule waits for one. `ranMs`: the node's running time. */
+/** Returns the offer that an event makes to the student, or null if no manual rule would act on it. */
 export function offerOf(scenario: Scenario, node: NodeWorld, { event, fact }: Asked, ranMs: number): Offer | null {
   const { self, level } = node
   const waiting = waitingRules(scenario, level, self, event)
   if (waiting.length === 0) return null
-  // Rules draw for waits alone; which kind of action comes of them does not depend on it.
+  // Rules use randomness only for delays, so a fixed draw yields the same kinds of action.
   const acts = waiting.flatMap(([, rule]) => rule.act(self, event, LEAST))
   return {
     event,
@@ -109,7 +109,7 @@ export function offerOf(scenario: Scenario, node: NodeWorld, { event, fact }: As
   }
 }
 
-/** Whether an action answers what an offer asks, or does a part of it. */
+/** Returns true if the action answers the offer, fully or in part. */
 export const isAbout = (action: Action, { event, acts }: Offer): boolean =>
   (event.on === 'message' && action.letter === event.letter.n) ||
   (event.on === 'request' && action.request === event.request.n) ||
@@ -121,8 +121,8 @@ export const isAbout = (action: Action, { event, acts }: Offer): boolean =>
   )
 
 /**
- * The open offer that an action answers. Of two copies of a letter the last one asks, and to answer the other answers
- * both: the offer is then about the letter that was answered.
+ * Returns the open offer that an action answers. If a message was duplicated, the offer refers to the last duplicate,
+ * but answering either one closes it. The returned offer refers to the message that was answered.
  */
 export function answeredBy(
   scenario: Scenario,
@@ -140,8 +140,8 @@ export function answeredBy(
 }
 
 /**
- * The events that an action may be about which nothing asked for: its own card or ticket, else the latest of those on
- * which its rule acts.
+ * Returns the events that an unprompted action may respond to: the message or request that it names, or else the latest
+ * event for each trigger of its rule.
  */
 export function eventsFor(scenario: Scenario, self: Self, action: Action): NodeEvent[] {
   const letter = self.inbox.find(({ n }) => n === action.letter)

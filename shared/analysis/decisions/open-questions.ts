@@ -5,23 +5,26 @@ import { dueAlarms } from './waiting.ts'
 import { questionOf } from './offers.ts'
 import { waitingRules } from './pending-rules.ts'
 
-/** Something that a node's screen asks of its student. */
+/** Something on a node's screen that awaits the student. */
 export interface OpenQuestion {
-  /** The same for as long as it is asked, and for a second copy of its letter. */
+  /** Stable while the task is pending, and the same for a duplicate of its message. */
   key: string
-  /** What a good rule would do; null for a customer whom it would let wait. */
+  /** What a correct rule would do. Null for a client request that it would leave waiting. */
   action: Shape['action'] | null
-  /** There is only one right key: a chore, or the handling of a message. */
+  /** True if there is only one correct action, as for a routine or message handling. */
   isHandWork: boolean
 }
 
-/** Whether a student can do anything for a customer: one whom the level serves by itself asks nothing. */
+/** Returns true if a request offers an action that the help level does not automate. */
 const hasKeyFor = ({ actions, levels }: Scenario, level: Level, self: Self, request: OpenRequest): boolean =>
   Object.entries(actions).some(
     ([kind, spec]) => 'request' in spec.fields && !levels[level].includes(kind) && spec.offered(self, request),
   )
 
-/** What is asked now, from the node's own record: each key that a rule would press, and each customer with a key. */
+/**
+ * Returns each action that a manual rule would take now, and each request with a manual action. Uses only the node's
+ * own state.
+ */
 export function openQuestions(scenario: Scenario, level: Level, self: Self): OpenQuestion[] {
   const found = new Map<string, OpenQuestion>()
   const events = [

@@ -3,10 +3,7 @@ import { triggerOf } from '../../sim/model/types.ts'
 import type { Level, NodeEvent, Self, Shape } from '../../sim/model/types.ts'
 import { LEAST } from '../../sim/engine/dice.ts'
 
-/**
- * The rules that would act on an event now and wait for the student to: those that do not run by themselves at this
- * level, in the mission's order.
- */
+/** Returns the rules that would act on an event but are not automated at this help level, in the mission's order. */
 export function waitingRules(
   scenario: Scenario,
   level: Level,
@@ -20,6 +17,6 @@ export function waitingRules(
   )
 }
 
-/** What those rules would do. They draw for waits alone, so the least draw serves. */
+/** Returns the actions of the pending rules. Rules use randomness only for delays, so a fixed draw is enough. */
 export const waitingActs = (scenario: Scenario, level: Level, self: Self, event: NodeEvent): Shape['action'][] =>
   waitingRules(scenario, level, self, event).flatMap(([, rule]) => rule.act(self, event, LEAST))

@@ -2,24 +2,24 @@ import type { Scenario } from '../../sim/model/scenario.ts'
 import type { Level, NodeEvent, Self } from '../../sim/model/types.ts'
 import { waitingRules } from './pending-rules.ts'
 
-/** What waits for the student at a node. */
+/** The work that awaits the student at a node. */
 export interface Waits {
-  /** Messages and customers on which a rule would act. */
+  /** The numbers of messages and client requests on which a rule would act. */
   letters: number
   requests: number
-  /** The first rule that would act, whose sentence says what could be done; null where nothing waits. */
+  /** The first rule that would act, whose description serves as a hint. Null if nothing is pending. */
   rule: string | null
 }
 
-/** Alarms that are due on the own clock, as events that a rule may be asked about. */
+/** Returns the timers that are due on the node's own clock, as events. */
 export const dueAlarms = (scenario: Scenario, self: Self): NodeEvent[] =>
   Object.entries(scenario.alarms(self)).flatMap(([name, dueMs]) =>
     dueMs !== null && dueMs <= self.clockMs ? [{ on: 'alarm', name, dueMs }] : [],
   )
 
 /**
- * What a node waits for its student to do. Only what it would be wrong to let pass: who waits for good reason lets
- * nobody wait.
+ * Returns a node's backlog. It counts only routines and events that it would be wrong to ignore, so a student who is
+ * right to wait is not reported as idle.
  */
 export function waitsFor(scenario: Scenario, level: Level, self: Self): Waits {
   const waits: Waits = { letters: 0, requests: 0, rule: null }

@@ -35,7 +35,7 @@ export function answerAfter(record: ClassRecord, student: string, n: number, ans
   return yes({ ...record, question: { ...question, answers: { ...question.answers, [student]: answer } } })
 }
 
-/** Closes the vote and discloses results up to `shows`. Never hides what has already been disclosed. */
+/** Closes the vote and discloses results up to `disclosure`. Never hides what has already been disclosed. */
 export function closeQuestion(record: ClassRecord, shows: Disclosure = 'votes'): Change {
   const { question } = record
   if (question === undefined) return no('No question is open.')
@@ -45,8 +45,8 @@ export function closeQuestion(record: ClassRecord, shows: Disclosure = 'votes'):
 }
 
 /**
- * Reopens the question for a second vote. `inRound` supplies the first vote's answers if they were recorded as inputs
- * of a round.
+ * Reopens the question for a second vote. `roundAnswers` supplies the first vote's answers if they were recorded as
+ * inputs of a round.
  */
 export function voteAgain(record: ClassRecord, inRound: Answers): Change {
   if (record.question === undefined) return no('No question is open.')

@@ -46,7 +46,7 @@ export type StepKind = (typeof STEP_KINDS)[number]
 
 /**
  * One step of a session. `script` is the id of built-in text that says what students do and what the instructor says.
- * `students` and `say` override it with the instructor's own text.
+ * `studentActivity` and `instructorNotes` override it with the instructor's own text.
  */
 export interface SessionStep {
   kind: StepKind
@@ -64,7 +64,7 @@ export type WhenLate = (typeof WHEN_LATE)[number]
 /** One press of the space bar. For a cue that is not a slide, the projector view shows the class's phase. */
 export type Cue = { late?: WhenLate } & (
   | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' }>
-  /** With `isVoted`, the next press asks the card's question on all screens. */
+  /** With `hasVote`, the next press asks the card's question on all screens. */
   | { kind: 'card'; card: string; isVoted?: boolean }
   | { kind: 'demo' | 'sentences' }
   /** Sets up the mission and starts its briefing. */

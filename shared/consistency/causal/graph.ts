@@ -1,6 +1,6 @@
 // The causal order of a register history, represented by vector clocks (Mattern, 1989; Fidge, 1988). An access is a
-// read or a write, identified by its index in `Registers.operations`. The clocks have one component per lane. A lane is
-// either the completed accesses of one client in program order, or a single indeterminate (`info`) write.
+// read or a write, identified by its index in `RegisterHistory.operations`. The clocks have one component per lane. A
+// lane is either the completed accesses of one client in program order, or a single indeterminate (`info`) write.
 
 import { INITIAL, OPEN, isRead } from '../registers.ts'
 import type { Registers } from '../registers.ts'
@@ -52,7 +52,7 @@ export function layoutOf(registers: Registers): Layout {
 /** Returns the budget cost, in steps, of processing one vector clock. */
 export const stepsFor = ({ registers: { lanes } }: Layout): number => 1 + (lanes.length >> 2)
 
-/** Returns the last of the ascending `places` that is less than `end`, or -1. */
+/** Returns the last of the ascending `positions` that is less than `end`, or -1. */
 function lastBefore(places: readonly number[], end: number): number {
   let low = 0
   let high = places.length
@@ -78,8 +78,8 @@ export interface Order {
 }
 
 /**
- * Calls `visit` with each direct successor of `at`: the next access in its lane, the indeterminate writes that branch
- * off after it, and its readers. `reads` is true for a reads-from edge.
+ * Calls `visit` with each direct successor of `access`: the next access in its lane, the indeterminate writes that
+ * branch off after it, and its readers. `isReadsFrom` is true for a reads-from edge.
  */
 export function forEachNext(
   { layout, readers }: Pick<Order, 'layout' | 'readers'>,
@@ -127,7 +127,7 @@ export function writesKnown({ layout, past }: Pick<Order, 'layout' | 'past'>, re
 }
 
 /**
- * Computes the causal order, the transitive closure of program order and reads-from, by a topological sort. `stuck`
+ * Computes the causal order, the transitive closure of program order and reads-from, by a topological sort. `blocked`
  * lists the accesses on or after a cycle; if there are any, the clocks are invalid. O(accesses × lanes).
  */
 export function causalOrder(layout: Layout, readsFrom: ReadsFrom): { order: Order; stuck: number[] } {

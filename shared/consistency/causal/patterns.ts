@@ -65,10 +65,10 @@ function unsettled(order: Order): BadPattern | null {
 }
 
 /**
- * Returns the first bad pattern for `level` under the given reads-from relation, or null. `OPEN` reads are ignored. The
- * patterns characterise the causal levels exactly (Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal
- * consistency", POPL 2017); `INITIAL` represents the paper's initial writes. Also returns null if the budget runs out,
- * so the caller must check the meter.
+ * Returns the first bad pattern for `level` under the given reads-from relation, or null. `UNASSIGNED` reads are
+ * ignored. The patterns characterise the causal levels exactly (Bouajjani, Enea, Guerraoui and Hamza, "On verifying
+ * causal consistency", POPL 2017); `INITIAL` represents the paper's initial writes. Also returns null if the budget
+ * runs out, so the caller must check the meter.
  *
  * Takes O(accesses × lanes) for `weak` and `convergence`, and that much per client for `memory`. Long chains of
  * inferences make `memory` and `one` slower.

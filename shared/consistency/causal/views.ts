@@ -82,7 +82,7 @@ class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
   }
 
   /**
-   * Calls `look` to infer edges at each access, and again whenever the access gains a predecessor. Stops at a fixed
+   * Calls `inferAt` to infer edges at each access, and again whenever the access gains a predecessor. Stops at a fixed
    * point, at the first bad pattern, or when the budget runs out.
    */
   grow(accesses: readonly number[], look: (at: number) => BadPattern | null): BadPattern | null {

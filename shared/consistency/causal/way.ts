@@ -16,8 +16,8 @@ export interface Step {
 }
 
 /**
- * Returns the shortest path of at most `most` edges between two accesses, or null. If `from` equals `to`, the path is a
- * cycle.
+ * Returns the shortest path of at most `maxLength` edges between two accesses, or null. If `from` equals `to`, the path
+ * is a cycle.
  */
 type FindWay = (from: number, to: number, most?: number) => Step[] | null
 
@@ -128,7 +128,8 @@ export function groundsOf(bad: BadPattern, one: Inferred): Step[] {
 }
 
 /**
- * Returns how many inferred edges `one` may depend on. Conflict edges (`cyclic-cf`) depend only on the causal order.
+ * Returns how many inferred edges `inferredEdge` may depend on. Conflict edges (`cyclic-cf`) depend only on the causal
+ * order.
  */
 const inferredBefore = (bad: BadPattern, one: Inferred): number =>
   bad.kind === 'cyclic-cf' || !('inferred' in bad) ? 0 : bad.inferred.indexOf(one)

@@ -44,8 +44,8 @@ function tellWithGrounds(registers: Registers, found: BadPattern): string {
 }
 
 /**
- * Describes a violation in a sentence that depends only on the accesses in `registers`. `promised` is the name of the
- * violated consistency model, as it appears in the sentence.
+ * Describes a violation in a sentence that depends only on the accesses in `registers`. `propertyName` is the name of
+ * the violated consistency model, as it appears in the sentence.
  */
 export function tellCausal(registers: Registers, found: CausalBreak, promised: string): string {
   const { operations } = registers

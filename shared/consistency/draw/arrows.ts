@@ -11,7 +11,7 @@ const LETTER_ROOM = 21
 const BAR_ROOM = 10
 const LINE_ROOM = 13
 
-/** SVG markup and explanations of the arrows. `lines` are painted behind the bars, and `letters` in front of them. */
+/** SVG markup and explanations of the arrows. `lines` are painted behind the bars, and `labels` in front of them. */
 export interface Arrows {
   lines: string[]
   letters: string[]

@@ -120,7 +120,7 @@ function keyToSay(operation: Operation, { partition }: Pick<Witness, 'partition'
 
 /**
  * Selects other operations on the same object during the witness's time span, nearest first. Failed operations had no
- * effect and are omitted. `more` counts the candidates that did not fit.
+ * effect and are omitted. `omitted` counts the candidates that did not fit.
  */
 function neighboursOf(
   witness: Witness,

@@ -31,8 +31,8 @@ const STEPS = 24
 
 /**
  * Routes arrows between bars, one at a time, so that they cross no other bar. An arrow runs in the space between rows,
- * and crosses a row through a gap or to the left of all bars. `middles` maps each bar to the y of its centre, `halfBar`
- * is half a bar's height, and arrows stay between `leftX` and `rightX`.
+ * and crosses a row through a gap or to the left of all bars. `centreYs` maps each bar to the y of its centre,
+ * `halfBar` is half a bar's height, and arrows stay between `leftX` and `rightX`.
  */
 export class Router {
   private readonly bars: readonly Bar[]
@@ -52,7 +52,7 @@ export class Router {
     this.rightX = rightX
   }
 
-  /** Routes arrow number `nth` (from 0) of the `all` arrows between these two bars. */
+  /** Routes arrow number `nth` (from 0) of the `total` arrows between these two bars. */
   route(a: Bar, b: Bar, nth: number, all: number): Route {
     const ya = this.middleOf(a)
     const yb = this.middleOf(b)
@@ -149,8 +149,9 @@ export class Router {
 }
 
 /**
- * Returns the preferred x at which arrow `nth` of `all` attaches to `bar`: where the two bars overlap in time, or else
- * at the end nearest to `other`. Arrows run in parallel, or nested if they `hang` between bars at the same height.
+ * Returns the preferred x at which arrow `nth` of `total` attaches to `bar`: where the two bars overlap in time, or
+ * else at the end nearest to `other`. Arrows run in parallel, or nested if they `sameRow` between bars at the same
+ * height.
  */
 function aim(bar: Bar, other: Bar, nth: number, all: number, hang = false): number {
   const from = Math.max(bar.fromX, other.fromX)
@@ -167,8 +168,8 @@ function aim(bar: Bar, other: Bar, nth: number, all: number, hang = false): numb
 const num = (value: number): number => Math.round(value * 10) / 10
 
 /**
- * Returns a cubic Bézier curve that is vertical at both ends. `leave` and `reach` are the vertical offsets of its
- * control points.
+ * Returns a cubic Bézier curve that is vertical at both ends. `startOffset` and `endOffset` are the vertical offsets of
+ * its control points.
  */
 function curves([a, b]: readonly [Point, Point], leave: number, reach: number): Route {
   const c1 = a.y + leave

@@ -90,7 +90,7 @@ export interface Cut {
 
 /**
  * Returns the shortest suffix found that violates linearizability regardless of what preceded it. Returns null if there
- * is none, if there are too many possible states, or if the model is not supported. Makes O(log n) calls to `breaks`.
+ * is none, if there are too many possible states, or if the model is not supported. Makes O(log n) calls to `violates`.
  *
  * Operations that returned before the cut are replaced by the states that they may have led to. Operations that span
  * the cut may or may not have taken effect already, so they become indeterminate.

@@ -20,8 +20,8 @@ const SETTERS_MAX = 1 << 22
  * Lookahead for the search: detects that a remaining read has become unreachable, or that the current state is dead (no
  * read will observe it). A *setter* is an operation for which `Model.sets` is defined.
  *
- * A read is unreachable if `Model.hopeless` rules out the current state and all the read's possible setters are used
- * up. A possible setter is called before the read returns, sets a state that is not ruled out, and can be the last
+ * A read is unreachable if `Model.cannotSatisfy` rules out the current state and all the read's possible setters are
+ * used up. A possible setter is called before the read returns, sets a state that is not ruled out, and can be the last
  * setter before the read.
  *
  * Proof: suppose that the read is satisfied after all. Then some remaining operation sets the state, so take the last
@@ -89,8 +89,8 @@ export class Future {
   }
 
   /**
-   * Builds the lookahead. Returns null if the model has no `hopeless` method or `SETTERS_MAX` is exceeded. Takes O(n
-   * log n) times the number of concurrent operations.
+   * Builds the lookahead. Returns null if the model has no `cannotSatisfy` method or `SETTERS_MAX` is exceeded. Takes
+   * O(n log n) times the number of concurrent operations.
    */
   static of(model: Model, problem: Problem, states: States): Future | null {
     if (model.hopeless === undefined) return null
@@ -132,8 +132,8 @@ export class Future {
 
   /**
    * Returns whether a read is unreachable. Checks the candidates in `choices` from `start` to `end`, and the first few
-   * reads from `next` on, none of which is linearized yet. `isDone` flags the linearized completed operations, and
-   * `usedOf` counts the used operations of each indeterminate group.
+   * reads from `next` on, none of which is linearized yet. `isLinearized` flags the linearized completed operations,
+   * and `usedCounts` counts the used operations of each indeterminate group.
    */
   isLost(
     state: number,

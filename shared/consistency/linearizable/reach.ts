@@ -56,9 +56,9 @@ export class Reach {
   }
 
   /**
-   * Appends to `found` the completed operations that could be the last setter before `read` and whose state may satisfy
-   * it. Such an operation was called before the read returned, and no unconditional setter lies entirely between it and
-   * the read.
+   * Appends to `setters` the completed operations that could be the last setter before `read` and whose state may
+   * satisfy it. Such an operation was called before the read returned, and no unconditional setter lies entirely
+   * between it and the read.
    */
   settersOf(read: number, found: number[]): void {
     const { call, ret } = this.problem
@@ -92,7 +92,7 @@ export class Reach {
   }
 }
 
-/** Returns the first index in `order` whose value in `of` exceeds `bound`. `order` must be sorted by that value. */
+/** Returns the first index in `order` whose value in `values` exceeds `bound`. `order` must be sorted by that value. */
 function firstAbove(order: readonly number[], of: Float64Array, bound: number): number {
   let low = 0
   let high = order.length

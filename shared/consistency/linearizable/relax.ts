@@ -27,14 +27,14 @@ export type Breaks = (operations: readonly Operation[]) => Broken
  * - Drop a read-only operation. The remaining order passes through the same states.
  * - Make any other operation indeterminate. It can still take effect at the same point, since its effect does not
  *   depend on whether the response arrived.
- * - Drop an indeterminate operation that `rules.helpful` shows to be useless.
+ * - Drop an indeterminate operation that `rules.dropUseless` shows to be useless.
  *
  * Any order that explains the list before a step also explains it afterwards, so a violation in the result proves one
  * in the history. The result is 1-minimal: no single operation can be relaxed further. It is the smallest of up to
- * three attempts (`tries`), which relax early operations first, late ones first, or read-only ones last.
+ * three attempts (`attempts`), which relax early operations first, late ones first, or read-only ones last.
  *
- * If `breaks` returns `unknown`, the operations under test stay. If it returns `stopped`, all remaining ones stay.
- * Makes O(n) calls to `breaks`, and few if the result is small.
+ * If `violates` returns `unknown`, the operations under test stay. If it returns `stopped`, all remaining ones stay.
+ * Makes O(n) calls to `violates`, and few if the result is small.
  */
 export function relax(
   operations: readonly Operation[],
@@ -93,8 +93,8 @@ function shrink(
 }
 
 /**
- * Relaxes the operations that `which` selects: drops the read-only ones and makes the others indeterminate. Then drops
- * all indeterminate operations that cannot help to explain a response.
+ * Relaxes the operations that `isSelected` selects: drops the read-only ones and makes the others indeterminate. Then
+ * drops all indeterminate operations that cannot help to explain a response.
  */
 export function relaxed(
   operations: readonly Operation[],
@@ -110,7 +110,7 @@ export function relaxed(
  *
  * A linearization of the history, truncated after the last operation that had returned by then, contains no later call
  * and so explains this prefix. All longer prefixes are therefore violations too, and a binary search finds the first
- * with O(log n) calls to `breaks`. Not valid for checks that ignore real time, such as sequential consistency.
+ * with O(log n) calls to `violates`. Not valid for checks that ignore real time, such as sequential consistency.
  */
 export function firstBreak(operations: readonly Operation[], breaks: Breaks, rules: Rules): readonly Operation[] {
   const ends = operations

@@ -13,11 +13,11 @@ export class Ring {
   hash = 0
   private readonly next: Int32Array
   private readonly last: Int32Array
-  /** The removed entries in order of removal. Only the first `taken` are valid. */
+  /** The removed entries in order of removal. Only the first `removedCount` are valid. */
   readonly trail: Int32Array
   private readonly word: Int32Array
 
-  /** `word` holds one hash word per operation. */
+  /** `zobristKeys` holds one hash word per operation. */
   constructor(word: Int32Array) {
     const count = word.length
     this.word = word
@@ -53,7 +53,7 @@ export class Ring {
     this.hash ^= this.word[operation] as number
   }
 
-  /** Restores the most recently removed entries until only `taken` remain removed. */
+  /** Restores the most recently removed entries until only `removedCount` remain removed. */
   putBackTo(taken: number): void {
     while (this.taken > taken) {
       const operation = this.trail[--this.taken] as number

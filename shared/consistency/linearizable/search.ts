@@ -74,22 +74,22 @@ const SPENT = -1
  * linearized so far and the resulting state. The candidates for the next step are the operations that were called
  * before the earliest return among the remaining ones.
  *
- * The rules below prune the search. Each skips a path only if an equally short or shorter one is tried, from the
- * same configuration or one visited earlier. To see that this is complete, suppose that some visited configuration can
- * be completed. Take the shortest completion, breaking ties by the earliest visit. Its first step was not pruned, and
+ * The rules below prune the search. Each skips a path only if an equally short or shorter one is tried, from the same
+ * configuration or one visited earlier. To see that this is complete, suppose that some visited configuration can be
+ * completed. Take the shortest completion, breaking ties by the earliest visit. Its first step was not pruned, and
  * leads to a configuration with a shorter completion, a contradiction. So if the search fails, no linearization exists.
  *
  * 1. A read-only operation that matches the state is linearized immediately: whatever precedes it in a completion can
  *    equally follow it.
  * 2. In a dead state (one that no read will observe), a write that no read will observe is linearized immediately
- *    (`Future`).
+ *    (`Lookahead`).
  * 3. Among completed candidates of one kind, only the one that returns first is tried, since they are interchangeable.
  *    An indeterminate operation of that kind waits for them.
  * 4. Among indeterminate operations of one kind, only the one called first is tried.
  * 5. An indeterminate operation must be followed by an operation whose outcome it changes. Otherwise it could be
  *    omitted.
  * 6. A configuration is skipped if a visited one dominates it (`Visited`), or if some response has become unreachable
- *    (`Future`).
+ *    (`Lookahead`).
  */
 class Search {
   private readonly problem: Problem

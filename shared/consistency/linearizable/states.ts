@@ -76,7 +76,7 @@ export class States {
     return next
   }
 
-  /** Returns the cached result of `Model.hopeless` for this state and a read of this kind. */
+  /** Returns the cached result of `Model.cannotSatisfy` for this state and a read of this kind. */
   isHopeless(state: number, kind: number): boolean {
     let known = this.hopeless.get(state, kind)
     if (known === UNSET) {

@@ -18,7 +18,7 @@ import type { Rules } from './relax.ts'
 
 /** The rules for one model. */
 interface Use {
-  /** Returns whether a completed operation that `model.pure` does not cover was read-only given its result. */
+  /** Returns whether a completed operation that `model.isReadOnly` does not cover was read-only given its result. */
   idle?(operation: Operation): boolean
   /** Returns the indeterminate operations of one partition that may help to explain a response. */
   help(unanswered: readonly Operation[], answered: readonly Operation[], before: Before): ReadonlySet<Operation>

@@ -31,9 +31,9 @@ export class Visited {
   }
 
   /**
-   * Looks up a configuration and records it if it is new. `toCome` from `start` to `end` holds the candidates in order,
-   * which determine the whole set of remaining operations. `hash` is a hash of that set. `spend` is called after every
-   * few members compared, and stops the lookup by returning false.
+   * Looks up a configuration and records it if it is new. `candidates` from `start` to `end` holds the candidates in
+   * order, which determine the whole set of remaining operations. `hash` is a hash of that set. `consumeStep` is called
+   * after every few members compared, and stops the lookup by returning false.
    */
   meet(
     state: number,

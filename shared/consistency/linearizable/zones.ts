@@ -85,7 +85,7 @@ class Clusters {
     }
   }
 
-  /** Adds the read at index `at` to the cluster. */
+  /** Adds the read at index `index` to the cluster. */
   add(cluster: number, at: number): void {
     const read = this.operations[at]!
     const end = endOf(read)

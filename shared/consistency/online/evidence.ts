@@ -9,7 +9,7 @@ import type { ObjectState } from './state.ts'
 
 /**
  * The part of an object's history that is searched for a witness: the latest operations and the possible states before
- * them. Almost always, these operations are linearizable without `answer` but not with it. Exceptions are possible
+ * them. Almost always, these operations are linearizable without `response` but not with it. Exceptions are possible
  * because the evidence summarises the earlier history less precisely than the checker does.
  */
 export interface Evidence {
@@ -23,8 +23,8 @@ export interface Evidence {
 const STEPS_QUESTION = 5_000
 
 /**
- * Returns the evidence for the violation caused by `answer`: the retained history without synthetic operations
- * (`Model.amend`). Responses that only a synthetic operation explains belong to an earlier violation, so they are
+ * Returns the evidence for the violation caused by `response`: the retained history without synthetic operations
+ * (`Model.synthesize`). Responses that only a synthetic operation explains belong to an earlier violation, so they are
  * discarded if the new violation holds without them. Each is found once, with O(log n) searches, and recorded in
  * `excused`.
  */

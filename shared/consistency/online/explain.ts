@@ -37,7 +37,7 @@ export function explain(
 
 /**
  * Runs the offline search on the retained operations. A `fine` outcome is conclusive, and replaces the current order,
- * only if the retained history is exact (`tellsAll`).
+ * only if the retained history is exact (`isRetentionExact`).
  */
 function searchKept(object: ObjectState, model: Model, steps: number): 'fine' | 'violated' | 'unknown' {
   const { outcome, explained } = findOrder(model, keptOf(object, model), new Meter({ steps }), object.kept.since.from)
@@ -112,9 +112,9 @@ function entriesFrom(object: ObjectState, { used, free, read, spent }: Configura
 }
 
 /**
- * An operation for the search. `must`: it has to be linearized. `over`: its return position, or infinity if it has
- * none. A completed operation is optional if it may have taken effect unobserved before the search's starting point.
- * `like`: the index of an equivalent entry that must be used first, or -1.
+ * An operation for the search. `required`: it has to be linearized. `deadline`: its return position, or infinity if it
+ * has none. A completed operation is optional if it may have taken effect unobserved before the search's starting
+ * point. `equivalentIndex`: the index of an equivalent entry that must be used first, or -1.
  */
 interface Entry {
   operation: Operation
@@ -138,7 +138,7 @@ class Search {
   private readonly done: number[]
   /** Whether every update is an overwrite. If so, an optional update is useful only if it is read immediately. */
   private readonly allOverwrite: boolean
-  /** Whether `Model.hopeless` can prune the search, which requires that no entry sets the state. */
+  /** Whether `Model.cannotSatisfy` can prune the search, which requires that no entry sets the state. */
   private readonly looksAhead: boolean
   private readonly failed = new Map<number, Failed[]>()
   private readonly model: Model
@@ -273,7 +273,7 @@ class Search {
     return false
   }
 
-  /** Returns whether `state` satisfies a remaining required read that was called no later than `over`. */
+  /** Returns whether `state` satisfies a remaining required read that was called no later than `deadline`. */
   private isRead(state: Json, over: number): boolean {
     for (let at = 0; at < this.entries.length; at++) {
       const { must, still, operation } = this.entries[at] as Entry

@@ -70,7 +70,10 @@ interface Way extends Configuration {
   optional: boolean
 }
 
-/** Returns the configurations after the response of `target`, or null if more than `most` would have to be explored. */
+/**
+ * Returns the configurations after the response of `target`, or null if more than `configurationsMax` would have to be
+ * explored.
+ */
 function workOff(object: ObjectState, model: Model, target: Waiting, most: number): Configuration[] | null {
   const ret = target.operation.ret as number
   const { id } = target.operation
@@ -206,8 +209,8 @@ function addTo<C extends Configuration>(all: C[], one: C, model: Model, from?: n
 }
 
 /**
- * Returns whether `a` dominates `b`, given equal states. It is better to have spent fewer indeterminate operations, to
- * have satisfied more reads, and to have an update in `free`, where it can count as applied or not.
+ * Returns whether `a` dominates `b`, given equal states. It is better to have consumed fewer indeterminate operations,
+ * to have satisfied more reads, and to have an update in `maybeApplied`, where it can count as applied or not.
  */
 const isAsGood = (a: Configuration, b: Configuration): boolean =>
   a.used.every(id => b.used.includes(id)) &&

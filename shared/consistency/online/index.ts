@@ -3,7 +3,7 @@
 //
 // It maintains two structures per object. The *configurations* (`frontier.ts`) cover all linearizations up to a
 // response before which no operation is still pending. The *order* (`order.ts`) is one linearization of everything
-// after that. A response that fits the order is cheap. Otherwise `explain.ts` searches for another order, and reports a
+// after that. A response that fits the order is cheap. Otherwise `search.ts` searches for another order, and reports a
 // violation if there is none.
 //
 // The cost of an event is bounded by `OnlineLimits`. It is usually linear in the number of concurrent operations, and
@@ -23,7 +23,7 @@ import { ONLINE_LIMITS } from './state.ts'
 import type { ObjectState, OnlineLimits, OnlineState, Waiting } from './state.ts'
 
 /**
- * The result of one event. `amended` is the synthetic operation, if any, that may take effect from now on so that the
+ * The result of one event. `synthetic` is the synthetic operation, if any, that may take effect from now on so that the
  * same fault is not reported again. `unknown` means that a limit was exceeded. It is permanent for that object, because
  * its state cannot be recovered.
  */
@@ -85,8 +85,8 @@ export function called(state: OnlineState, model: Model, operation: Operation): 
  *
  * After a violation, the offending response is discarded: a read is dropped, and any other operation becomes
  * indeterminate. In addition, an operation that would have made the response correct may take effect once, at any later
- * time (`Model.amend`, such as a write of 3 for a read of 3). A permanently lost write is therefore reported for one
- * read, not for every later one. Both steps only relax the history, so a second violation is independent: the real
+ * time (`Model.synthesize`, such as a write of 3 for a read of 3). A permanently lost write is therefore reported for
+ * one read, not for every later one. Both steps only relax the history, so a second violation is independent: the real
  * history has no linearization even without the responses already reported.
  */
 export function answered(

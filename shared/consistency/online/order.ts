@@ -6,7 +6,7 @@ import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import type { ObjectState, Placed } from './state.ts'
 
-/** Returns the state before index `at` of the order, or the final state if `at` is the order's length. */
+/** Returns the state before index `index` of the order, or the final state if `index` is the order's length. */
 export const stateBefore = ({ order, orderFrom }: ObjectState, at: number): Json =>
   at === 0 ? orderFrom : (order[at - 1] as Placed).state
 

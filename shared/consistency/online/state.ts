@@ -2,7 +2,7 @@ import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 
 /**
- * Limits on the memory per object and the work per event. Exceeding `waiting`, `unanswered` or `steps` ends the
+ * Limits on the memory per object and the work per event. Exceeding `waiting`, `indeterminate` or `steps` ends the
  * checking of that object, which then reports `unknown`.
  */
 export interface OnlineLimits {
@@ -92,9 +92,9 @@ interface Kept {
   since: Beginning
   /** The operations retired since the window's start, in response order. */
   past: Operation[]
-  /** The window's next starting point, and the number of operations in `past` that precede it. */
+  /** The window's next starting point, and the number of operations in `retired` that precede it. */
   next: { since: Beginning; after: number } | null
-  /** Whether read-only operations have been dropped from `past`. */
+  /** Whether read-only operations have been dropped from `retired`. */
   thinned: boolean
   /** The ids of operations whose responses are explained only by a synthetic operation added after a violation. */
   excused: number[]

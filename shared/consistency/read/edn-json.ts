@@ -4,7 +4,7 @@ import { EDN_MARK, isObject, literal, sameJson } from '../json.ts'
 /**
  * A value in EDN, Clojure's data notation (github.com/edn-format/edn). Strings and safe integers are JavaScript
  * primitives. The kind `number` holds all other numbers: floats, ratios, decimals with `M`, and integers beyond 2^53.
- * `at` is the character offset at which the value begins.
+ * `offset` is the character offset at which the value begins.
  */
 export type Edn =
   | null
@@ -94,18 +94,18 @@ export function ednJson(value: Edn): Json {
   return double === null || Number.isInteger(double) ? literal(canonicalText(value)) : double
 }
 
-/** Like `ednJson`, but also converts a top-level set to an array. For models whose state is a collection. */
+/** Like `ednToJson`, but also converts a top-level set to an array. For models whose state is a collection. */
 export const ednElements = (value: Edn): Json =>
   typeof value === 'object' && value?.kind === 'set' ? value.items.map(ednJson) : ednJson(value)
 
-/** Returns whether two values are equal after conversion by `ednJson`. */
+/** Returns whether two values are equal after conversion by `ednToJson`. */
 export const sameEdn = (a: Edn, b: Edn): boolean => sameJson(ednJson(a), ednJson(b))
 
 /** Returns the name of a keyword, or null for any other value. */
 export const keywordOf = (value: Edn | undefined): string | null =>
   typeof value === 'object' && value?.kind === 'keyword' ? value.text : null
 
-/** Converts JSON to EDN. Every collection in the result gets the character offset `at`. */
+/** Converts JSON to EDN. Every collection in the result gets the character offset `offset`. */
 export function jsonEdn(value: Json | undefined, at: number): Edn {
   if (typeof value !== 'object' || value === null) return value ?? null
   if (!isObject(value)) return { kind: 'vector', items: value.map(one => jsonEdn(one, at)), at }

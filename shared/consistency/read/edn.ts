@@ -27,7 +27,7 @@ const NAMES: { readonly [opener: string]: string } = { '(': 'list', '[': 'vector
 
 /**
  * Parses up to `countMax` top-level values and returns each with its character offset. Any remaining input is ignored.
- * Skips comments and discarded values (`#_`), and keeps tags. Takes linear time. Throws `Unreadable`.
+ * Skips comments and discarded values (`#_`), and keeps tags. Takes linear time. Throws `HistoryParseError`.
  */
 export function readEdn(text: string, countMax = Infinity): { value: Edn; at: number }[] {
   const scanner: Scanner = new Scanner(text)

@@ -23,7 +23,9 @@ export interface Placed {
   at: number
 }
 
-/** An assumption or reinterpretation to report to the user. `at` is the character offset of the first occurrence. */
+/**
+ * An assumption or reinterpretation to report to the user. `offset` is the character offset of the first occurrence.
+ */
 export interface Note {
   text: string
   at?: number
@@ -39,7 +41,7 @@ export interface Parsed {
 /** Formats a value for an error message or a note. */
 export const said = (value: Json | undefined): string => (value === undefined ? 'nothing' : quoted(valueText(value)))
 
-/** Returns the model with this name. Throws `Unreadable` if there is none. */
+/** Returns the model with this name. Throws `HistoryParseError` if there is none. */
 export function modelNamed(type: string, at: number | null): ModelKind {
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined)
@@ -69,8 +71,8 @@ export function duplicateNotes({ history, placed }: Parsed): Note[] {
 }
 
 /**
- * Validates the initial state and the operations against a model, fills in defaults and returns the history. `placed`
- * must be in invocation order. Throws `Unreadable` at the first mismatch.
+ * Validates the initial state and the operations against a model, fills in defaults and returns the history. `located`
+ * must be in invocation order. Throws `HistoryParseError` at the first mismatch.
  */
 export function fit(type: string, init: Json | undefined, placed: readonly Placed[], modelAt: number | null): History {
   const kind = modelNamed(type, modelAt)

@@ -33,7 +33,7 @@ const isWhole = (value: Json | undefined): value is number =>
   typeof value === 'number' && Number.isSafeInteger(value) && value >= 0
 const isStatus = (value: Json | undefined): value is Status => value === 'ok' || value === 'fail' || value === 'info'
 
-/** Parses the `history/1` format, which `index.ts` describes. Throws `Unreadable` at the first error. */
+/** Parses the `history/1` format, which `index.ts` describes. Throws `HistoryParseError` at the first error. */
 export function historyOfJson({ value: file, placeOf }: JsonText, options: ReadOptions): Parsed {
   if (!isObject(file))
     throw new Unreadable(

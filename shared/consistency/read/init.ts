@@ -34,7 +34,7 @@ export function refuseTyped(typed: string): string | null {
 
 /**
  * Parses an initial state that the user typed, for the model named `type`. The result is the value that the same text
- * would have in the history file. Throws `Unreadable` for input that `refuseTyped` rejects.
+ * would have in the history file. Throws `HistoryParseError` for input that `validateInitText` rejects.
  */
 export function initOf(typed: string, type: string, notation: Notation): Json {
   const value = valueOf(typed, notation)

@@ -35,9 +35,9 @@ function refuseTwoAtATime(byCall: readonly Timed[]): void {
 
 /**
  * Assigns each invocation and response a unique position, and sorts the operations by invocation. Intervals are closed,
- * as in Porcupine: [10, 20] and [20, 30] overlap, so invocations precede responses with the same timestamp. `touching`
- * reports whether any timestamp repeats. Timestamps are kept as positions where possible. Throws `Unreadable` if a
- * client invokes an operation before its previous response.
+ * as in Porcupine: [10, 20] and [20, 30] overlap, so invocations precede responses with the same timestamp. `hasTies`
+ * reports whether any timestamp repeats. Timestamps are kept as positions where possible. Throws `HistoryParseError` if
+ * a client invokes an operation before its previous response.
  */
 export function positioned(timed: readonly Timed[]): { placed: Placed[]; touching: boolean } {
   // Break ties by response time: of a client's simultaneous invocations, only the last can return later. Remaining ties

@@ -31,7 +31,7 @@ export interface JsonText {
 
 /**
  * Parses JSON (RFC 8259) more strictly than `JSON.parse`. Rejects duplicate member names, and numbers that would lose
- * digits, since two different values could then compare equal. Takes linear time. Throws `Unreadable`.
+ * digits, since two different values could then compare equal. Takes linear time. Throws `HistoryParseError`.
  *
  * @param long names of members whose numbers may exceed a double's precision; such numbers are kept as a `literal`
  * @param beginsRow given the first value, returns whether more objects may follow, as in JSON Lines
@@ -135,6 +135,6 @@ export function readJson(text: string, long: ReadonlySet<string>, beginsRow?: (f
   }
 }
 
-/** Returns the text of a number that `readJson` parsed, even one kept as a `literal`. Null for other values. */
+/** Returns the text of a number that `parseJsonStrict` parsed, even one kept as a `literal`. Null for other values. */
 export const digitsOf = (value: Json | undefined): string | null =>
   typeof value === 'number' ? String(value) : literalText(value)

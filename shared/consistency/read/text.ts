@@ -1,6 +1,6 @@
 /**
- * A parse error. The message says what was expected and what was found. `at` is the character offset, or null if the
- * error concerns the whole input.
+ * A parse error. The message says what was expected and what was found. `offset` is the character offset, or null if
+ * the error concerns the whole input.
  */
 export class Unreadable extends Error {
   override name = 'Unreadable'
@@ -11,7 +11,7 @@ export class Unreadable extends Error {
   }
 }
 
-/** Calls `read` and returns its result, or the `Unreadable` that it throws. Other errors propagate. */
+/** Calls `read` and returns its result, or the `HistoryParseError` that it throws. Other errors propagate. */
 export function attempt<T>(read: () => T): T | Unreadable {
   try {
     return read()
@@ -73,7 +73,7 @@ export class Scanner {
     return true
   }
 
-  /** Throws `Unreadable`, naming what was expected and the token found at offset `at`. */
+  /** Throws `HistoryParseError`, naming what was expected and the token found at offset `offset`. */
   expected(what: string, at = this.at): never {
     this.at = at
     const found = this.take(/[^\s,;"()[\]{}]+|[^]/uy)
@@ -109,7 +109,7 @@ export class Lines {
   constructor(text: string) {
     for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) this.starts.push(at + 1)
   }
-  /** Returns the 1-based number of the line that contains offset `at`. */
+  /** Returns the 1-based number of the line that contains offset `offset`. */
   of(at: number): number {
     let low = 0
     let high = this.starts.length

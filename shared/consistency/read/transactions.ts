@@ -13,8 +13,9 @@ function isStep(step: Json): boolean {
 }
 
 /**
- * Throws `Unreadable` if an operation is a transaction, judging by its name or by a value such as `[[:r :x nil] [:w :y
- * 1]]`, which Elle accepts under any name or none. Treating that as a register value would give a meaningless verdict.
+ * Throws `HistoryParseError` if an operation is a transaction, judging by its name or by a value such as `[[:r :x nil]
+ * [:w :y 1]]`, which Elle accepts under any name or none. Treating that as a register value would give a meaningless
+ * verdict.
  */
 export function refuseTransaction(f: Json | undefined, value: Json | undefined, at: number | null): void {
   if (NAMES.includes(f) || (Array.isArray(value) && value.length > 0 && value.every(isStep)))

@@ -10,7 +10,7 @@ import { Numbering } from '../linearizable/numbering.ts'
 import type { Plan } from './plan.ts'
 
 /**
- * The operations that can produce a value. `answered`: the completed ones, as ascending positions in each client's
+ * The operations that can produce a value. `completed`: the completed ones, as ascending positions in each client's
  * program order. `groups`: the indexes of groups of indeterminate ones.
  */
 interface Makers {
@@ -33,7 +33,9 @@ export type Hopes = readonly (readonly { client: number; reads: readonly Hope[] 
 const READS: readonly string[] = ['read', 'get']
 const KNOWN: readonly string[] = [...READS, 'write', 'put', 'append', 'cas']
 
-/** Returns whether the state `held` equals `result` or, if the partition has appends (`grows`), is a prefix of it. */
+/**
+ * Returns whether the state `state` equals `result` or, if the partition has appends (`hasAppends`), is a prefix of it.
+ */
 export const mayBecome = (held: Json, result: Json, grows: boolean): boolean =>
   grows ? typeof held === 'string' && typeof result === 'string' && result.startsWith(held) : sameJson(held, result)
 
@@ -60,7 +62,7 @@ export const growing = ({ clients, groups, kinds, partitions }: Plan): readonly 
  */
 const PAIRS_MAX = 1_000_000
 
-/** Returns the first item whose position is at least `place`, or undefined. `items` must be sorted by position. */
+/** Returns the first item whose position is at least `position`, or undefined. `items` must be sorted by position. */
 export function firstFrom<T>(items: readonly T[], placeOf: (item: T) => number, place: number): T | undefined {
   let low = 0
   let high = items.length

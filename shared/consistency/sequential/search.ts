@@ -34,8 +34,8 @@ interface Taken {
 }
 
 /**
- * A frame of the search stack. `led` is the step that reached this configuration, `still` lists the client of each
- * read-only operation applied on arrival, and `choices` from index `next` on remain to be tried.
+ * A frame of the search stack. `incoming` is the step that reached this configuration, `readOnlyClients` lists the
+ * client of each read-only operation applied on arrival, and `choices` from index `next` on remain to be tried.
  */
 interface Frame {
   led: Taken | null
@@ -61,7 +61,7 @@ const itself = (place: number): number => place
  * in a completion could equally follow it.
  *
  * Rule 2: An indeterminate operation must be followed by an operation on the same partition whose outcome it affects.
- * Until then the configuration has an obligation (`owes`).
+ * Until then the configuration has an obligation (`obligation`).
  *
  * Rule 3: A visited configuration is not explored again.
  *
@@ -138,7 +138,7 @@ class Search {
   }
 
   /**
-   * Applies a choice. Returns its undo record, or null if the step is illegal or pruned. `owes` is the preceding
+   * Applies a choice. Returns its undo record, or null if the step is illegal or pruned. `obligation` is the preceding
    * indeterminate operation, which must affect this one (rule 2).
    */
   private take(choice: number, owes: Taken | null): Taken | null {

@@ -28,8 +28,8 @@ const guaranteeOf = (first: boolean, second: boolean): Guarantee =>
   first ? (second ? 'monotonic-reads' : 'writes-follow-reads') : second ? 'read-your-writes' : 'monotonic-writes'
 
 /**
- * The accesses to one object. `each` lists every client's accesses in program order. It includes indeterminate writes,
- * which follow the client's earlier completed accesses but precede nothing.
+ * The accesses to one object. `perClient` lists every client's accesses in program order. It includes indeterminate
+ * writes, which follow the client's earlier completed accesses but precede nothing.
  */
 export interface Sessions {
   registers: Registers
@@ -242,7 +242,7 @@ export function shortestCircle(edges: readonly VersionEdge[], meter: Meter): Ver
   return best
 }
 
-/** Returns the shortest cycle through `start` with at most `most` edges, or null. */
+/** Returns the shortest cycle through `start` with at most `maxLength` edges, or null. */
 function circleThrough(
   start: number,
   out: ReadonlyMap<number, readonly VersionEdge[]>,

@@ -8,8 +8,8 @@ import type { VersionEdge } from './edges.ts'
 const named = (guarantee: VersionEdge['guarantee']): string => guarantee.replaceAll('-', ' ')
 
 /**
- * Describes a violation in a sentence that depends only on the given accesses. `promised` is the name of the violated
- * guarantee, as it appears in the sentence.
+ * Describes a violation in a sentence that depends only on the given accesses. `propertyName` is the name of the
+ * violated guarantee, as it appears in the sentence.
  */
 export function tellSessions({ operations }: Registers, found: SessionBreak, promised: string): string {
   const at = (access: number) => operations[access]!

@@ -3,9 +3,9 @@ import type { Fault } from '../../sim/model/fault.ts'
 import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../common.ts'
 
 /**
- * Burst loss. Each link is a Gilbert-Elliott channel with a good and a bad state (`sim/network/gilbert-elliott.ts`);
- * `p`, `r`, `1-h` and `1-k` are as in `tc netem`. The state advances once per second rather than once per message,
- * because human players send too few messages to measure a burst in them.
+ * Burst loss. Each link is a Gilbert-Elliott channel with a good and a bad state (`sim/network/links.ts`); `p`, `r`,
+ * `1-h` and `1-k` are as in `tc netem`. The state advances once per second rather than once per message, because human
+ * players send too few messages to measure a burst in them.
  */
 export const burstLoss = {
   title: 'Loss in spells',

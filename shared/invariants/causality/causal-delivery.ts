@@ -34,7 +34,7 @@ interface State {
   /** The operations that each node has created or applied, in order. */
   logs: Table<Known[]>
   applied: Table<Table<true>>
-  /** For each operation, its origin and the length of the origin's log before it (`knew`). */
+  /** For each operation, its origin and the length of the origin's log before it (`logLength`). */
   made: Table<Made>
   /** Length of the prefix of each origin's log that a node has applied, by node and then by origin. */
   covered: Table<Table<number>>
@@ -42,7 +42,9 @@ interface State {
 
 const newState = (): State => ({ logs: {}, applied: {}, made: {}, covered: {} })
 
-/** Returns the first operation that precedes `made` in its origin's log and that `node` has not applied, or null. */
+/**
+ * Returns the first operation that precedes `creation` in its origin's log and that `node` has not applied, or null.
+ */
 function firstLacking(state: State, node: NodeId, applied: Table<true>, made: Made): Known | null {
   const log = state.logs[made.node] ?? []
   const covered = entryAt(state.covered, node, () => ({}))

@@ -7,7 +7,7 @@ import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
 import { seconds } from '../common/words.ts'
 
-/** Like `Stamped`, but with a vector timestamp: one entry per node, in cluster order. Missing entries are 0. */
+/** Like `LamportEvent`, but with a vector timestamp: one entry per node, in cluster order. Missing entries are 0. */
 export interface VectorStamped {
   name: string
   node: NodeId

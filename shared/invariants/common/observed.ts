@@ -9,8 +9,8 @@ import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
 export type Shows<E> = { readonly [K in FactKind]?: (fact: FactOf<K>) => E | null }
 
 /**
- * Returns fact handlers that pass each extracted event to `take`. Only the kinds of facts that `shows` lists get a
- * handler, so other facts cost nothing.
+ * Returns fact handlers that pass each extracted event to `handle`. Only the kinds of facts that `extractor` lists get
+ * a handler, so other facts cost nothing.
  */
 export function foldsOf<T, E>(
   shows: Shows<E>,

@@ -19,7 +19,7 @@ export function setEntry<V>(table: Table<V>, name: string, value: V): V {
   return value
 }
 
-/** Returns the value for `name`, creating it with `make` if it is missing. */
+/** Returns the value for `name`, creating it with `create` if it is missing. */
 export function entryAt<V>(table: Table<V>, name: string, make: () => NoInfer<V>): V {
   const known = entryOf(table, name)
   return known ?? setEntry(table, name, make())

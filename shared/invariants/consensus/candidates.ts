@@ -7,7 +7,8 @@ import type { Leads, Votes } from './terms.ts'
 
 /**
  * Counts an invariant as exercised once for each node that is a candidate in a term, or that acts as its leader without
- * having been one. The first `free` such nodes of each term do not count. O(1) per fact for a fixed cluster size.
+ * having been one. The first `ignoredCount` such nodes of each term do not count. O(1) per fact for a fixed cluster
+ * size.
  */
 export function candidatesTry(votes: Shows<Votes>, leads: Shows<Leads>, free: number): Trials {
   type State = { terms: { [term: string]: NodeId[] }; tried: number }

@@ -16,8 +16,8 @@ export interface Disk<E extends Written> {
 }
 
 /**
- * Returns the length of the prefix that is unchanged since the last entry had write number `seen` (0 for an empty
- * sequence). Linear in the number of new entries.
+ * Returns the length of the prefix that is unchanged since the last entry had write number `lastWriteNumber` (0 for an
+ * empty sequence). Linear in the number of new entries.
  */
 export function keptSince(entries: readonly Written[], seen: number): number {
   let kept = entries.length

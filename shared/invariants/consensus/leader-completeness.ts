@@ -9,7 +9,7 @@ import type { Leads } from './terms.ts'
 import { trials } from '../common/trials.ts'
 import { inOrder } from '../common/witness.ts'
 
-/** A leader, with its persisted log at the start of its leadership. `shown` is the fact that reported that log. */
+/** A leader, with its persisted log at the start of its leadership. `logFact` is the fact that reported that log. */
 interface Led {
   node: NodeId
   term: number
@@ -17,7 +17,7 @@ interface Led {
   shown: FactNo
   fact: FactNo
 }
-/** A committed entry. `led` is the leader's term at the time of the commit. */
+/** A committed entry. `leaderTerm` is the leader's term at the time of the commit. */
 interface Commit extends Committed {
   led: number
   leadFact: FactNo

@@ -8,7 +8,7 @@ import type { OwnWords, Shows } from '../common/observed.ts'
 import { trials } from '../common/trials.ts'
 import { withSort } from '../common/words.ts'
 
-/** An entry as first observed. `before` is the term of the previous entry, or 0 if there is none. */
+/** An entry as first observed. `previousTerm` is the term of the previous entry, or 0 if there is none. */
 interface Seen {
   command: Json
   before: number

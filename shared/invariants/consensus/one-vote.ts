@@ -47,7 +47,7 @@ function rivalsTry(votes: Shows<Votes>, asked: Shows<VoteAsked>): Trials {
 
 /**
  * Checks Raft's rule that a node votes for at most one candidate per term, even across crashes (Ongaro and Ousterhout,
- * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `asked` the delivered
+ * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `requests` the delivered
  * vote requests. O(1) per fact.
  */
 export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: OwnWords = {}): Claim<State> => ({

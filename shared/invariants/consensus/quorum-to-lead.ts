@@ -14,8 +14,8 @@ interface State {
 
 /**
  * Checks that a node acts as leader of a term only after receiving votes from a majority (Ongaro and Ousterhout, 2014,
- * section 5.2). Its own vote counts without being sent. `heard` extracts the delivered votes, `leads` actions as
- * leader, and `votes` the votes cast. Every candidate exercises the invariant. O(1) per fact, plus one pass over the
+ * section 5.2). Its own vote counts without being sent. `deliveredVotes` extracts the delivered votes, `leads` actions
+ * as leader, and `votes` the votes cast. Every candidate exercises the invariant. O(1) per fact, plus one pass over the
  * votes per leader and term.
  */
 export const quorumToLead = (

@@ -15,8 +15,8 @@ import { seconds } from '../common/words.ts'
  * - `clockMs`: the acquisition time on the lock service's clock. If it is given, `untilMs` is on that clock too.
  * - `grant`: the grant's number, if grants are numbered. Releasing an earlier grant then does not release the current
  *   one, and each premature grant is a separate violation.
- * - `ask`: the number of the holder's request that was granted. Only a newer request shows that the holder has given up
- *   its earlier grants.
+ * - `requestNumber`: the number of the holder's request that was granted. Only a newer request shows that the holder
+ *   has given up its earlier grants.
  */
 export type Holding =
   | {

@@ -13,7 +13,7 @@ export type CallFact = Asked | FactOf<'replied' | 'expired' | 'unreached'>
  *
  * - `called`: the client contacted its first node. Redirects are part of the same invocation.
  * - `answered`: a node replied before the deadline.
- * - `given-up`: the deadline passed, or the target of a redirect was unreachable. If `taken` is true, a node had
+ * - `given-up`: the deadline passed, or the target of a redirect was unreachable. If `accepted` is true, a node had
  *   accepted the request and its outcome is unknown. Otherwise it cannot have had any effect.
  */
 export type CallEvent = { kind: 'called'; asked: Asked } | CallEnd
@@ -27,7 +27,7 @@ export interface OpenCalls {
 }
 
 /**
- * Updates `open` with `fact` and returns the resulting invocation or completion, or null if there is none. O(1). A
+ * Updates `pending` with `fact` and returns the resulting invocation or completion, or null if there is none. O(1). A
  * request that reached no node produces no event: no fact records its operation, and it cannot have had any effect.
  */
 export function seeCall(open: OpenCalls, fact: CallFact): CallEvent | null {

@@ -33,7 +33,7 @@ import { readsTry } from './reads-try.ts'
 import type { OwnWords } from '../common/observed.ts'
 import { customerName } from '../common/words.ts'
 
-/** Plain JSON. If an object is no longer checked, `online.objects[...].given` holds the reason. */
+/** Plain JSON. If an object is no longer checked, `online.objects[...].stopReason` holds the reason. */
 export interface LinearizableState {
   online: OnlineState
   /** Pending operations. An operation's id is the number of its first fact. */
@@ -245,8 +245,9 @@ function retellable(
 }
 
 /**
- * Keeps only the most recent responses, using the smallest size in `LATEST` that still gives a violation. Earlier
- * operations are treated as having unknown outcomes. A result of more than `TOLD_MAX` operations is reduced further.
+ * Keeps only the most recent responses, using the smallest size in `RECENT_WINDOW_SIZES` that still gives a violation.
+ * Earlier operations are treated as having unknown outcomes. A result of more than `EXPLAIN_OPS_MAX` operations is
+ * reduced further.
  */
 function narrowed(
   operations: readonly Operation[],

@@ -10,7 +10,7 @@ import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
 import { inOrder } from '../common/witness.ts'
 
-/** A node's reply to a client. `rests` is the entry that the reply depends on, as named by `nameOf`, or null. */
+/** A node's reply to a client. `dependsOn` is the entry that the reply depends on, as named by `nameOf`, or null. */
 export interface Answered {
   node: NodeId
   rests: string | null
@@ -18,7 +18,7 @@ export interface Answered {
 
 /**
  * A mission's description of its persisted entries. `nameOf` returns a readable name that identifies an entry uniquely
- * and is the same on every node, such as `entry 3 of term 2`. `place` is 0-based.
+ * and is the same on every node, such as `entry 3 of term 2`. `position` is 0-based.
  */
 export interface Stores<E extends Written> {
   disks: Shows<Disk<E>>

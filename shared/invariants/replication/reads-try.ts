@@ -9,7 +9,9 @@ import { trials } from '../common/trials.ts'
 import { endOf, seeCall } from './calls.ts'
 import type { CallFact, OpenCalls } from './calls.ts'
 
-/** Per object: whether a mutating operation was invoked (`changed`), and the first success since then (`told`). */
+/**
+ * Per object: whether a mutating operation was invoked (`changed`), and the first success since then (`firstSuccess`).
+ */
 interface State {
   open: OpenCalls
   objects: Table<{ changed: boolean; told: FactNo | null }>

@@ -1,18 +1,19 @@
 import type { AskedQuestion } from '../../wire/question.ts'
 
-/** What an instructor does best after a vote, and how many were right, in whole percent. */
+/** The recommended next step after a vote, and the share of correct answers in whole percent. */
 export interface Advice {
   next: 'show' | 'talk' | 'explain'
   rightPercent: number
 }
 
-/** Between these shares of right answers a talk helps most (Lasry, Mazur and Watkins 2008). */
+/** Peer discussion helps most when the share of correct answers is in this range (Lasry, Mazur and Watkins 2008). */
 const TALK_PERCENT_MIN = 30
 const TALK_PERCENT_MAX = 70
 
 /**
- * The advice of peer instruction on the latest vote. Where few are right nobody sits beside somebody who knows; a
- * second talk is never advised. Null without a right answer, and before anybody has answered.
+ * Recommends the next step of peer instruction after the latest vote. If few students are right, discussion is unlikely
+ * to spread the answer, so the instructor should explain. Never recommends a second discussion. Returns null if there
+ * is no correct answer or nobody has voted.
  */
 export function adviceOn({ tally, right, first }: Pick<AskedQuestion, 'tally' | 'right' | 'first'>): Advice | null {
   const answered = tally?.reduce((sum, { count }) => sum + count, 0) ?? 0

@@ -3,43 +3,42 @@ import type { CardId } from './ids.ts'
 import type { CardMark } from './picture.ts'
 import type { CardTable } from './table.ts'
 
-/** What the last row of a lecture hall can read on a wall, in characters: a line of the idea, and the question. */
+/** Maximum characters in a line of the idea, and in the question, so that the back row can read them when projected. */
 export const IDEA_LENGTH_MAX = 48
 export const ASK_LENGTH_MAX = 72
 
-/** A card's question as one that the class can vote on. */
+/** The multiple-choice form of a card's question. */
 interface Vote {
-  /** Two to four. */
+  /** Two to four options. */
   options: readonly string[]
-  /** The place of the right one among them; null where each can be defended. */
+  /** Index of the correct option, or null if every option is defensible. */
   right: number | null
 }
 
-/** All that a card says, in one language. Only `idea`, `ask`, `labels` and `table` stand on the wall. */
+/** The text of a concept card in one language. Only `idea`, `question`, `labels` and `table` are projected. */
 export interface CardWords {
   idea: readonly [first: string, second: string]
-  /** What the lecturer says to it. */
   say: string
   ask: string
   answer: string
-  /** Null for a question that is better left open. */
+  /** Null for an open-ended question. */
   vote: Vote | null
-  /** What classes say, and what the lecturer can reply. */
+  /** Typical student responses, each with a suggested reply. */
   heard: readonly { said: string; reply: string }[]
-  /** Each with the place in it, or with what it is cited for; '' for the whole. */
+  /** The location cited in each source, or what it is cited for. '' cites the whole work. */
   sources: { readonly [Id in SourceId]?: string }
-  /** All that the picture shows, for whoever cannot see it. Like the picture, it does not answer the question. */
+  /** Alternative text for the picture. Like the picture, it does not give away the answer. */
   summary: string
-  /** The words in the picture. */
+  /** The labels in the picture. */
   labels: { readonly [name: string]: string }
-  /** Of a card that compares. */
+  /** Present on comparison cards. */
   table?: CardTable
 }
 
-/** The words of the cards of one part. */
+/** The text of the cards in one part of the deck. */
 export type PartWords = { readonly [Id in CardId]?: CardWords }
 
-/** For each card of a catalogue, what draws its picture with the labels of any language. */
+/** For each card in a catalogue, a function that draws its picture with the labels of any language. */
 export type Pictures<Catalogue extends PartWords> = {
   readonly [Id in keyof Catalogue]: (say: Catalogue[Id] extends { labels: infer Labels } ? Labels : never) => CardMark[]
 }

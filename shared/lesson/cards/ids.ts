@@ -1,4 +1,4 @@
-/** The concept cards, in the order of the deck. For whoever has to name a card without loading any. */
+/** Ids of the concept cards, in deck order. Importing this module does not load the cards. */
 export const CARD_IDS = [
   'definition',
   'illusions',
@@ -30,5 +30,5 @@ export const CARD_IDS = [
 ] as const
 export type CardId = (typeof CARD_IDS)[number]
 
-/** Whether a text from outside, such as a part of an address, names a card. */
+/** Returns true if untrusted text, such as part of a URL, is a card id. */
 export const isCardId = (text: string): text is CardId => CARD_IDS.some(id => id === text)

@@ -2,15 +2,15 @@ import type { Part } from '../../missions/place.ts'
 import { CARD_IDS } from './ids.ts'
 import type { CardId } from './ids.ts'
 
-/** The parts of the lesson: those that have missions, between an opening and an outlook. */
+/** The parts of the deck: those that have missions, plus an introduction and further topics. */
 export type CardPart = 'basics' | Part | 'further'
 
-/** Where a card belongs, and all that a page must know to name it or to lead to it without loading the deck. */
+/** The metadata that a page needs to name a card or link to it without loading the deck. */
 export interface CardPlace {
   part: CardPart
-  /** How long it takes in class, its question included. */
+  /** Time needed in class, including the question. */
   minutes: number
-  /** The missions that it is for, by id. */
+  /** Ids of the missions that it supports. */
   missions: readonly string[] | 'all'
   en: CardPlaceWords
   es: CardPlaceWords
@@ -18,11 +18,11 @@ export interface CardPlace {
 
 interface CardPlaceWords {
   title: string
-  /** The terms that it explains, as the glossary of a mission or of the lesson spells them. */
+  /** The terms that it explains, spelled as in the glossary of a mission or of the lesson. */
   terms: readonly string[]
 }
 
-/** All cards. The words and the picture of each are in `deck/`, by parts. */
+/** All cards. Their text and pictures are in `deck/`, grouped by part. */
 export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
   definition: {
     part: 'basics',
@@ -239,13 +239,13 @@ export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
   },
 }
 
-/** The parts, in the order of the deck. */
+/** The parts, in deck order. */
 export const CARD_PARTS: readonly CardPart[] = [...new Set(CARD_IDS.map(id => cardPlaces[id].part))]
 
-/** The cards of a part, in the order of the deck. */
+/** Returns the cards of a part, in deck order. */
 export const cardsOfPart = (part: CardPart): CardId[] => CARD_IDS.filter(id => cardPlaces[id].part === part)
 
-/** The cards that are for a mission: first its own, then those for every mission. */
+/** Returns the cards for a mission: its own first, then those for all missions. */
 export const cardsOfMission = (mission: string): CardId[] => [
   ...CARD_IDS.filter(id => {
     const { missions } = cardPlaces[id]
@@ -254,6 +254,6 @@ export const cardsOfMission = (mission: string): CardId[] => [
   ...CARD_IDS.filter(id => cardPlaces[id].missions === 'all'),
 ]
 
-/** The cards that explain a term of a glossary; none for a word that is no term. */
+/** Returns the cards that explain a glossary term. */
 export const cardsOfTerm = (term: string, language: 'en' | 'es'): CardId[] =>
   CARD_IDS.filter(id => cardPlaces[id][language].terms.includes(term))

@@ -5,9 +5,9 @@ import { playSteps } from './play.ts'
 import type { Impossible, Outcome } from './play.ts'
 import type { Found } from './result.ts'
 
-/** A code is checked by playing it again. What it says of its own result is compared, and never used. */
+/** Verifies a homework code by replaying it. The result stated in the code is only compared, never trusted. */
 
-/** Why a code is refused. `runaway`: its moves are a flood that no round bears. */
+/** Why a code is rejected. `runaway` means that its moves produce more facts than a round allows. */
 export type CodeRefusal =
   | Unread
   | Impossible
@@ -20,10 +20,10 @@ export interface Accepted {
   solution: Solution
   outcome: Outcome
 }
-/** `name`: whose it says that it is; null where not even that can be read. */
+/** In a rejection, `name` is the author stated in the code, or null if that is unreadable. */
 export type Checked = Accepted | { ok: false; refusal: CodeRefusal; name: string | null }
 
-/** Checks one code that is for one of `tasks`, in steps as small as those of `playSteps`. */
+/** Verifies a code for one of `tasks`. Yields as often as `playSteps`. */
 export function* checkSteps(code: string, tasks: readonly Task[]): Generator<void, Checked, void> {
   const read = readSolution(code, tasks)
   if (!read.ok) return { ...read, name: null }
@@ -42,7 +42,7 @@ export function* checkSteps(code: string, tasks: readonly Task[]): Generator<voi
   }
 }
 
-/** What is kept of an accepted code. */
+/** Returns the result to store for an accepted code. */
 export const foundIn = ({ solution, outcome: { earned, offered, agreed } }: Accepted): Found => ({
   earned,
   offered,

@@ -1,14 +1,14 @@
 import type { Move } from './play.ts'
 
 /**
- * Who handed in the same round. Two people do not press a key in the same millisecond again and again, so a copy shows
- * even where some moves were changed. One in which every time was moved does not.
+ * Detects copied homework rounds. Two people do not repeatedly act in the same millisecond, so a copy is detected even
+ * if some moves were changed. A copy with all its times shifted is not.
  */
 
-/** Fewer equal times than this may be chance, and two rounds without a move are alike for a good reason. */
+/** Fewer equal times may be coincidence, and two attempts without moves are trivially alike. */
 const SHARED_LEAST = 2
 
-/** For each try, by its key, the keys of the others that share at least half of the times of the shorter one. */
+/** Returns, for each attempt, the keys of the others that share at least half of the shorter one's move times. */
 export function copiesAmong<Key>(tries: ReadonlyMap<Key, readonly Move[]>): Map<Key, Key[]> {
   const all = [...tries].map(([key, moves]) => ({ key, times: new Set(moves.map(({ atMs }) => atMs)) }))
   const areAlike = (one: ReadonlySet<number>, other: ReadonlySet<number>): boolean =>

@@ -2,7 +2,10 @@ import { distinctName } from '../../classroom/distinct-name.ts'
 import type { Passes } from '../../wire/homework.ts'
 import type { Solution } from './code/solution.ts'
 
-/** Whose a code is. Anybody can type any name, so a name alone never leads to a student who is on the list. */
+/**
+ * Determines who wrote a homework code. Anyone can type any name, so a name alone never attributes a code to a student
+ * on the roster.
+ */
 
 export interface Listed {
   id: string
@@ -10,15 +13,15 @@ export interface Listed {
 }
 
 /**
- * `seat`: it was made on this student's seat. `namesake`: it only bears their name, or one that looks like it; `free`
- * is that name made distinct. `new`: nobody is called so.
+ * `seat`: the code has this student's pass. `namesake`: it only has their name or a look-alike, and `freeName` is a
+ * distinct variant. `new`: nobody has that name.
  */
 export type Owner =
   | { is: 'seat'; student: Listed }
   | { is: 'namesake'; student: Listed; free: string }
   | { is: 'new'; free: string }
 
-/** `name`: as `cleanName` gives it. */
+/** `name` must have been sanitised by `cleanName`. */
 export function ownerOf(
   { name, pass }: Pick<Solution, 'name' | 'pass'>,
   students: readonly Listed[],

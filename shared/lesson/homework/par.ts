@@ -5,7 +5,9 @@ import { assert } from '../../sim/model/assert.ts'
 import type { Scenario } from '../../sim/model/scenario.ts'
 import { playSteps } from './play.ts'
 
-/** Par of an exercise, one for the whole class. Its faults are those that a student meets who does nothing. */
+/**
+ * Computes an exercise's reference score for the whole class, under the faults that an idle student would encounter.
+ */
 export function* exerciseParSteps(mission: Scenario, exercise: AloneChoice): Generator<unknown, Range, void> {
   const idle = yield* playSteps(mission, exercise, [])
   assert(idle.ok, 'to do nothing is always possible')

@@ -21,22 +21,22 @@ import { localise } from '../../sim/node/student-action.ts'
 import { start } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 
-/** The round of an exercise is made of the exercise and of the student's own moves. All else follows from these. */
+/** Replays a homework round, which is fully determined by the exercise and the student's moves. */
 
-/** One key of the student, as their page sent it: letters and requests by the node's own numbers. */
+/** A student's action as their page sent it. It refers to messages and requests by the node's local numbers. */
 export interface Move {
   atMs: SimMs
   action: SentAction
 }
 
-/** Moves of one try: eight a second, for ten minutes. */
+/** Maximum moves in an attempt: about eight a second for ten minutes. */
 export const MOVES_MAX = 5_000
-/** Facts of one try: seven nodes that talk as much as they can for the longest round come to 300,000. */
+/** Maximum facts in an attempt. Seven nodes at the highest message rate produce 300,000 in the longest round. */
 const FACTS_MAX = 400_000
-/** Simulated ms between two points at which playing may stop. */
+/** Simulated time between yields. */
 const SLICE_MS = 1_000
 
-/** What came of a try. `recording` has no digests. `offered`, `agreed`: as in `SeatQuality`. */
+/** The result of an attempt. `recording` has no digests. The counts are as in `SeatQuality`. */
 export interface Outcome {
   recording: Recording
   digest: string
@@ -45,7 +45,7 @@ export interface Outcome {
   agreed: number
 }
 
-/** `move` counts from 1. `why`: what the page would have answered; null where the round was over by then. */
+/** `move` counts from 1. `reason` is the rejection that the page would have shown, or null if the round had ended. */
 export interface Impossible {
   code: 'impossible'
   move: number
@@ -55,13 +55,12 @@ export interface Impossible {
 
 export type Played = { ok: true; outcome: Outcome } | { ok: false; refusal: Impossible }
 
-/** Where the student sits. */
 export const seatIn = (mission: Scenario): number => mission.practiceSeat ?? 0
 
 /**
- * Plays a try as the student's page did, and always to the round's end: where a share is paid, to stop early would win.
- * Each move passes the gate that a key passes there. Each `next()` plays at most one move or one second. Throws
- * `AssertionFailed` for a flood of facts.
+ * Replays an attempt, validating each move as the student's page does. It always runs to the end of the round, because
+ * stopping early could improve a score that is a ratio. Each `next()` plays at most one move or one second. Throws
+ * `AssertionFailed` if there are more than `FACTS_MAX` facts.
  */
 export function* playSteps(
   mission: Scenario,
@@ -113,7 +112,7 @@ export function* playSteps(
   return { ok: true, outcome: { recording, digest: sim.digest(), earned: earned.result(endMs).total, offered, agreed } }
 }
 
-/** The moves in a round that a student has played alone. Bets are left out: nothing follows from them. */
+/** Extracts the moves from the recording of a solo round. Bets are omitted because they have no effect. */
 export function movesIn(mission: Scenario, recording: Recording): Move[] {
   const { seed, settings } = recording.header
   const sim = start({ scenario: mission, faults, sink: () => undefined }, seed, settings)

@@ -1,21 +1,21 @@
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Handed } from '../../wire/work.ts'
 
-/** What a lecturer is told of a round that was handed in as homework. It loads no simulation. */
+/** The result of a homework round, for instructors. This module does not import the simulation. */
 
-/** What playing it again showed. The server keeps this beside the piece, so that it outlives an update of the game. */
+/** The result of replaying a submission. The server stores it with the piece, so that it survives software updates. */
 export type Found = {
   earned: number
   /** Decision quality, as in `SeatQuality`. */
   offered: number
   agreed: number
-  /** The one thing that is the student's word: when a code says that it was made, in ms since 1970. */
+  /** The creation time stated in the code, in Unix ms. This is the only unverified field. */
   madeAtMs: number
 }
 
 /**
- * `in-time` and `late` are certain. `said-in-time`: a code that was put in after the last day, and says that it was
- * made before. The lecturer knows when the mail came; the server does not.
+ * `in-time` and `late` are certain. `said-in-time` means that the code was imported after the due date but states an
+ * earlier creation time. Only the instructor knows when it actually arrived.
  */
 export type Lateness = { is: 'in-time' } | { is: 'said-in-time' } | { is: 'late'; byMs: number }
 
@@ -30,9 +30,9 @@ function latenessOf(dueAtMs: number, { by, atMs }: Pick<Handed, 'by' | 'atMs'>, 
   return madeAtMs <= dueAtMs ? { is: 'said-in-time' } : { is: 'late', byMs: Math.min(atMs, madeAtMs) - dueAtMs }
 }
 
-/** The result of the latest hand-in of an exercise's round (`roundItemOf`). */
+/** Returns the result of the latest submission of an exercise's round (`roundItemOf`). */
 export function resultOf({ dueAtMs, par }: Exercise, handed: Pick<Handed, 'by' | 'atMs' | 'found'>): HomeworkResult {
-  // Our own server's word: no round is stored without it.
+  // The server computes `checkResult` for every stored round, so the cast is safe.
   const found = handed.found as Found
   return { ...found, par, lateness: latenessOf(dueAtMs, handed, found.madeAtMs) }
 }

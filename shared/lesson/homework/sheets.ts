@@ -6,9 +6,11 @@ import type { Task } from './code/solution.ts'
 import { seatIn } from './play.ts'
 import type { Outcome } from './play.ts'
 
-/** The worksheets of an exercise. A code carries only their answers: what is given follows from the round. */
+/**
+ * The worksheets of an exercise. A code contains only the answers, because the prefilled data follows from the round.
+ */
 
-/** Its worksheets in their order, filled from the round of a try, with nothing written on them. */
+/** Returns the exercise's unanswered worksheets in order, prefilled from an attempt's round. */
 export function* blankSheetSteps(
   { exercise, mission }: Task,
   { recording }: Outcome,
@@ -20,10 +22,10 @@ export function* blankSheetSteps(
   return exercise.sheets.filter(isSheetId).map(id => beginWork(id, round))
 }
 
-/** What is written on a sheet, as a solution holds it: '' for nothing. */
+/** Serialises a worksheet's answers for a solution. Returns '' if it is blank. */
 export const answersOf = (work: SheetWork): string => (isBlank(work) ? '' : JSON.stringify(work.answers))
 
-/** A blank sheet with such a text written on it; null where that is no answer to this sheet. Never throws. */
+/** Fills a blank worksheet with serialised answers. Returns null if they are invalid for it. Never throws. */
 export function withAnswers(blank: SheetWork, text: string): SheetWork | null {
   if (text === '') return blank
   try {

@@ -1,4 +1,4 @@
-/** The words of the reading list, and the terms that the cards add to those of the missions. */
+/** The English text of the reading list, and the glossary terms that the cards add to those of the missions. */
 export const english = {
   readings: {
     reliable: { where: 'the first half', question: 'Why do cuts still happen where every switch is doubled?' },

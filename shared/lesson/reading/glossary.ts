@@ -3,7 +3,7 @@ import { cardPlaces, cardsOfTerm } from '../cards/registry.ts'
 
 type Language = 'en' | 'es'
 
-/** What a term means, and the missions that use it so, by id; none where it is the lesson's own meaning. */
+/** A definition and the ids of the missions that use it. The lesson's own definition has no missions. */
 interface Meaning {
   text: string
   missions: readonly string[]
@@ -11,12 +11,12 @@ interface Meaning {
 
 export interface GlossaryEntry {
   term: string
-  /** The lesson's own first. One word may mean something narrower in each mission. */
+  /** The lesson's definition comes first. A term may have a narrower meaning in each mission. */
   meanings: readonly Meaning[]
   cards: readonly CardId[]
 }
 
-/** The terms of the lesson and of the missions (by id) as one glossary, in the alphabet's order. */
+/** Merges the terms of the lesson and of the missions into one alphabetical glossary. */
 export function glossaryOf(
   ofLesson: readonly { term: string; meaning: string }[],
   ofMissions: { readonly [mission: string]: { readonly [term: string]: string } },
@@ -40,13 +40,13 @@ export function glossaryOf(
     })
 }
 
-/** Without accents, capitals and hyphens: as somebody in a hurry types it. */
+/** Removes accents, case and hyphens. */
 const plain = (text: string): string =>
   text.normalize('NFD').replaceAll(/\p{M}/gu, '').replaceAll('-', ' ').toLowerCase().trim()
 
 /**
- * The entries that hold what was typed: the term itself, then terms that contain it, then those that have it in a
- * meaning. Where none has, the terms of the cards that have it in their title. All where nothing was typed.
+ * Returns exact matches, then terms that contain the query, then terms whose definition does. If there are none,
+ * returns the terms of cards whose title contains it. An empty query matches everything.
  */
 export function lookUp(glossary: readonly GlossaryEntry[], typed: string, language: Language): GlossaryEntry[] {
   const asked = plain(typed)

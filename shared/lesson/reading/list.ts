@@ -2,18 +2,18 @@ import type { CardPart } from '../cards/registry.ts'
 import type { english } from './en.ts'
 import type { SourceId } from './sources.ts'
 
-/** Something to read or to watch. Which piece of the source, and what one can answer afterwards, is in its words. */
+/** Something to read or watch. The locale text gives the section of the source and a guiding question. */
 export interface Reading {
   id: keyof typeof english.readings
   part: CardPart
   source: SourceId
-  /** An estimate, for a reader whose second language is English. */
+  /** Estimated reading time for a non-native speaker of English. */
   minutes: number
-  /** The address of that piece, where it has one of its own. */
+  /** The URL of the section, if it has its own. */
   url?: string
 }
 
-/** The reading list, each part in the order in which it is best read. */
+/** The reading list, in the recommended order within each part. */
 export const readings: readonly Reading[] = [
   { id: 'reliable', part: 'basics', source: 'bailis-2014a', minutes: 25 },
   { id: 'stories', part: 'basics', source: 'kingsbury-2013', minutes: 10 },

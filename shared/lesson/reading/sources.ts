@@ -1,10 +1,10 @@
-/** A book, a paper or a page. Titles stay in the language in which they were written. */
+/** A book, paper or web page. Titles are not translated. */
 export interface Source {
   authors: string
-  /** Absent for what is kept up to date. */
+  /** Absent for a source that is continuously updated. */
   year?: number
   title: string
-  /** Where it can be read without paying. */
+  /** A URL with free access. */
   url?: string
 }
 
@@ -178,7 +178,7 @@ const all = {
 
 export type SourceId = keyof typeof all
 
-/** All that cards and the reading list cite. */
+/** All sources that the cards and the reading list cite. */
 export const sources: { readonly [Id in SourceId]: Source } = all
 
 export const isSourceId = (text: string): text is SourceId => Object.hasOwn(sources, text)

@@ -2,9 +2,9 @@ import type { RunningSession, SessionPlan, SessionStep } from '../../classroom/s
 import { canShorten, shortMinutes } from './cues.ts'
 import type { Way } from './cues.ts'
 
-/** The time of a session. `nowMs` is always the server's clock, in ms since 1970. */
+/** Timekeeping for a session. `nowMs` is always Unix ms on the server's clock. */
 
-/** From so far behind its plan on a session is late, in ms. */
+/** A session is late once it is this far behind its plan. */
 export const LATE_MS = 60_000
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
@@ -12,8 +12,8 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) =>
 export const minutesOf = ({ steps }: Pick<SessionPlan, 'steps'>): number => sum(steps.map(({ minutes }) => minutes))
 
 /**
- * What is left of a step that is shortened, in whole minutes. Rounds and sheets have their own minutes; the other cues
- * share the rest evenly, and a short one takes half of its share.
+ * Returns the length of a shortened step in whole minutes. Rounds and worksheets have their own lengths. The other cues
+ * share the remainder evenly, and a short one takes half of its share.
  */
 function shortenedMinutes({ minutes, cues }: SessionStep): number {
   const timed = cues.flatMap(cue => ('minutes' in cue ? [cue.minutes] : []))
@@ -26,18 +26,20 @@ function shortenedMinutes({ minutes, cues }: SessionStep): number {
   return cues.every(({ late }) => late === 'skip') ? 0 : Math.max(1, Math.round(minutes - sum(saved)))
 }
 
-/** The minutes that a step has now. */
+/** Returns a step's length, allowing for shortening. */
 export function stepMinutes({ plan, shortened }: Way, index: number): number {
   const step = plan.steps[index]
   if (step === undefined) return 0
   return shortened.includes(index) ? shortenedMinutes(step) : step.minutes
 }
 
-/** What is left of the step that runs, in ms: less than nothing when it is over time. */
+/** Returns the time left in the current step, which is negative if it has overrun. */
 export const stepLeftMs = (running: RunningSession, nowMs: number): number =>
   stepMinutes(running, running.at.step) * 60_000 - (nowMs - running.sinceMs)
 
-/** How much later than planned the session will end if all that is left takes its time, in ms; below 0: sooner. */
+/**
+ * Returns how much later than planned the session will end if the remaining steps run to time. Negative if it is ahead.
+ */
 export function behindMs(running: RunningSession, nowMs: number): number {
   const { plan, at, beganMs } = running
   const laterMinutes = sum(plan.steps.map((_, index) => (index > at.step ? stepMinutes(running, index) : 0)))
@@ -45,8 +47,8 @@ export function behindMs(running: RunningSession, nowMs: number): number {
 }
 
 /**
- * The step to shorten next: the first of which something to leave out is still to come, or is a slide that is shown
- * now. Null when there is none.
+ * Returns the first step with a cue that can still be skipped or shortened, including the current slide. Returns null
+ * if there is none.
  */
 export function stepToShorten(running: RunningSession): number | null {
   const { plan, at, shortened, seen } = running

@@ -4,7 +4,7 @@ import { stops } from '../../missions/registry.ts'
 import { CARD_IDS } from '../cards/ids.ts'
 import { SHEET_IDS } from '../sheets/ids.ts'
 
-/** A name that this version does not have, with those that it has. */
+/** An id that this version does not have, and the ids of that kind that it does have. */
 export interface Unknown {
   what: 'card' | 'sheet' | 'mission'
   found: string
@@ -22,7 +22,7 @@ function firstUnknown(what: Unknown['what'], names: readonly string[]): Unknown 
   return found === undefined ? null : { what, found, known: KNOWN[what] }
 }
 
-/** What a slide or a cue names that does not exist; null when all does. */
+/** Returns the first unknown id in a slide or cue, or null. */
 export function unknownOf(one: Slide | Cue): Unknown | null {
   if (one.kind === 'card') return firstUnknown('card', [one.card])
   if (one.kind === 'sheet') return firstUnknown('sheet', [one.sheet])
@@ -30,7 +30,7 @@ export function unknownOf(one: Slide | Cue): Unknown | null {
   return 'scenario' in one ? firstUnknown('mission', [one.scenario]) : null
 }
 
-/** The first thing that a plan names and that does not exist; null when all does. */
+/** Returns the first unknown id in a plan, or null. */
 export const unknownIn = ({ mission, steps }: SessionPlan): Unknown | null =>
   firstUnknown('mission', [mission.scenario]) ??
   steps.flatMap(({ cues }) => cues.flatMap(cue => unknownOf(cue) ?? []))[0] ??

@@ -26,9 +26,7 @@ import {
 } from './cues.ts'
 import { unknownIn, unknownOf } from './known.ts'
 
-/** How a session moves a class, and follows it. Each move is one change of the class's record. */
-
-/** `here`: the ids of the students whose pages are open. `nowMs`: the server's clock, in ms since 1970. */
+/** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
 export interface Moment {
   here: readonly string[]
   nowMs: number
@@ -39,7 +37,7 @@ const NO_SESSION = 'This class follows no session plan.'
 const NO_CUE = 'The session plan has no such step.'
 const UNKNOWN = 'This server has no such card, sheet or mission.'
 
-/** So many of the sentences are read out when time is short. */
+/** Number of summary sentences shown when time is short. */
 const SENTENCE_COUNT_SHORT = 2
 
 const afterOneMinute = { do: 'fault', atMs: 60_000 } as const
@@ -57,13 +55,13 @@ const FAULTS: { readonly [F in Exclude<SessionFaults, 'mission'>]: readonly Plan
   none: [],
 }
 
-/** The chaos plan of a session's rounds, with its id as its title; null for the mission's own. */
+/** Returns the fault plan for a session's rounds, titled with its id. Null means the mission's default. */
 const chaosOf = (faults: SessionFaults): ChaosPlan | null =>
   faults === 'mission'
     ? null
     : { format: PLAN_FORMAT, title: faults, scenario: null, seed: null, steps: FAULTS[faults] }
 
-/** Shows a slide between rounds; null: nothing. */
+/** Shows a slide between rounds. Null clears it. */
 export function show(record: ClassRecord, slide: Slide | null, nowMs: number): Change {
   const { shown: _before, ...rest } = record
   if (slide === null) return yes(rest)
@@ -71,14 +69,14 @@ export function show(record: ClassRecord, slide: Slide | null, nowMs: number): C
   return unknownOf(slide) === null ? yes({ ...rest, shown: { slide, sinceMs: nowMs, isBlanked: false } }) : no(UNKNOWN)
 }
 
-/** Darkens the wall, or brings back what it showed. */
+/** Blanks or restores the projector view. */
 export function blank(record: ClassRecord, isOn: boolean, nowMs: number): Change {
   const { shown } = record
   if (shown === undefined || shown.slide.kind === 'blank') return show(record, isOn ? { kind: 'blank' } : null, nowMs)
   return yes({ ...record, shown: { ...shown, isBlanked: isOn } })
 }
 
-/** Begins a session at its first cue. A round that runs is the first of its rounds. Null ends the session. */
+/** Starts a session at its first cue. A round in progress counts as its first round. A null plan ends the session. */
 export function beginSession(record: ClassRecord, plan: SessionPlan | null, moment: Moment): Change {
   const { session: _before, ...rest } = record
   const { nowMs } = moment
@@ -91,11 +89,14 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, mome
   return record.phase === 'round' ? yes(followClass(begun, nowMs)) : goTo(begun, at, moment)
 }
 
-/** The size of the clusters in a round of a plan: as it is, unless a start position has its own. */
+/** Returns the cluster size for a round: that of its start position, or else the class's current size. */
 const sizeFor = (record: ClassRecord, scenario: string, position: string | undefined): number =>
   positionOf(scenarios[scenario], position)?.nodes ?? record.setUp.clusterSize
 
-/** Why a round of a plan cannot be played: better said now than in the middle of a class. Null when all can. */
+/**
+ * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
+ * it.
+ */
 function unplayable(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
   const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
   for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
@@ -114,7 +115,7 @@ const movedTo = (running: RunningSession, at: CueAt, nowMs: number): RunningSess
   sinceMs: at.step === running.at.step ? running.sinceMs : nowMs,
 })
 
-/** Goes to a cue between rounds, and does what it says: shows its slide, or sets up its round and briefs the class. */
+/** Moves to a cue between rounds and performs it: shows its slide, or sets up its round and starts the briefing. */
 export function goTo(record: ClassRecord, at: CueAt, { here, nowMs }: Moment): Change {
   if (record.session === undefined) return no(NO_SESSION)
   if (record.phase === 'round') return no(PLAYING)
@@ -123,7 +124,7 @@ export function goTo(record: ClassRecord, at: CueAt, { here, nowMs }: Moment): C
   const moved = { ...record, session }
   if (cue === undefined) return no(NO_CUE)
   const round = roundAhead(session, at)
-  // Whoever pages back through a round that is over keeps its results on all screens.
+  // Paging back through a finished round leaves its results on all screens.
   const isOver =
     cue.kind === 'round' ? wasPlayed(session, at) : placesFrom(session, at, 1).some(later => wasPlayed(session, later))
   return (cue.kind === 'rules' || cue.kind === 'round') && !isOver
@@ -155,7 +156,10 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
   }
 }
 
-/** The class in the briefing of a round of the plan. What its clusters chose stays, where it still fits. */
+/**
+ * Sets up a round of the plan and starts its briefing. Retains the cluster parameters if the mission and cluster size
+ * are unchanged.
+ */
 function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undefined, here: readonly string[]): Change {
   const { faults, ...mission } = running.plan.mission
   const cue = at && cueAt(running.plan, at)
@@ -169,7 +173,7 @@ function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undef
   if (!set.ok) return set
   const planned = choosePlan(set.record, chaosOf(faults))
   if (!planned.ok) return planned
-  // A class that is briefed already keeps its seats, as the instructor may have moved them.
+  // A class that is already in a briefing retains its seating, which the instructor may have changed.
   return record.phase === 'briefing' &&
     planned.record.clusters[0]?.seats.length === clusterSize &&
     position === record.setUp.position
@@ -177,7 +181,7 @@ function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undef
     : brief(planned.record, here)
 }
 
-/** Leaves out of a step what is marked for a late session, or takes that back. What is shown follows at once. */
+/** Shortens a step as its plan specifies, or undoes that. The current slide is updated immediately. */
 export function shorten(record: ClassRecord, step: number, isOn: boolean, moment: Moment): Change {
   if (record.session === undefined) return no(NO_SESSION)
   if (record.session.plan.steps[step] === undefined) return no(NO_CUE)
@@ -187,13 +191,13 @@ export function shorten(record: ClassRecord, step: number, isOn: boolean, moment
   const { at, plan } = session
   if (record.phase === 'round' || at.step !== step || cueAt(plan, at)?.late === undefined) return yes(changed)
   if (isSkipped(session, at)) return goTo(changed, placesFrom(session, at, 1)[0] ?? at, moment)
-  // A sheet that is being written keeps the time that it has had.
+  // A worksheet in progress retains its start time.
   return goTo(changed, at, { ...moment, nowMs: record.shown?.sinceMs ?? moment.nowMs })
 }
 
 /**
- * The record with its session where the class is: a round that begins is the next one of the plan, whoever started it,
- * and when it ends the results that follow it are shown. The same record when there is nothing to follow.
+ * Synchronises the session with the class. Any round that starts counts as the plan's next one, and when it ends, the
+ * following result slide is shown. Returns the same record if nothing changed.
  */
 export function followClass(record: ClassRecord, nowMs: number): ClassRecord {
   const { session, round } = record

@@ -5,22 +5,25 @@ import { sessionPlan } from '../../wire/session/shapes.ts'
 import { unknownIn } from './known.ts'
 import type { Unknown } from './known.ts'
 
-/** A session plan as a file, and what can be wrong with one. */
+/** Serialises and validates session plan files. */
 
-// Our pages may not make code from text.
+// Pages are not allowed to evaluate generated code.
 z.config({ jitless: true })
 
-/** Longest text that is read, in characters: the largest plan with the indentation of any editor. */
+/** Maximum length of a file in characters: enough for the largest plan with any indentation. */
 export const SESSION_TEXT_MAX = 65_536
 
-/** What a field must be. `most` and `least` count characters, entries of a list, or the number itself. */
+/** The constraint that a field violates. Bounds apply to a string's length, a list's length or a number. */
 export type Expected =
   | { is: 'type'; type: string }
   | { is: 'most' | 'least'; of: 'text' | 'list' | 'number'; bound: number }
   | { is: 'one-of'; values: readonly string[] }
   | { is: 'absent'; name: string }
 
-/** `step`: from 1, where the field lies in one. `field`: its path from there, or from the top. */
+/**
+ * `step` counts from 1, and is null for a field outside the steps. `field` is the path from that step, or from the
+ * root.
+ */
 export type SessionError =
   | { code: 'not-json' | 'not-a-plan' | 'too-large' }
   | { code: 'field'; step: number | null; field: string; expected: Expected }
@@ -61,12 +64,12 @@ function fieldError(issue: z.core.$ZodIssue): SessionError {
   }
 }
 
-/** Reads a plan from the text of a file or a link, and says the first thing that is wrong with it. Never throws. */
+/** Parses a plan from a file or link, or returns its first error. Never throws. */
 export function readSession(text: string): ReadSession {
   if (text.length > SESSION_TEXT_MAX) return { ok: false, error: { code: 'too-large' } }
   let value: unknown
   try {
-    // Editors on Windows begin a file with a byte order mark.
+    // Windows editors may add a byte order mark.
     value = JSON.parse(text.replace(/^\uFEFF/, ''))
   } catch {
     return { ok: false, error: { code: 'not-json' } }

@@ -6,9 +6,9 @@ import { stops } from '../../missions/registry.ts'
 import type { CardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'
 
-/** The ready session plans: the first lesson, a class of play, and a class for each mission of the course. */
+/** The built-in session plans: an introductory lesson, a game session, and one class for each mission of the course. */
 
-/** Ready words for a step: what students do, and what the instructor says. */
+/** The id of a step's built-in text, which says what students do and what the instructor says. */
 export type ScriptId =
   | 'join'
   | 'first-concepts'
@@ -47,7 +47,7 @@ const sheet = (id: SheetId, minutes: number): Cue => ({ kind: 'sheet', sheet: id
 const result = (part: ResultPart): Cue => ({ kind: 'result', part })
 const home = (...sheets: SheetId[]): Cue => ({ kind: 'home', sheets })
 
-/** A first lesson on distributed systems, with one round as its activity. */
+/** An introductory lesson on distributed systems, with one round as its activity. */
 const lesson: SessionPlan = {
   format: SESSION_FORMAT,
   ready: 'lesson',
@@ -82,19 +82,19 @@ const lesson: SessionPlan = {
   ],
 }
 
-/** A class that is all play. `cards`: one after each round, and one at the end. */
+/** A session that consists mostly of play. `cards` has one card after each round and optionally one at the end. */
 interface Played {
   mission: Pick<SessionMission, 'scenario'> & Partial<SessionMission>
   cards: readonly [first: CardId, second: CardId, last?: CardId]
   sheet: SheetId
-  /** Of the sheet's questions. */
+  /** The number of the worksheet question to use. */
   question?: number
   hasLab?: true
   /** The start position of the second round. */
   position?: string
 }
 
-/** Two rounds, and the replay of one. */
+/** Builds a session with two rounds and a replay. */
 function played(
   ready: string,
   { mission, cards: [first, second, last], sheet: id, question, hasLab, position }: Played,
@@ -134,7 +134,7 @@ function played(
 
 const election: Played = { mission: { scenario: 'election' }, cards: ['silence', 'lease', 'loop'], sheet: 'leader-map' }
 
-/** The classes after the first, by the id of their mission. `mission` says what else holds for its rounds. */
+/** The classes after the first, by mission id. `mission` overrides the settings of the rounds. */
 const CLASSES: { readonly [scenario: string]: Omit<Played, 'mission'> & { mission?: Partial<SessionMission> } } = {
   heartbeat: { cards: ['slow-or-dead', 'measure-first'], sheet: 'detector', hasLab: true },
   'logical-clocks': { cards: ['vectors', 'dynamo'], sheet: 'stamps' },
@@ -152,14 +152,14 @@ export const readyPlans = { lesson, game: played('game', election) } as const
 
 const readyIdOf = ({ classNumber }: Stop): string => `class-${classNumber}`
 
-/** The plans of the course's classes, in the order of the map. A mission without a line in `CLASSES` has none. */
+/** The plans of the course's classes, in course map order. A mission without an entry in `CLASSES` has none. */
 export const coursePlans: readonly SessionPlan[] = stops.flatMap(stop => {
   if (stop.plan === 'lesson') return { ...lesson, ready: readyIdOf(stop) }
   const one = CLASSES[stop.id]
   return one === undefined ? [] : played(readyIdOf(stop), { ...one, mission: { ...one.mission, scenario: stop.id } })
 })
 
-/** Which class of the course a plan is, or was made from, counted as on the map; null for none. */
+/** Returns the number on the course map of the class that a plan is or derives from, or null. */
 export function classNumberOf({ ready }: SessionPlan): number | null {
   const index = stops.findIndex(stop => readyIdOf(stop) === ready)
   return index < 0 ? null : index + 1

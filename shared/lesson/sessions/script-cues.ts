@@ -2,11 +2,11 @@ import type { Cue, SessionStep } from '../../classroom/session/plan.ts'
 import type { CardId } from '../cards/ids.ts'
 import type { ScriptId } from './ready.ts'
 
-/** At which cues of a step its words hold. */
+/** Decides at which of a step's cues its script text is shown. */
 
 type Line = 'students' | 'say'
 
-/** The ready lines that are about one card, or one kind of cue. */
+/** The built-in texts that apply to only one card or one kind of cue. */
 const ABOUT: { readonly [Id in ScriptId]?: { readonly [L in Line]?: CardId | Cue['kind'] } } = {
   join: { students: 'code', say: 'code' },
   'time-concepts': { students: 'lamport', say: 'failures' },
@@ -22,8 +22,8 @@ const ABOUT: { readonly [Id in ScriptId]?: { readonly [L in Line]?: CardId | Cue
 }
 
 /**
- * Whether a line of a step holds at its cue `index`. A ready line that is about a cue holds there alone. Of all others,
- * what students do holds throughout, and what to say at `first`, the cue with which the step begins.
+ * Returns true if a step's text applies at cue `index`. Built-in text with a target applies only there. Otherwise the
+ * student activity applies throughout, and the instructor's notes at `first`, the step's first cue.
  */
 export function holdsAt(step: SessionStep, line: Line, index: number, first: number): boolean {
   const about =

@@ -2,14 +2,16 @@ import type { FactOf } from '../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { OwnRound } from './worksheet.ts'
 
-/** A time in which nothing passed between two sides. `far`: the nodes that the student's node could not reach. */
+/** The period of a partition. `unreachable` lists the nodes that the student's node could not reach. */
 export interface Cut {
   fromMs: SimMs
   untilMs: SimMs
   far: NodeId[]
 }
 
-/** The partitions of a round, in order. One that never healed lasts to the last fact. */
+/**
+ * Returns the partitions that affected the student's node, in order. One that never healed lasts until the last fact.
+ */
 export function cutsOf({ header, facts, node }: OwnRound): Cut[] {
   const endsMs = new Map(facts.flatMap(fact => (fact.kind === 'fault-ended' ? [[fact.because[0], fact.atMs]] : [])))
   return facts

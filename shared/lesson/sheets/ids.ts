@@ -1,7 +1,7 @@
-/** The worksheets as a list offers them. It imports nothing, so any page may know it without loading a sheet. */
+/** Ids and titles of the worksheets. This module imports nothing, so any page can list them without loading one. */
 
 interface Offer {
-  /** The missions whose rounds fill the sheet's left half, the best first; `any` for all. */
+  /** The missions whose rounds can prefill the worksheet, best first, or `any`. */
   missions: readonly string[] | 'any'
   title: { en: string; es: string }
 }
@@ -29,23 +29,22 @@ const offers = {
 } as const satisfies { [id: string]: Offer }
 
 export type SheetId = keyof typeof offers
-/** In the order in which they are listed. */
+/** In display order. */
 export const SHEET_IDS = Object.keys(offers) as readonly SheetId[]
 
 export const isSheetId = (text: unknown): text is SheetId => typeof text === 'string' && Object.hasOwn(offers, text)
 
 export const sheetTitle = (id: SheetId, language: keyof Offer['title']): string => offers[id].title[language]
 
-/** The missions whose rounds fill a sheet. */
+/** Returns the missions whose rounds can prefill a worksheet. */
 export const missionsOfSheet = (id: SheetId): Offer['missions'] => offers[id].missions
 
-/** Whether a round of this mission can fill a sheet. */
 export function isFilledBy(id: SheetId, mission: string): boolean {
   const missions = missionsOfSheet(id)
   return missions === 'any' || missions.includes(mission)
 }
 
-/** The sheets that a round of a mission can fill: first those made for it, then those that take any round. */
+/** Returns the worksheets that a mission's round can prefill: those specific to it first, then the generic ones. */
 export function sheetsAfter(mission: string): SheetId[] {
   const fitting = SHEET_IDS.filter(id => isFilledBy(id, mission))
   return [

@@ -4,9 +4,9 @@ import type { Fact } from '../../sim/model/facts.ts'
 import type { LinkEffect } from '../../sim/model/fault.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 
-/** What faults do to the links of a cluster, as far as its facts have been taken. */
+/** Tracks the effects of active faults on a cluster's links. */
 export function watchLinks(ids: readonly NodeId[]): {
-  /** True if the fact may have changed a link. */
+  /** Returns true if the fact may have changed a link. */
   take(fact: Fact): boolean
   effects(from: NodeId, to: NodeId): LinkEffect[]
 } {

@@ -1,9 +1,9 @@
-/** What can be counted in a text that somebody wrote. */
+/** Simple measures of a student's free text. */
 
 const hasLetter = /[\p{L}\p{N}]/u
 
-/** Whether a field holds more than blanks and signs. */
+/** Returns true if the text contains a letter or digit. */
 export const isWritten = (text: string): boolean => hasLetter.test(text)
 
-/** Words as a word processor counts them, between blanks; a dash that stands alone is none. */
+/** Counts whitespace-separated words, ignoring those that are only punctuation. */
 export const wordCount = (text: string): number => text.split(/\s+/).filter(isWritten).length

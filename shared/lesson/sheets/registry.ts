@@ -9,7 +9,7 @@ import { stamps } from './stamps/sheet.ts'
 import { timeBudget } from './time-budget/sheet.ts'
 import type { Worksheet } from './worksheet.ts'
 
-/** All worksheets. A new one is a folder, a line here, its offer in `ids.ts`, and its view in the client. */
+/** All worksheets. To add one, create its directory, list it here and in `ids.ts`, and add its view in `client/`. */
 export const sheets: readonly Worksheet[] = [
   partitionTable,
   timeBudget,

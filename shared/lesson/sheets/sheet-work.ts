@@ -6,13 +6,13 @@ import { nodeId, typed, whole } from './shapes.ts'
 import { RUBRIC_LEVELS } from './worksheet.ts'
 import type { Count, OwnRound, RubricLevel } from './worksheet.ts'
 
-/** No sheet is longer as JSON, in characters, whatever its shapes let through. */
+/** Maximum length of a worksheet's JSON in characters, regardless of what its schemas allow. */
 export const SHEET_CHARS_MAX = 16_000
 const NAME_CHARS_MAX = 64
 
 const originShape = z.strictObject({
   mission: typed(NAME_CHARS_MAX),
-  /** The server's id of the recording; null for a round that was played in the browser. */
+  /** The server's id of the recording. Null for a round played in the browser. */
   recording: z
     .string()
     .regex(/^[\w-]{1,64}$/)
@@ -25,8 +25,8 @@ const originShape = z.strictObject({
 export type Origin = z.infer<typeof originShape>
 
 /**
- * A sheet as it is saved and handed in. What was given is part of it: a later round changes nothing, and the lecturer
- * sees what the student saw. `from`: null where the example's data were given.
+ * A worksheet as it is saved and submitted. It includes the prefill, so later rounds do not change it and the
+ * instructor sees what the student saw. `origin` is null if the prefill is example data.
  */
 export interface SheetWork {
   sheet: SheetId
@@ -36,8 +36,8 @@ export interface SheetWork {
 }
 
 /**
- * A sheet with nothing written on it: about a round, or about the example's data where there is no round, or it is of
- * another mission, or it has too little. `recording`: the server's id of that round.
+ * Creates a blank worksheet, prefilled from `round`. Falls back to example data if the round is missing, of an
+ * unsuitable mission, or lacks material. `recording` is the round's id on the server.
  */
 export function beginWork(id: SheetId, round: OwnRound | null = null, recording: string | null = null): SheetWork {
   const sheet = sheetOf(id)
@@ -56,7 +56,7 @@ export function beginWork(id: SheetId, round: OwnRound | null = null, recording:
   }
 }
 
-/** Whether nothing is written on a sheet. */
+/** Returns true if the answers are untouched. */
 export const isBlank = ({ sheet, given, answers }: SheetWork): boolean =>
   JSON.stringify(answers) === JSON.stringify(sheetOf(sheet).blank(given))
 
@@ -74,7 +74,7 @@ function refused(part: string, { issues: [first] }: z.ZodError): ReadWork {
   return { ok: false, error: `This is no worksheet: ${place}: ${first?.message ?? ''}`.slice(0, 200) }
 }
 
-/** Reads a sheet that comes from outside, as parsed JSON. `error` names the first field that is wrong. Never throws. */
+/** Validates an untrusted worksheet, given as parsed JSON. `error` names the first invalid field. Never throws. */
 export function readWork(value: unknown): ReadWork {
   const frame = frameShape.safeParse(value)
   if (!frame.success) return refused('work', frame.error)
@@ -89,16 +89,18 @@ export function readWork(value: unknown): ReadWork {
     : { ok: true, work }
 }
 
-/** All that can be counted on a sheet. */
+/** Evaluates the criteria that students can see. */
 export const countsOf = ({ sheet, given, answers }: SheetWork): Count[] => sheetOf(sheet).count(given, answers)
 
-/** The counts, and for a sheet with one right answer how much is right. For who marks. */
+/** Evaluates all criteria for graders, including correctness if the worksheet has a unique solution. */
 export const markersCountsOf = (work: SheetWork): Count[] => [
   ...countsOf(work),
   ...(sheetOf(work.sheet).check?.(work.given, work.answers) ?? []),
 ]
 
-/** The highest level that the counts do not rule out; null where the minimum lacks something. It is no mark. */
+/**
+ * Returns the highest level that the criteria do not rule out, or null if the minimum is unmet. This is not a grade.
+ */
 export function levelWithinReach(counts: readonly Count[]): RubricLevel | null {
   const lacking = RUBRIC_LEVELS.findIndex(level => counts.some(count => count.level === level && !count.isMet))
   return lacking < 0 ? 'excellent' : (RUBRIC_LEVELS[lacking - 1] ?? null)

@@ -9,7 +9,7 @@ import type { Scenario } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { SheetId } from './ids.ts'
 
-/** A round as one student played it: all its facts, in order, and the node that was theirs. */
+/** A round from one student's perspective: all facts in order, and the node that they played. */
 export interface OwnRound {
   header: Header
   scenario: Scenario
@@ -17,62 +17,68 @@ export interface OwnRound {
   node: NodeId
 }
 
-/** The levels of a rubric. Each includes the one before. */
+/** The levels of a rubric. Each includes the previous one. */
 export const RUBRIC_LEVELS = ['minimum', 'target', 'excellent'] as const
 export type RubricLevel = (typeof RUBRIC_LEVELS)[number]
 
-/** Something that a program can count in the answers. It is no mark: whether a reason is good, the lecturer says. */
+/** An automatically checkable criterion. It is not a grade: the instructor judges the reasoning. */
 export interface Count<Code extends string = string> {
   code: Code
-  /** What was counted, and the figure that it is held against. For yes or no: 1 or 0, and 1. */
+  /** The measured value and its threshold. A yes-or-no criterion has 1 or 0, and a threshold of 1. */
   have: number
   want: number
   isMet: boolean
-  /** The level of the rubric that asks for it. */
+  /** The rubric level that requires it. */
   level: RubricLevel
 }
 
-/** A count that is met from `want` on. */
+/** Returns a criterion that is met if `actual` is at least `required`. */
 export function atLeast<Code extends string>(code: Code, have: number, want: number, level: RubricLevel): Count<Code> {
   return { code, have, want, isMet: have >= want, level }
 }
 
-/** What every sheet says, in one language. A sheet adds the words of its own form. Its title stands in `ids.ts`. */
+/**
+ * The text that every worksheet has, in one language. Each worksheet adds its form's labels. Titles are in `ids.ts`.
+ */
 export interface SheetWords<Answers = unknown, Code extends string = string> {
   task: string
-  /** What the sheet has to do with a round: "From your round it takes ..." */
+  /** What the worksheet uses from a round: "From your round it takes ..." */
   takes: string
   rubric: { readonly [level in RubricLevel]: string }
-  /** Each count in a few words, met or not: "2 of 4 rows marked". */
+  /** Formats each criterion, met or not, e.g. "2 of 4 rows marked". */
   counts: { readonly [code in Code]: (count: Count) => string }
-  /** Good answers to the example's data. They meet all counts. */
+  /** Model answers for the example data. They meet all criteria. */
   example: Answers
 }
 
 /**
- * One worksheet. `Given` is its left half, taken from a round; `Answers` is what the student writes. Both are plain
- * JSON, hold codes and values in place of our sentences, and are bounded by their shapes: they come back from outside.
+ * A worksheet. `Prefill` is the data taken from a round and shown in its left half, and `Answers` is what the student
+ * enters. Both are plain JSON with codes and values instead of localised text. Their schemas bound their size, because
+ * they come back as untrusted input.
  */
 export interface Worksheet<Given = unknown, Answers = unknown, Words extends SheetWords = SheetWords> {
   id: SheetId
   givenShape: z.ZodType<Given>
-  /** Takes whatever the form can make, half-done answers too: what is missing is for `count` to say. */
+  /** Accepts anything that the form can produce, including incomplete answers. `evaluate` reports what is missing. */
   answersShape: z.ZodType<Answers>
-  /** The left half for whoever has no round that fits. */
+  /** The prefill of the worked example, and the default for students without a suitable round. */
   exampleGiven: Given
-  /** The left half in its place, where the example's answers could be copied. */
+  /** Replaces that default if the example's answers could otherwise be copied. */
   practiceGiven?: Given
   /**
-   * The left half from a round of one of the sheet's missions (`ids.ts`); null where the round has too little. Never
-   * throws.
+   * Extracts the prefill from a round of one of the worksheet's missions (`ids.ts`). Returns null if the round lacks
+   * material. Never throws.
    */
   given(round: OwnRound): Given | null
-  /** The answers before anything is written. `question`: where it offers several, the one that was set, from 1. */
+  /** Returns the empty answers. `question` preselects one of several questions, counting from 1. */
   blank(given: Given, question?: number): Answers
-  /** Never throws for values of the two shapes, even where they do not belong together. */
+  /** Never throws for values that match the schemas, even if they do not belong together. */
   count(given: Given, answers: Answers): Count[]
-  /** Where there is one right answer: how much is right. Only with a mark: a student could try until it says yes. */
+  /**
+   * Checks correctness, if there is a unique solution. Students see this only with their grade, or they could guess
+   * until it passes.
+   */
   check?(given: Given, answers: Answers): Count[]
-  /** A page loads one language. */
+  /** Lazy loaders, so that a page loads only one language. */
   words: { readonly [language in 'en' | 'es']: () => Promise<{ words: Words }> }
 }

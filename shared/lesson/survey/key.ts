@@ -2,7 +2,7 @@ import type { CardId } from '../cards/ids.ts'
 import { SURVEY_QUESTIONS } from './questions.ts'
 import type { Four, SurveyQuestion } from './questions.ts'
 
-/** What each option means: it is right, or it shows a misconception, which a concept card treats. */
+/** Each option is either correct or reveals a misconception, which a concept card addresses. */
 export const surveyKey = {
   silence: [
     { idea: 'silence-is-death', card: 'silence' },
@@ -56,7 +56,7 @@ export const surveyKey = {
 
 export type Misconception = Exclude<(typeof surveyKey)[SurveyQuestion][number], 'right'>['idea']
 
-/** The right option of each question, in the order of the questions. */
+/** The correct option of each question, in question order. */
 export const RIGHT_OPTIONS: readonly number[] = SURVEY_QUESTIONS.map(id =>
   surveyKey[id].findIndex(meaning => meaning === 'right'),
 )

@@ -5,30 +5,29 @@ import type { Misconception } from './key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS } from './questions.ts'
 import type { SurveyQuestion } from './questions.ts'
 
-/** What the sums of the two times say. Other students may have answered each time, so shares are compared. */
+/** Compares the pre- and post-course surveys. Different students may have answered each, so it compares shares. */
 
-/** So many answers out of so many. */
 export interface Share {
   count: number
   of: number
 }
-/** Null for a time whose sums are not shown. */
+/** Null for a survey whose results are hidden. */
 interface Shares {
   before: Share | null
   after: Share | null
 }
 
-/** What became of a misconception, the most pressing first. */
+/** How a misconception changed between the surveys, most urgent first. */
 const FATES = ['stayed', 'came', 'shrank', 'went', 'rare'] as const
 export type Fate = (typeof FATES)[number]
 
 export interface SurveyResults {
-  /** Right answers among all; "I do not know" is not right. */
+  /** The share of correct answers. "I do not know" counts as incorrect. */
   right: Shares
-  /** Null unless both times are shown, and where all was right before. */
+  /** The normalised gain. Null unless both surveys are available, or if the first was entirely correct. */
   gain: number | null
   questions: readonly { id: SurveyQuestion; right: Shares; unknown: Shares }[]
-  /** The most pressing first, and among those the most frequent. `fate`: null unless both times are shown. */
+  /** Sorted by urgency, then by frequency. `trend` is null unless both surveys are available. */
   misconceptions: readonly {
     idea: Misconception
     question: SurveyQuestion
@@ -39,21 +38,21 @@ export interface SurveyResults {
   }[]
 }
 
-/** A class holds a misconception when more than one student in so many chooses it. */
+/** A class holds a misconception if more than one student in this many chooses it. */
 export const HELD_ONE_IN = 10
 
 /** From 0 to 1. */
 export const fractionOf = ({ count, of }: Share): number => count / of
 
 /**
- * The normalized gain of a class (Hake 1998): the part of what there was to learn that was learnt, from shares of right
- * answers. Below 0 where the class got worse; null where there was nothing to learn.
+ * Returns the normalised gain (Hake 1998): the improvement in the share of correct answers, divided by the possible
+ * improvement. Negative if the class got worse, and null if no improvement was possible.
  */
 export function gainOf(before: Share, after: Share): number | null {
   return before.count === before.of ? null : (fractionOf(after) - fractionOf(before)) / (1 - fractionOf(before))
 }
 
-/** `shrank`: the class still holds it, but the share is half as large or less. */
+/** `shrank` means that the class still holds the misconception, but its share has at least halved. */
 export function fateOf(before: Share, after: Share): Fate {
   const isHeld = ({ count, of }: Share): boolean => count * HELD_ONE_IN > of
   if (!isHeld(after)) return isHeld(before) ? 'went' : 'rare'
@@ -61,10 +60,10 @@ export function fateOf(before: Share, after: Share): Fate {
   return 2 * after.count * before.of <= before.count * after.of ? 'shrank' : 'stayed'
 }
 
-/** All that instructors are shown; null while the sums of neither time are. */
+/** Computes the results for instructors. Returns null if neither survey's counts are available. */
 export function resultsOf(told: SittingsTold): SurveyResults | null {
   if ((told.before?.sums ?? told.after?.sums ?? null) === null) return null
-  /** Of some places in the sums together, each as [question, option]. */
+  /** Returns the combined shares of the given [question, option] cells. */
   const sharesOf = (...places: (readonly [number, number])[]): Shares => {
     const share = (sitting: SittingTold | null): Share | null => {
       const sums = sitting?.sums ?? null

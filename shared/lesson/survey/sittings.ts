@@ -5,17 +5,19 @@ import type { SittingsTold, SittingTold, SurveyTold } from '../../wire/survey.ts
 import { RIGHT_OPTIONS } from './key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS, SURVEY_STUDENTS_MIN } from './questions.ts'
 
-/** Opening, answering and closing the questions before and after a course, and who is told what of them. */
+/**
+ * Opens, answers and closes the pre- and post-course surveys, and decides what students and instructors see of them.
+ */
 
-/** Students come and go, and their receipts stay: a record holds no more than these. */
+/** Maximum receipts per survey. They remain when students leave, so the roster's limit does not bound them. */
 export const RECEIPTS_MAX = 500
 
 const withSitting = (record: ClassRecord, time: SurveyTime, sitting: Sitting): Change =>
   yes({ ...record, survey: { ...record.survey, [time]: sitting } })
 
 /**
- * Opens one of the two times. One whose sums were shown stays closed: sums before and after one more answer would be
- * that answer. The second time may be opened without the first.
+ * Opens a survey. One whose counts were shown cannot be reopened, because the difference would reveal the next
+ * student's answers. The post-course survey may be opened without the pre-course one.
  */
 export function openSurvey(record: ClassRecord, time: SurveyTime): Change {
   if (record.phase === 'closed') return no('This class has ended.')
@@ -29,7 +31,7 @@ export function openSurvey(record: ClassRecord, time: SurveyTime): Change {
   return withSitting(record, time, { receipts: [], sums, ...sitting, open: true })
 }
 
-/** No more answers. After the second time students see the right ones. */
+/** Closes a survey. Closing the post-course survey shows students the correct answers. */
 export function closeSurvey(record: ClassRecord, time: SurveyTime): Change {
   const sitting = record.survey?.[time]
   if (sitting === undefined) return no('These questions are not open.')
@@ -37,8 +39,8 @@ export function closeSurvey(record: ClassRecord, time: SurveyTime): Change {
 }
 
 /**
- * Adds a student's answers to the sums. `choices`: an option for each question. A receipt that is there already changes
- * nothing and is no mistake, even after the end: its page may not have heard the first time.
+ * Adds a student's answers, one option per question, to the counts. A repeated receipt succeeds without effect, even
+ * after closing, because the page may have missed the acknowledgement.
  */
 export function answerSurvey(
   record: ClassRecord,
@@ -59,7 +61,10 @@ export function answerSurvey(
   })
 }
 
-/** What a student is told; null when there is nothing to do or to see. `receiptOf`: their receipt for a time. */
+/**
+ * Returns a student's view, or null if there is nothing to answer or see. `receiptOf` returns their receipt for a
+ * survey.
+ */
 export function surveyFor({ survey = {} }: ClassRecord, receiptOf: (time: SurveyTime) => string): SurveyTold | null {
   if (survey.after?.open === false) return { stage: 'solved', right: RIGHT_OPTIONS }
   const time = survey.after === undefined ? 'before' : 'after'
@@ -70,8 +75,8 @@ export function surveyFor({ survey = {} }: ClassRecord, receiptOf: (time: Survey
 }
 
 /**
- * What instructors are told: how many have answered, and sums only once they can change no more. The end of the class
- * closes both times. `record`: null when nothing personal is left of the class.
+ * Returns the instructors' view: the number of responses and, once a survey is closed, its counts. Ending the class
+ * closes both. `record` is null if the class's personal data was deleted.
  */
 export function sittingsOf(record: ClassRecord | null): SittingsTold {
   const told = (sitting: Sitting | undefined): SittingTold | null => {

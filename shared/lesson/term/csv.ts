@@ -11,11 +11,11 @@ import { qualityIn, summaryOf } from './table.ts'
 import type { Part, Summary, Term } from './table.ts'
 
 /**
- * The term for a spreadsheet, one table a file. A column holds numbers or words, never both, and what is not there is
- * an empty cell: so a mean over a column leaves out who was absent.
+ * Exports the term as CSV, one table per file. A column holds either numbers or text. Missing data is an empty cell, so
+ * a column's mean excludes absent students.
  */
 
-/** `students`: a row for each. `rounds`: for each student and round. `work`: for each student and item. */
+/** `students` has a row per student, `rounds` per student and round, and `work` per student and item. */
 export const TERM_TABLES = ['students', 'rounds', 'work'] as const
 export type TermTable = (typeof TERM_TABLES)[number]
 
@@ -60,7 +60,7 @@ function studentRows({ rounds, items, rows }: Term, naming: Naming, points: Poin
   ]
 }
 
-/** Columns, each with its heading and its cell for one thing. */
+/** Column definitions: a heading, and a function that returns the cell for an item. */
 type Columns<T> = readonly (readonly [heading: string, cell: (one: T) => Cell | undefined])[]
 
 const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) => heading)

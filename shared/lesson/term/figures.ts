@@ -9,20 +9,20 @@ import { parSteps } from '../../report/par.ts'
 import type { Range } from '../../report/par.ts'
 import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
 
-/** What the table of the term needs of one recording: some 300 bytes, without a name. */
+/** What the term table needs from one recording: about 300 bytes, with no names. */
 export interface RoundFigures {
   level: Level
-  /** By the cluster, as in its report. */
+  /** The cluster's points, as in its report. */
   earned: number
   seats: readonly SeatFigures[]
 }
 
-/** Of the last student who had a seat. */
+/** Metrics of the last student who had a seat. */
 interface SeatFigures {
   node: NodeId
-  /** How much of the round they played it themselves, in percent, rounded up: 0 only if they never did. */
+  /** The percentage of the round that the student played. Rounded up, so 0 means never. */
   played: number
-  /** As in `SeatQuality`; null where no student sat, and where only the facts of the round were kept. */
+  /** As in `SeatQuality`. Null if no student played the seat, or if only cached facts are available. */
   decisions: Decisions | null
 }
 
@@ -31,7 +31,7 @@ export interface Decisions {
   agreed: number
 }
 
-/** The round in a text, played again; null unless this version plays it as it went. */
+/** Parses and replays a recording. Returns null unless this version reproduces it exactly. */
 function replayedOf(text: string): Replayed | null {
   const read = readRecording(text)
   if (!read.ok || read.damage !== null) return null
@@ -40,13 +40,13 @@ function replayedOf(text: string): Replayed | null {
     const again = replay(read.recording)
     return again.damage === null && (isOwn ? again.digestOk : isVouched(again)) ? again : null
   } catch (error) {
-    // This version may make nothing of another one's inputs.
+    // This version may be unable to interpret another version's inputs.
     if (isOwn) throw error
     return null
   }
 }
 
-/** The round from the facts that the server kept; null unless the recording's digests agree with them. */
+/** Reconstructs a round from the server's cached facts. Returns null unless they match the recording's digests. */
 function keptOf(text: string, keptFacts: string): Replayed | null {
   const read = readRecording(text)
   const facts = read.ok ? readFacts(keptFacts, read.recording.header) : null
@@ -55,7 +55,7 @@ function keptOf(text: string, keptFacts: string): Replayed | null {
   return kept.digestOk ? kept : null
 }
 
-/** For how long the last student of a seat played it: a latecomer is not credited with the time of who sat there. */
+/** Returns how long a seat's last student played it. A latecomer is not credited with the previous student's time. */
 function playedMs({ recording, facts, endMs }: Replayed, seat: number): SimMs {
   const { nodes, settings } = recording.header
   let sinceMs = settings.playedBy[seat] === 'student' ? 0 : null
@@ -69,8 +69,8 @@ function playedMs({ recording, facts, endMs }: Replayed, seat: number): SimMs {
 }
 
 /**
- * The figures of a recording, given as text. Null where it is damaged, or where an update has changed its mission:
- * then ask again with `keptFacts`, the server's text of them, from which all follows but the quality of decisions.
+ * Computes the metrics of a recording from its text. Returns null if it is damaged or its mission has changed since. In
+ * that case, call again with the server's `cachedFacts`, which yield everything except decision quality.
  */
 export function figuresOf(text: string, keptFacts?: string): RoundFigures | null {
   const round = keptFacts === undefined ? replayedOf(text) : keptOf(text, keptFacts)
@@ -95,7 +95,9 @@ export function figuresOf(text: string, keptFacts?: string): RoundFigures | null
   }
 }
 
-/** Par of the cluster, as in its report; null where this version cannot play the round. It plays 100 rounds. */
+/**
+ * Computes the cluster's reference score, which takes 100 runs. Returns null if this version cannot replay the round.
+ */
 export function clusterPar(text: string): Range | null {
   const round = replayedOf(text)
   const par = round === null ? null : runThrough(parSteps(originOf(missionOf(round.recording.header), round, 0)))

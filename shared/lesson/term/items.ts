@@ -7,16 +7,16 @@ import type { HomeworkResult, Lateness } from '../homework/result.ts'
 import { isSheetId, sheetTitle } from '../sheets/ids.ts'
 import type { TermWords } from './words.ts'
 
-/** What the table says of an item, and of a piece besides its mark. */
+/** Titles of items and details of submissions, for the term table. */
 
-/** All that this takes: the reader's language, and the class's homework, the oldest first. */
+/** The viewer's language and text, and the class's homework, oldest first. */
 export interface Naming {
   language: 'en' | 'es'
   words: TermWords
   exercises: readonly Exercise[]
 }
 
-/** A mission that this version does not have is called by its id. */
+/** Returns a mission's title, or its id if this version does not have the mission. */
 export const missionTitle = (id: string, { language }: Naming): string =>
   stops.find(stop => stop.id === id)?.[language].name ?? id
 
@@ -30,7 +30,7 @@ function exerciseOf({ occasion }: Item, { exercises }: Naming): Exercise | undef
   return when !== null && 'homework' in when ? exercises.find(({ id }) => id === when.homework) : undefined
 }
 
-/** When it was set: `After round 3`, `Homework 2`. */
+/** Describes when an item was assigned, e.g. `After round 3` or `Homework 2`. */
 export function occasionTitle(item: Item, naming: Naming): string {
   const { words, exercises } = naming
   const when = readOccasion(item.occasion)
@@ -39,17 +39,20 @@ export function occasionTitle(item: Item, naming: Naming): string {
   return exercise === undefined ? words.someHomework : words.homework(exercises.indexOf(exercise) + 1)
 }
 
-/** Both, for the heading of a column in a file. */
+/** Returns the occasion and the title, for a column heading in an export. */
 export const fullTitle = (item: Item, naming: Naming): string =>
   `${occasionTitle(item, naming)}: ${itemTitle(item, naming)}`
 
-/** Of a round that was played as homework; null for a sheet. */
+/** Returns the result of a homework round, or null for a worksheet. */
 export function homeworkResult({ item, handed }: HandedPiece, naming: Naming): HomeworkResult | null {
   const exercise = exerciseOf(item, naming)
   return item.kind === 'round' && exercise !== undefined ? resultOf(exercise, handed) : null
 }
 
-/** Null for what has no last day, and for a sheet that came by code after it: the round of that code says more. */
+/**
+ * Returns null if there is no due date, or for a worksheet imported from a code after the due date. That code's round
+ * has better information.
+ */
 export function latenessOf(piece: HandedPiece, naming: Naming): Lateness['is'] | null {
   const { item, handed } = piece
   const exercise = exerciseOf(item, naming)

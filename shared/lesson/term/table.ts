@@ -7,15 +7,17 @@ import type { Decisions, RoundFigures } from './figures.ts'
 import { pointsFor } from './points.ts'
 import type { Points } from './points.ts'
 
-/** The table of the term: each student over all rounds, sheets and homework. What is not there is never a zero. */
+/**
+ * The term table: each student's results over all rounds, worksheets and homework. Missing data is never shown as zero.
+ */
 
-/** What is known of recordings, by their ids. Absent: not worked out yet. Null: it cannot be known. */
+/** Results by recording id. An entry is absent until it is computed, and null if it cannot be. */
 export interface Reckoned {
   figures: ReadonlyMap<string, RoundFigures | null>
   pars: ReadonlyMap<string, Range | null>
 }
 
-/** `played`, `decisions`: as in `SeatFigures`. `earned`, `par`: of the whole cluster. */
+/** `playedPercent` and `decisions` are as in `SeatMetrics`. `earned` and `par` are the whole cluster's. */
 export interface Played {
   is: 'played'
   recording: string
@@ -28,10 +30,13 @@ export interface Played {
   par: Range | null | 'pending'
 }
 
-/** A student's part in a round. `unknown`: the recording cannot be read, or nobody noted who sat where. */
+/**
+ * A student's participation in a round. `unknown` means that the recording is unreadable or the seating was not
+ * recorded.
+ */
 export type Part = Played | { is: 'absent' | 'pending' | 'unknown' }
 
-/** `parts` and `pieces`: in the order of the term's rounds and items; null where nothing was handed in. */
+/** `participations` and `pieces` follow the order of the term's rounds and items. A null piece was not submitted. */
 export interface StudentRow {
   id: string
   name: string
@@ -41,12 +46,12 @@ export interface StudentRow {
 
 export interface Term {
   rounds: readonly SeatedRound[]
-  /** What anybody handed in for: the sheets of classes by their rounds, then homework as it came in. */
+  /** Items with at least one submission: in-class worksheets by round, then homework by first submission. */
   items: readonly Item[]
   rows: readonly StudentRow[]
 }
 
-/** `rounds`: the first first. Rows are in the order of the class's list. */
+/** Builds the table, with rows in roster order. `rounds` must be oldest first. */
 export function termOf({ students, pieces }: ClassWork, rounds: readonly SeatedRound[], reckoned: Reckoned): Term {
   const items = itemsOf(pieces)
   const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
@@ -74,7 +79,10 @@ function itemsOf(pieces: readonly HandedPiece[]): Item[] {
   return items.toSorted((a, b) => place(a) - place(b))
 }
 
-/** Who was moved in the round had two seats: their time and their decisions add up, and the longer seat is named. */
+/**
+ * For a student who was moved during the round, sums the time and decisions of all seats and names the one played
+ * longest.
+ */
 function partOf(student: string, { clusters }: SeatedRound, { figures, pars }: Reckoned): Part {
   if (clusters.every(({ seats }) => seats.length === 0)) return { is: 'unknown' }
   const had: Played[] = []
@@ -103,23 +111,22 @@ function together(parts: readonly Played[]): Decisions | null {
     : { offered: sum(all.map(({ offered }) => offered)), agreed: sum(all.map(({ agreed }) => agreed)) }
 }
 
-/** In percent, as in a report; null where nothing was offered. */
+/** Returns decision quality in whole percent, or null if there were no decisions. */
 export const qualityIn = (decisions: Decisions | null): number | null =>
   decisions === null || decisions.offered === 0 ? null : Math.round((100 * decisions.agreed) / decisions.offered)
 
-/** By how much the cluster was above par, or below; null while that is not known. */
+/** Returns the cluster's points minus the reference score, or null if that is unknown. */
 export const overPar = ({ earned, par }: Played): number | null =>
   par === null || par === 'pending' ? null : earned - par.total
 
-/** One student's term in a few numbers. */
 export interface Summary {
-  /** Rounds taken part in; null while some are being worked out. */
+  /** The number of rounds played. Null while any is still being computed. */
   rounds: number | null
-  /** Over all decisions of the term, so a round with two decisions weighs less than one with twenty. */
+  /** Over all decisions of the term, so rounds are weighted by their number of decisions. */
   quality: number | null
   handedIn: number
   marked: number
-  /** Of the marked pieces, to two decimals; null where there is none. */
+  /** Over the graded pieces, to two decimals. Null if there are none. */
   pointsSum: number | null
   pointsMean: number | null
 }
@@ -140,7 +147,7 @@ export function summaryOf({ parts, pieces }: StudentRow, points: Points): Summar
   }
 }
 
-/** Rows by a number. Those without one come last either way: absent is neither the best nor the worst. */
+/** Sorts rows by a number. Rows without one come last in both directions. */
 export function sortedBy<Row>(rows: readonly Row[], value: (row: Row) => number | null, descending: boolean): Row[] {
   return rows.toSorted((one, other) => {
     const [a, b] = [value(one), value(other)]

@@ -1,11 +1,11 @@
 import type { Words } from '../../i18n/catalogue.ts'
 
-/** What the columns and cells of the term are called, on the page and in files. */
+/** The English labels of the term table, on the page and in exports. */
 export const termWords = {
   student: 'Student',
   round: (round: number): string => `Round ${round}`,
   homework: (number: number): string => `Homework ${number}`,
-  /** Of an exercise that is set no more. */
+  /** For an exercise that is no longer assigned. */
   someHomework: 'Homework',
   after: (round: number): string => (round === 0 ? 'Before round 1' : `After round ${round}`),
   summary: {

@@ -44,8 +44,8 @@ function formOf(forms: Forms, kind: string, value: object): Form {
 }
 
 /**
- * Mixes an object into `h`. `form` predicts its keys. The hashes of the entries are summed, because a store may return
- * the keys in another order.
+ * Mixes an object into `h`. `layout` predicts its keys. The hashes of the entries are summed, because a store may
+ * return the keys in another order.
  */
 function mixObject(h: number, value: object, form: Form): number {
   const { keys, hashes, kindPart } = form
@@ -175,8 +175,8 @@ function mixFact(fact: Fact, told: Disk): number {
 
 /**
  * Mixes a fact into a two-word running digest, in place. Two runs that differ in one fact collide with a probability of
- * about 2^-32, which detects divergence but not forgery. For a `stored` fact, `told` is the disk as of the node's
- * previous one, or empty for the first.
+ * about 2^-32, which detects divergence but not forgery. For a `stored` fact, `previousDisk` is the disk as of the
+ * node's previous one, or empty for the first.
  */
 export function digestFact(digest: [number, number], fact: Fact, told: Disk = {}): void {
   const h = mixFact(fact, told)

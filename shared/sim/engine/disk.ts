@@ -6,8 +6,8 @@ export type Disk = { readonly [part: string]: Json | undefined }
 
 /**
  * The difference between two disks. `set` holds the parts that were added or replaced. `lists` holds one splice per
- * changed list: at index `at`, `now` replaces `gone` entries, so an append to a log records only the new entries. Parts
- * that are not mentioned are unchanged.
+ * changed list: at index `start`, `items` replace `deleteCount` entries, so an append to a log records only the new
+ * entries. Parts that are not mentioned are unchanged.
  */
 export interface DiskChange {
   readonly set: { readonly [part: string]: Json }
@@ -51,7 +51,8 @@ export const copyList = <T>(list: readonly T[], earlier: T[] | undefined): T[] =
 
 /**
  * Returns a snapshot of `disk` that shares unchanged values with the snapshot `earlier`. Neither snapshot may be
- * mutated afterwards. `settled` names the lists with immutable entries, which the snapshot shares with `disk` itself.
+ * mutated afterwards. `immutableLists` names the lists with immutable entries, which the snapshot shares with `disk`
+ * itself.
  */
 export function copyDisk(disk: Disk, earlier: Disk, settled: readonly string[] = []): Disk {
   const copy: { [part: string]: Json | undefined } = {}

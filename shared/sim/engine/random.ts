@@ -54,12 +54,12 @@ export function drawHashed(seed: Seed, purposeHash: number, key: number, n: numb
   return threefry(seed | 0, (Math.floor(seed / 4_294_967_296) ^ purposeHash) | 0, key | 0, n | 0)
 }
 
-/** Maps the 32-bit draw `bits` to an integer from `least` to `most`, inclusive. Requires `most - least` < 2^21. */
+/** Maps the 32-bit draw `bits` to an integer from `min` to `max`, inclusive. Requires `max - min` < 2^21. */
 export function spread(bits: number, least: number, most: number): number {
   return least + Math.floor((bits * (most - least + 1)) / 4_294_967_296)
 }
 
-/** Draws an integer from `least` to `most`, inclusive. */
+/** Draws an integer from `min` to `max`, inclusive. */
 export function drawBetween(seed: Seed, purpose: string, key: number, n: number, least: number, most: number): number {
   return spread(draw(seed, purpose, key, n), least, most)
 }

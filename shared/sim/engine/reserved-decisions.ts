@@ -1,5 +1,5 @@
 // In a fork, a bot can take over a seat whose student had already decided on some messages and requests. Those are
-// reserved for the recorded inputs that follow (`NodeWorld.leaves`), and the bot's rules treat them as handled.
+// reserved for the recorded inputs that follow (`NodeWorld.reservedIds`), and the bot's rules treat them as handled.
 
 import { letterIdOf } from './inbox.ts'
 import type { NodeEvent, Self } from '../model/types.ts'

@@ -3,7 +3,7 @@ export class AssertionFailed extends Error {
   override name = 'AssertionFailed'
 }
 
-/** Throws `AssertionFailed` with `what` unless `condition` holds. */
+/** Throws `AssertionFailed` with `message` unless `condition` holds. */
 export function assert(condition: unknown, what: string): asserts condition {
   if (!condition) throw new AssertionFailed(what)
 }

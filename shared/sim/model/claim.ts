@@ -9,7 +9,9 @@ export interface Judge {
    * violation, in causal order. `values` are the arguments of the invariant's `sentence`.
    */
   breach(key: string, witness: readonly FactNo[], values: { readonly [name: string]: Json }): void
-  /** Schedules a call of `due(state, key)`. Needed when the mere passing of time can violate the invariant. */
+  /**
+   * Schedules a call of the invariant's `onCheckDue`. Needed when the mere passing of time can violate the invariant.
+   */
   checkAt(atMs: SimMs, key: string): void
 }
 
@@ -34,7 +36,7 @@ export type Folds<T> = {
  */
 export interface Trials {
   init(cluster: ClusterInfo): Tried
-  /** Handlers with the same time bounds as the invariant's. Their `judge` supplies the time and ignores reports. */
+  /** Handlers with the same time bounds as the invariant's. Their `checker` supplies the time and ignores reports. */
   folds: Folds<Tried>
   /** Returns the completion time of each test still in progress, or `Infinity` if it depends on future events. */
   open?(state: Tried, cluster: ClusterInfo): readonly SimMs[]
@@ -62,7 +64,7 @@ export interface Claim<T = never> extends ClaimWords {
   severity: Severity
   /** The lesson concept that the invariant illustrates. */
   concept: string
-  /** Returns the initial state. May schedule a check through `judge`. */
+  /** Returns the initial state. May schedule a check through `checker`. */
   init(cluster: ClusterInfo, judge: Judge): T
   folds: Folds<T>
   due?(state: T, key: string, judge: Judge, cluster: ClusterInfo): void

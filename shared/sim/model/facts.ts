@@ -41,7 +41,9 @@ export type Fact =
       operation: Shape['operation']
       deadlineAtMs: SimMs
     })
-  /** A client's request reached a node. `hop` is the number of redirects so far. */
+  /**
+   * A client's request reached a node. `localNumber` is its number at that node, `hop` the number of redirects so far.
+   */
   | (Base & {
       kind: 'requested'
       node: NodeId
@@ -54,9 +56,7 @@ export type Fact =
     })
   /** A request failed because the node was down or full, or because it was redirected too often. */
   | (Base & { kind: 'unreached'; node: null; request: RequestId; customer: number; to: NodeId })
-  /**
-   * `arrivals` is the planned latency of each copy in ms, or empty if the message is lost at once. Hidden from nodes.
-   */
+  /** `latenciesMs` is the planned latency of each copy, or empty if the message is lost at once. Hidden from nodes. */
   | (Base & {
       kind: 'sent'
       node: NodeId
@@ -65,7 +65,7 @@ export type Fact =
       body: Shape['message']
       arrivals: readonly number[]
     })
-  /** `letter` is the message's number in the receiver's inbox. `copy` is 0 for the original. */
+  /** `inboxNumber` is the message's number in the receiver's inbox. `copy` is 0 for the original. */
   | (Base & {
       kind: 'delivered'
       node: NodeId

@@ -16,8 +16,8 @@ export interface LinkEffect {
   /** The probability of duplicating each message, in ppm. The copies travel independently. */
   duplicatePpm?: number
   /**
-   * The probability of corrupting each copy, in ppm. If `caught`, a checksum detects the corruption on arrival and the
-   * copy is discarded.
+   * The probability of corrupting each copy, in ppm. If `detected`, a checksum catches the corruption on arrival and
+   * the copy is discarded.
    */
   corrupt?: { ppm: number; caught: boolean }
   /** A rate limit. Of several on one link, the slowest applies. */
@@ -91,8 +91,8 @@ export type FaultParams = { readonly [name: string]: Json }
 
 /**
  * A predefined set of parameters. Nodes may be selectors such as `leader` or `minority`, which
- * `shared/chaos/targets.ts` resolves when the fault starts. If `title` mentions the leader, `unled` is the title for
- * missions without one, or null to hide the preset there.
+ * `shared/chaos/selectors.ts` resolves when the fault starts. If `title` mentions the leader, `leaderlessTitle` is the
+ * title for missions without one, or null to hide the preset there.
  */
 export interface Preset {
   title: string
@@ -118,9 +118,8 @@ export interface Fault {
   fields: FaultFields
   /** The presets for the fault palette. */
   presets: readonly Preset[]
-  /** The default duration. */
   durationMsUsual: number
-  /** The maximum duration. If `untilHealed` is set, the fault may instead last until it is healed. */
+  /** The maximum duration. If `canLastUntilHealed` is set, the fault may instead have no end time. */
   durationMsMax: number
   untilHealed: boolean
   /** Help text on how the fault combines with others. */

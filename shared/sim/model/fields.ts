@@ -3,8 +3,7 @@ import type { Json, NodeId, Self } from './types.ts'
 
 /**
  * A typed field of an action or a fault. One declaration drives input validation, the form on the screen and fuzz test
- * samples. A `letter` or `request` field names the message or request that the action responds to, and puts the button
- * on that card.
+ * samples. A message or request field names what the action responds to, and puts the button on that card.
  */
 export type Field =
   | { type: 'letter'; of: readonly string[] }
@@ -27,7 +26,7 @@ export const peer = (): Field => ({ type: 'peer' })
 export const stamp = (label: string): Field => ({ type: 'stamp', label })
 export const durable = (): Field => ({ type: 'durable' })
 export const choice = (label: string, options: readonly string[]): Field => ({ type: 'choice', options, label })
-/** Declares an integer from `least` to `most`, with the default `usual`. */
+/** Declares an integer from `min` to `max`, inclusive. */
 export const integer = (
   label: string,
   unit: string,

@@ -11,7 +11,7 @@ export type Expected =
   /** An inbox message of one of these kinds. */
   | { code: 'letter'; kinds: readonly string[] }
   | { code: 'boolean' }
-  /** A Lamport clock and a vector clock: `numbers` integers, each at most `most`. */
+  /** A Lamport clock and a vector clock: `numbers` integers, each at most `max`. */
   | { code: 'stamp'; numbers: number; most: number }
   /** A non-empty subset of `nodes`, which must be a proper subset if `proper` is set. */
   | { code: 'nodes'; nodes: readonly NodeId[]; proper: boolean }
@@ -46,7 +46,7 @@ export type FaultRefusal =
   | { code: 'no-parameters' }
   | { code: 'unknown-parameter'; name: string }
   | WrongValue
-  /** The fault's own validation failed. `why` is a key of its `invalid.sentences`. */
+  /** The fault's own validation failed. `why` is a key of its `validator.sentences`. */
   | { code: 'invalid'; why: string }
   | { code: 'endless'; mostMs: number }
   | { code: 'lasts'; mostMs: number }

@@ -96,7 +96,7 @@ export interface Run {
   /** The true time at which each node's next timer fires, or Infinity if none is running. */
   readonly alarmAtMs: number[]
   readonly rules: (RuleBook | null)[]
-  /** Each seat's output interface. */
+  /** The interface through which each seat's actions send, reply and sync. */
   readonly outs: Out<Shape>[]
   readonly dice: Dice[]
   readonly customerDice: Dice[]

@@ -33,7 +33,7 @@ import type { ActionRefusal, Sentences } from './refusals.ts'
  * A counter-based random number generator of one node or client: the same purpose and key always give the same draw.
  */
 export interface Dice {
-  /** Returns an integer from `least` to `most`, inclusive. `key` identifies the occasion, e.g. `term 3`. */
+  /** Returns an integer from `min` to `max`, inclusive. `key` identifies the occasion, e.g. `term 3`. */
   between(purpose: string, key: string, least: number, most: number): number
 }
 
@@ -97,14 +97,14 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    */
   handBack?(self: Self<S>, to: NodeId | null): readonly S['action'][]
   /**
-   * For an action with a few options: returns the button text of the option `word`. Default: the option's name and the
+   * For an action with a few options: returns the button text of one option. Default: the option's name and the
    * action's `consequence`.
    */
   option?(self: Self<S>, word: string): { label: string; consequence: string }
   /**
    * For an action that takes a peer, an integer or one of many options: returns the values that currently have a
-   * shortcut, numbered from `key` upwards. Null skips a number. If absent, each of a few options always has a shortcut,
-   * and a peer is selected on the stage.
+   * shortcut, numbered from `shortcut` upwards. Null skips a number. If absent, each of a few options always has a
+   * shortcut, and a peer is selected on the stage.
    */
   row?(self: Self<S>): readonly (string | null)[]
   /** Returns whether the button is shown now. Limits a screen to six buttons; it is not a permission check. */
@@ -144,7 +144,7 @@ export interface Misconception<S extends Shape> {
   idea: string
   /** Rules to replace or add, by id. Null removes the rule. */
   replaces: { readonly [rule: string]: Rule<S> | null }
-  /** The invariants that it violates. Alternatively, `misses` names the metric whose objective it misses. */
+  /** The invariants that it violates. Alternatively, `missesObjective` names the metric whose objective it misses. */
   breaks: readonly string[]
   misses?: string
   heldBy: 'one' | 'all'
@@ -184,9 +184,9 @@ export interface Workload<S extends Shape> {
   /** The chance that a client that has tried every node returns to the last one that answered. Default: 0. */
   stickyPercent?: number
   /**
-   * Returns a client's `n`-th operation. `carried` is the latest non-null result of `carries`. `round` holds the
-   * current cluster-wide parameters. `roles` is empty in a mission without roles. `crowd` is a generator that gives all
-   * clients the same draws.
+   * Returns a client's `n`-th operation. `session` is the latest non-null result of `sessionFrom`. `timings` holds the
+   * current cluster-wide parameters. `roles` is empty in a mission without roles. `sharedRng` gives all clients the
+   * same draws.
    */
   operation(
     customer: number,

@@ -79,8 +79,8 @@ export interface Self<S extends Shape = Shape> {
 export type Roles = { readonly [node: NodeId]: string }
 
 /**
- * Named values that apply to all nodes in a round: durations in ms, such as `leaseMs`, and the cluster-wide parameters
- * (`Scenario.choices`).
+ * Named values that apply to all nodes in a round: durations in ms, such as `leaseMs`, and the mission's cluster-wide
+ * parameters.
  */
 export type Timings = { readonly [name: string]: number }
 

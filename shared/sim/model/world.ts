@@ -135,7 +135,8 @@ export interface Late {
 
 /**
  * A message that is held on a link, and why. `hold` lasts while a hold fault affects the link, `rate` until the rate
- * limit admits the message, and `overtaken` until `gap` messages have passed it. `passedBy` lists their `sent` facts.
+ * limit admits the message, and `overtaken` until `gap` messages have passed it. `overtakenBy` lists their `sent`
+ * facts.
  */
 export type Parked = { flight: Flight } & (
   | { why: 'hold' }
@@ -153,7 +154,7 @@ export interface Lane {
 }
 
 /**
- * An entry of the event queue, ordered by `atMs` and then `order`. The event is nested so that all entries have the
+ * An entry of the event queue, ordered by `atMs` and then `sequence`. The event is nested so that all entries have the
  * same object shape, which keeps comparisons fast.
  */
 export interface Scheduled {
@@ -191,7 +192,7 @@ export interface ActiveFault {
   bends: { [seat: string]: number }
 }
 
-/** The state of a simulated client. `open` is its outstanding request. */
+/** The state of a simulated client. `pending` is its outstanding request. */
 export interface Customer {
   /** The number of requests so far. */
   n: number
@@ -201,10 +202,10 @@ export interface Customer {
   knows: number | null
   /**
    * The round-robin counter. Modulo the number of nodes that clients contact, it selects the next node, unless the
-   * client returns to `knows`.
+   * client returns to `preferredSeat`.
    */
   turn: number
-  /** State retained from earlier replies. Only present if the workload defines `carries`. */
+  /** State retained from earlier replies. Only present if the workload defines `sessionFrom`. */
   carried?: Json
   open: null | {
     n: number

@@ -9,7 +9,8 @@ import type { Run } from '../model/run.ts'
 import type { NodeWorld } from '../model/world.ts'
 
 /**
- * Returns whether the timer has fired for this due time since the node started, within the last `FIRED_MAX` entries.
+ * Returns whether the timer has fired for this due time since the node started, within the last `TIMER_HISTORY_MAX`
+ * entries.
  */
 export function hasFired(node: NodeWorld, name: string, dueMs: number): boolean {
   const times = node.fired[name]
@@ -46,7 +47,8 @@ export function refreshAlarms(run: Run, seat: number): void {
     for (const name in alarms) {
       const due = alarms[name]
       if (due === null || due === undefined) continue
-      // A slow node's timers fire `workMs` late. For timers that it missed, the delay counts from when it resumed.
+      // A slow node's timers fire `processingMs` late. For timers that it missed, the delay counts from when it
+      // resumed.
       const dueAtMs = trueAt(node.clock, due)
       const at = node.workMs === 0 ? dueAtMs : Math.max(dueAtMs, node.runsSinceMs) + node.workMs
       if (at < earliest && !hasFired(node, name, due)) earliest = at

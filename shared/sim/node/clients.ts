@@ -66,10 +66,7 @@ export function ask(run: Run, customer: number): void {
   arriveRequest(run, customer, n, seat)
 }
 
-/**
- * Delivers a request to a node. If the node is down or full, the client gives up and tries another node next time.
- * `waited` is set if the request comes from the node's backlog.
- */
+/** Delivers a request to a node. If the node is down or full, the client gives up and tries another node next time. */
 export function arriveRequest(run: Run, customer: number, n: number, seat: number, waited = false): void {
   const state = run.world.customers[customer] as Customer
   const open = state.open

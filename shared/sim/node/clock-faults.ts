@@ -71,8 +71,8 @@ export function bendClocks(run: Run, because: FactNo): void {
 }
 
 /**
- * Updates the clocks after faults have ended. A shift is reverted if the fault was healed (`undone`) or its effect sets
- * `returns`, as a strobe does. Other shifts and accumulated drift remain until `setClocks`.
+ * Updates the clocks after faults have ended. A shift is reverted if the fault was healed or its effect sets
+ * `revertsOnEnd`, as a strobe does. Other shifts and accumulated drift remain until `resetClocks`.
  */
 export function unbendClocks(run: Run, ended: readonly ActiveFault[], undone: boolean, because: FactNo): void {
   for (let seat = 0; seat < run.ids.length; seat++) {

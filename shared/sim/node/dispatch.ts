@@ -38,7 +38,9 @@ function handle(run: Run, seat: number, one: Held): void {
   }
 }
 
-/** Handles the first backlog item of a slow node. Ignores a stale event whose time no longer matches `workAtMs`. */
+/**
+ * Handles the first backlog item of a slow node. Ignores a stale event whose time no longer matches `processedAtMs`.
+ */
 export function workNext(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   if (node.workAtMs !== run.world.nowMs) return

@@ -18,7 +18,7 @@ import type { Flight, NodeWorld } from '../model/world.ts'
 
 export type Specs = { readonly [kind: string]: ActionSpec<Shape, Shape['action']> }
 
-/** Returns why an action is impossible, or null. `letter` is the message that it names, if still in the inbox. */
+/** Returns why an action is impossible, or null. `message` is the message that it names, if still in the inbox. */
 export function refusalAt(
   self: Self,
   spec: ActionSpec<Shape, Shape['action']>,
@@ -189,7 +189,7 @@ export function reoffer(run: Run, seat: number, change: (node: NodeWorld) => voi
   offerAlarms(run, seat, new Set(fresh))
 }
 
-/** Runs the newly enabled rules `fresh` on unhandled messages and pending requests. */
+/** Runs newly enabled rules on unhandled messages and pending requests. */
 export function offerWaiting(run: Run, seat: number, fresh: ReadonlySet<string>): void {
   if (fresh.size === 0) return
   const node = nodeAt(run, seat)
@@ -202,8 +202,8 @@ export function offerWaiting(run: Run, seat: number, fresh: ReadonlySet<string>)
 }
 
 /**
- * Runs the newly enabled rules `fresh` on timers that have fired and are still due. Skipped for a bot that leaves
- * earlier decisions to recorded inputs.
+ * Runs newly enabled rules on timers that have fired and are still due. Skipped for a bot that leaves earlier decisions
+ * to recorded inputs.
  */
 export function offerAlarms(run: Run, seat: number, fresh: ReadonlySet<string>): void {
   const node = nodeAt(run, seat)

@@ -7,7 +7,7 @@ import { Button } from '../../controls.tsx'
 import { Sheet as Dialog } from '../../sheet.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 
-/** A button that shows a marked sheet as the lecturer saw it; nothing before the mark, or after a change. */
+/** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
 export function Corrections({ keeper: { work, head, isAhead } }: { keeper: SheetKeeper }) {
   const [isOpen, setOpen] = useState(false)
   if (sheetOf(work.value.sheet).check === undefined) return null

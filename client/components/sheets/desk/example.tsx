@@ -15,7 +15,7 @@ const exampleOf = (sheet: SheetId): SheetWork => ({
   answers: sheetWords(sheet).example,
 })
 
-/** A button that shows a worksheet with good answers. */
+/** A button that opens a worksheet with model answers. */
 export function Example({ sheet, label = texts.example }: { sheet: SheetId; label?: string }) {
   const [isOpen, setOpen] = useState(false)
   return (

@@ -9,7 +9,7 @@ import { KeyButton } from '../../controls.tsx'
 
 const say = texts.handIn
 
-/** When a piece was handed in, and whether it was changed since; '' for one that never was. */
+/** Describes when a worksheet was submitted and whether it has changed since. Returns '' if it was never submitted. */
 export function handedWords({ handed, hasDraft }: OwnHead, isAhead = false): string {
   if (handed === null) return ''
   const time = new Date(handed.atMs).toLocaleString(language, {
@@ -21,7 +21,7 @@ export function handedWords({ handed, hasDraft }: OwnHead, isAhead = false): str
   return hasDraft || isAhead ? `${say.at(time)} ${say.changed}` : say.at(time)
 }
 
-/** Why the sheet cannot be handed in now; null when it can. */
+/** Returns why the worksheet cannot be submitted now, or null if it can. */
 function refusalOf({ work, rival, handIn }: SheetKeeper): string | null {
   if (handIn.value === 'on-its-way') return say.onItsWay
   if (rival.value !== null) return say.rival
@@ -29,8 +29,8 @@ function refusalOf({ work, rival, handIn }: SheetKeeper): string | null {
 }
 
 /**
- * The key that hands in: Ctrl or Command with Enter, in a text field too. Where the counts miss the minimum it warns,
- * and the second press does it.
+ * The submit button. Ctrl+Enter or Cmd+Enter triggers it, even in a text field. If the worksheet misses the rubric's
+ * minimum, the first press warns and the second submits.
  */
 export function HandIn({ keeper, head }: { keeper: SheetKeeper; head: OwnHead }) {
   const [warnedOf, setWarnedOf] = useState<SheetWork | null>(null)

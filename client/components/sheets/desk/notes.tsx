@@ -4,7 +4,7 @@ import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 
-/** The student's own mark, and the lecturer's line. */
+/** Shows the student's grade and the instructor's comment. */
 export function OwnMark({ head: { mark, handed } }: { head: OwnHead }) {
   if (mark === null) return null
   return (
@@ -16,7 +16,7 @@ export function OwnMark({ head: { mark, handed } }: { head: OwnHead }) {
   )
 }
 
-/** Two places have written one sheet: the student reads the other version, and chooses. */
+/** Resolves an edit conflict: shows the other version of the worksheet and lets the student choose one. */
 export function Rival({ work, onChoose }: { work: SheetWork; onChoose: (which: 'own' | 'rival') => void }) {
   const say = texts.rival
   return (

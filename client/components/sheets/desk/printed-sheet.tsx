@@ -10,13 +10,13 @@ import { FilledSheet } from '../filled-sheet.tsx'
 import { Lines } from '../parts/fields.tsx'
 import { Rubric } from '../rubric.tsx'
 
-/** What the field calls the subject of a mission; its id, for one that this version does not know. */
+/** Returns a mission's topic name, or its id if this version does not know the mission. */
 export function missionName(id: string): string {
   const stop = stopOf(id)
   return stop === undefined ? id : wordsOf(stop).name
 }
 
-/** A worksheet on a page of A4. No screen shows it; what has the class `ws-screen` is not printed. */
+/** A worksheet on an A4 page, visible only in print. Elements with the class `ws-screen` are not printed. */
 export function PrintedSheet({ work, name = '' }: { work: SheetWork; name?: string }) {
   const { sheet, from } = work
   return (

@@ -20,7 +20,7 @@ import { handedWords, HandIn } from './hand-in.tsx'
 import { OwnMark, Rival } from './notes.tsx'
 import { useKept } from './use-kept.ts'
 
-/** Where what was typed is, and whether it was handed in. Only what needs the student is spoken. */
+/** Shows where the answers are saved and whether they were submitted. Only submission and errors are announced. */
 function Standing({ keeper }: { keeper: SheetKeeper }) {
   const { kept, head, trouble, handIn, isAhead } = keeper
   const handed = head.value === null ? '' : handedWords(head.value, isAhead.value)
@@ -35,17 +35,17 @@ function Standing({ keeper }: { keeper: SheetKeeper }) {
 
 export interface SheetDeskProps {
   keeper: SheetKeeper
-  /** The sheet as it would begin now. */
+  /** The worksheet that a reset produces. */
   fresh: SheetWork
-  /** Notices, below the task. */
+  /** Notices, shown below the task. */
   children?: ComponentChildren
 }
 
-/** A worksheet to work on: task, form, rubric, counts, an example on request, saving, handing in, and the mark. */
+/** The worksheet editor: task, form, rubric, counts, example, saving, submission and grade. */
 export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
   useKept(keeper)
   const [isAsking, setAsking] = useState(false)
-  /** A form that begins again forgets where it was. */
+  /** The form's key, so that a reset discards the form's own state. */
   const [begun, setBegun] = useState(0)
   const [work, head, rival] = [keeper.work.value, keeper.head.value, keeper.rival.value]
   const close = (): void => setAsking(false)

@@ -1,10 +1,10 @@
 import { useEffect } from 'preact/hooks'
 import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
 
-/** A sheet that was handed in, and is looked at, asks for its mark so often, in ms. */
+/** How often a submitted worksheet in a visible tab polls for its grade. */
 const MARK_EVERY_MS = 30_000
 
-/** Ties a keeper to the life of the page: it saves when the page is hidden, and asks for news when it shows. */
+/** Saves the worksheet when the page is hidden, and refreshes it when the page becomes visible. */
 export function useKept(keeper: SheetKeeper): void {
   useEffect(() => {
     const listening = new AbortController()

@@ -3,7 +3,7 @@ import { useId } from 'preact/hooks'
 import { texts } from '../../../texts/sheet.ts'
 import { Icon } from '../../icon.tsx'
 
-/** What was given on the left, the student's work on the right; one above the other where there is little room. */
+/** Puts the problem on the left and the student's work on the right. Stacks them on narrow screens. */
 export function Halves({ given, children }: { given: ComponentChildren; children: ComponentChildren }) {
   return (
     <div class="ws-halves">
@@ -15,20 +15,20 @@ export function Halves({ given, children }: { given: ComponentChildren; children
 
 export interface TextFieldProps {
   label: string
-  /** Where a column's head or the hint says it already, the label is only spoken. */
+  /** Shows the label only to screen readers, for use where a column heading or the hint repeats it. */
   isLabelHidden?: boolean
   hint?: string
   value: string
   charsMax: number
-  /** Lines of the box; 1 is a field of one line. */
+  /** Height in lines. 1 gives a single-line input. */
   rows?: number
   onInput: (text: string) => void
 }
 
-/** From so few characters on, a field says how many still fit. */
+/** Remaining characters at which a field starts to show the count. */
 const NEARLY_FULL_CHARS = 20
 
-/** A field to write in. It says so before it is full. */
+/** A text field that warns when it is nearly full. */
 export function TextField({ label, isLabelHidden = false, hint, value, charsMax, rows = 1, onInput }: TextFieldProps) {
   const id = useId()
   const left = charsMax - value.length
@@ -39,7 +39,7 @@ export function TextField({ label, isLabelHidden = false, hint, value, charsMax,
     dir: 'auto' as const,
     placeholder: hint,
     maxLength: charsMax,
-    // An input method may run past `maxlength` while it composes.
+    // An IME can exceed `maxlength` during composition.
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) =>
       onInput(currentTarget.value.slice(0, charsMax)),
   }
@@ -56,7 +56,7 @@ export function TextField({ label, isLabelHidden = false, hint, value, charsMax,
   )
 }
 
-/** What was typed, on ruled lines. Paper has at least `lines` of them, to write on. */
+/** Shows text on ruled lines. In print there are at least `lines` of them to write on. */
 export function Lines({ label, text, lines = 1 }: { label?: string; text: string; lines?: number }) {
   return (
     <div class="ws-lines" style={{ '--lines': lines }}>
@@ -66,7 +66,7 @@ export function Lines({ label, text, lines = 1 }: { label?: string; text: string
   )
 }
 
-/** A box on paper, ticked or to be ticked. */
+/** A read-only checkbox for print. */
 export function Tick({ isTicked, children }: { isTicked: boolean; children: ComponentChildren }) {
   return (
     <span class={isTicked ? 'ws-tick is-ticked' : 'ws-tick'}>

@@ -5,13 +5,13 @@ import type { Origin } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '../../../texts/sheet.ts'
 
-/** The round that the sheet around is about; null for the example's data. */
+/** The round that the enclosing worksheet is about. Null for example data. */
 export const OriginContext = createContext<Origin | null>(null)
 
-/** The student's node in that round; null for the example's data, in which nobody is "you". */
+/** Returns the student's node in that round, or null for example data. */
 export const useOwnNode = (): string | null => useContext(OriginContext)?.node ?? null
 
-/** A link to a moment of the round, where the server has its recording. */
+/** Links to an instant in the round's replay. Renders nothing if the server has no recording. */
 export function SeeIt({ atMs }: { atMs: number }) {
   const recording = useContext(OriginContext)?.recording ?? null
   if (recording === null) return null
@@ -28,5 +28,5 @@ export function SeeIt({ atMs }: { atMs: number }) {
   )
 }
 
-/** Marks a part that is the example's, on a sheet that is otherwise about the student's round. */
+/** Labels a part that uses example data instead of the student's round. */
 export const NotYours = () => <small class="ws-not-yours">{texts.notYours}</small>

@@ -1,23 +1,23 @@
 import './short-fields.css'
 
 export interface NumberFieldProps {
-  /** Only spoken: a column's head or a sentence around the field says it. */
+  /** For screen readers only. A column heading or the surrounding sentence is the visible label. */
   label: string
   hint?: string
   value: number | null
   least?: number
-  /** All nines, such as 999: so many digits can be typed. */
+  /** Must be all nines, such as 999: it limits only the number of digits. */
   most: number
   onInput: (value: number | null) => void
 }
 
-/** A field for a whole number; null while it is empty or below `least`. What is no digit is not taken. */
+/** An integer field that ignores non-digits. The value is null while the field is empty or below `min`. */
 export function NumberField({ label, hint, value, least = 0, most, onInput }: NumberFieldProps) {
   const digitsMax = String(most).length
   const take = ({ currentTarget: field }: { currentTarget: HTMLInputElement }): void => {
     const digits = field.value.replaceAll(/\D/g, '').slice(0, digitsMax)
     const number = digits === '' || Number(digits) < least ? null : Number(digits)
-    // Where the number stays as it was, nothing is drawn again that would take a stray letter away.
+    // If the number is unchanged there is no re-render, so remove stray characters here.
     if (field.value !== String(number ?? '')) field.value = String(number ?? '')
     onInput(number)
   }
@@ -36,16 +36,16 @@ export function NumberField({ label, hint, value, least = 0, most, onInput }: Nu
 }
 
 export interface ChoiceFieldProps<Value> {
-  /** Only spoken. */
+  /** For screen readers only. */
   label: string
-  /** What stands in the field until something is chosen. */
+  /** Placeholder, shown until an option is selected. */
   hint: string
   options: readonly (readonly [value: Value, words: string])[]
   value: Value | null
   onInput: (value: Value | null) => void
 }
 
-/** One of a list, or none. A value that is not in the list shows as none. */
+/** An optional choice from a list. A value that is not in the list appears as no selection. */
 export function ChoiceField<Value>({ label, hint, options, value, onInput }: ChoiceFieldProps<Value>) {
   const chosen = options.findIndex(([one]) => one === value)
   return (

@@ -9,13 +9,14 @@ export interface PaperProps<Given, Answers, Words> {
 }
 
 export interface FormProps<Given, Answers, Words> extends PaperProps<Given, Answers, Words> {
-  /** At every keystroke, with all answers, which fit the sheet's shape. */
+  /** Called on every keystroke with all answers, which match the worksheet's schema. */
   onChange: (answers: Answers) => void
 }
 
 /**
- * The body of a sheet, twice: title, task, rubric, counts and saving are the frame's. `Form` is written in. `Paper` is
- * read: by the lecturer, as the example, and on A4 (680 px wide), where blank answers leave lines to write on.
+ * The two renderings of a worksheet's body. `Form` is editable. `Paper` is read-only: for grading, as the example, and
+ * on A4 (680 px wide), where blank answers leave lines to write on. The editor provides the title, task, rubric, counts
+ * and saving.
  */
 interface Bodies<Given, Answers, Words> {
   Form: ComponentType<FormProps<Given, Answers, Words>>
@@ -26,7 +27,10 @@ export interface SheetView extends Bodies<unknown, unknown, SheetWords> {
   id: SheetId
 }
 
-/** Ties bodies to their sheet. Its types are let go here: a view is only ever handed work that its sheet has read. */
+/**
+ * Associates components with their worksheet. Erasing the types is safe, because a view only receives work that its
+ * worksheet has validated.
+ */
 export function viewOf<Given, Answers, Words extends SheetWords>(
   { id }: Worksheet<Given, Answers, Words>,
   bodies: Bodies<NoInfer<Given>, NoInfer<Answers>, NoInfer<Words>>,

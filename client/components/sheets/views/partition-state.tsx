@@ -5,7 +5,7 @@ import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { Rift } from '../../stage/rift.tsx'
 import { NotYours, SeeIt, useOwnNode } from '../parts/origin.tsx'
 
-/** One given row of the partition table: when it was, the copies on both sides of the cut, and what had happened. */
+/** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
 export function GivenState({ state, words }: { state: State; words: PartitionWords }) {
   const node = useOwnNode()
   const own = state.isExample ? null : node
@@ -49,7 +49,7 @@ export function GivenState({ state, words }: { state: State; words: PartitionWor
   )
 }
 
-/** How the pictures are read, and why some rows of a student's own sheet are examples. */
+/** Explains how to read the pictures, and why some rows of a student's worksheet are examples. */
 export function Legend({ given: { states }, words }: { given: Given; words: PartitionWords }) {
   const own = states.filter(({ isExample }) => !isExample).length
   return (

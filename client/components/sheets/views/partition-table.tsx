@@ -22,11 +22,11 @@ import { GivenState, Legend } from './partition-state.tsx'
 
 const isDone = ({ mark, how }: Row): boolean => mark !== null && isWritten(how)
 
-/** A selector for a row, or for a part of it. */
+/** Returns a CSS selector for a row, or for a part of it. */
 const inRow = (at: number, part: string): string => `[data-row="${at}"]${part}`
 const FIELD = ' .pt-answer textarea'
 
-/** The row whose sentence a reload broke off; null for none. */
+/** Returns the row in which a reload interrupted typing, or null. */
 function brokenOffIn(rows: readonly Row[]): number | null {
   const at = Number(keptInTab('typing-row') ?? -1)
   return isWritten(rows[at]?.how ?? '') ? at : null
@@ -41,7 +41,7 @@ interface AnswerProps {
   onOpen: () => void
 }
 
-/** The right half of a row. Once it is done and left, it is plain text. */
+/** The right half of a row. A finished, inactive row is shown as plain text. */
 function Answer({ row, isHot, words, onMark, onHow, onOpen }: AnswerProps) {
   if (!isHot && row.mark !== null && isDone(row))
     return (
@@ -89,11 +89,13 @@ function Answer({ row, isHot, words, onMark, onHow, onOpen }: AnswerProps) {
   )
 }
 
-/** One row is hot: 1 or 2 marks it and leads into its field, and Enter leads on to the next that is not done. */
+/**
+ * One row is active. The keys 1 and 2 answer it and focus its text field, and Enter moves to the next unfinished row.
+ */
 function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, Answers, PartitionWords>) {
   const [brokenOff] = useState(() => brokenOffIn(rows))
   const [hot, setHot] = useState(brokenOff ?? rows.findIndex(row => !isDone(row)))
-  /** A selector for where the keyboard goes once it is drawn. */
+  /** The element to focus after the next render. */
   const [focus, setFocus] = useState(brokenOff === null ? null : { on: inRow(brokenOff, FIELD) })
   const table = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {

@@ -27,12 +27,12 @@ import { missionNow } from '../../../localized/missions.ts'
 
 const words = hostTexts.debrief
 const askTexts = directTexts.ask
-/** Breaches listed; a round with more has one story to tell, and the replay has all. */
+/** Maximum number of violations listed. The replay has all of them. */
 const breachesMost = 60
 
-/** After the round: what broke, the figures, where to watch it, what to ask, and what comes next. */
+/** The debrief page: violations, metrics, replay links, discussion questions, and the setup of the next round. */
 export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  // What the page still holds of a round that the server has to read may lack its end.
+  // While the server is reloading the round, the facts that this page holds may be incomplete.
   const seen = lobby.readback === '' ? session.cockpit.value : null
   followFacts(session)
   const replayOf = (cluster: number): string | null =>
@@ -42,7 +42,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
   )
   const pars = usePars(ids)
   const scenario = session.scenario()
-  // The lobby names the next mission and its position as soon as they are chosen.
+  // Use the recordings: the lobby switches to the next mission and start position as soon as they are chosen.
   const start = session.recordings.value
   const played = start === null ? null : missionNow(start.scenario)
   const position = positionOf(played, start?.position)
@@ -129,20 +129,26 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
   )
 }
 
-/** The wall's moment in words, while a session shows it. Finding it needs the simulation. */
+/**
+ * Describes the moment that a session plan is showing on the projector. Loaded on demand because it needs the
+ * simulation.
+ */
 function OnTheWall({ lobby: { shown }, ...props }: { lobby: LobbyView; mission: Scenario; ids: readonly string[] }) {
   const part = shown?.slide.kind === 'result' && shown.slide.part !== 'clusters' ? shown.slide.part : null
   const parts = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
   return parts && part && <parts.WallWords {...props} part={part} />
 }
 
-/** The mission's own "what if", of the whole class. It needs the simulation, which a cockpit does not load at first. */
+/** Shows the mission's counterfactual for the whole class. Loaded on demand because it needs the simulation. */
 function OfAllClusters(props: { scenario: Scenario; ids: readonly string[] }) {
   const parts = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
   return parts && <parts.CounterfactualOfRounds {...props} />
 }
 
-/** The question of a start position, and how the clusters answered it. That needs the simulation too. */
+/**
+ * Shows the question of a start position and how the clusters answered it. Loaded on demand because it needs the
+ * simulation.
+ */
 function OfPosition(props: { mission: Scenario; position: Position; ids: readonly string[] }) {
   const parts = useLoaded(() => import('../../../components/position/closing.tsx'), [])
   return parts && <parts.ClassClosing {...props} />
@@ -150,13 +156,12 @@ function OfPosition(props: { mission: Scenario; position: Position; ids: readonl
 
 interface Kept {
   session: Session
-  /** The recording of a cluster; null as long as it is being kept. */
+  /** Returns the id of a cluster's recording, or null while it is being saved. */
   replayOf: (cluster: number) => string | null
-  /** What bots that play well earn under the same faults, by recording. */
+  /** Score of correct bots under the same faults, by recording id. */
   pars: ReadonlyMap<string, Par>
 }
 
-/** The claims that were broken. */
 function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
   const seen = session.cockpit.value
   const feed = seen?.feed(breachesMost) ?? []
@@ -196,7 +201,7 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
   )
 }
 
-/** The one replay that is most worth showing, and why; a press opens it at that moment. */
+/** Links to the most instructive moment of any cluster's replay, with the reason for choosing it. */
 function WatchThis({ session, replayOf, pars }: Kept) {
   const seen = session.cockpit.value
   const nowMs = (one: ClusterSeen): number => one.clock.at(performance.now())
@@ -208,7 +213,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
       return {
         cluster: one.cluster,
         breaches: one.above.breaches,
-        // Who leads as a start position begins is given, and no fact tells it.
+        // A start position can begin with a leader whose election appears in no fact.
         leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
         overPar: par === undefined ? null : one.earned(nowMs(one)).total - par.total,
       }

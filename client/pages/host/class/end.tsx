@@ -8,18 +8,16 @@ import { texts as privacy } from '../../../texts/privacy.ts'
 import type { Session } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
-/** The class that was deleted last, by its name: the page goes back to where one is opened, and says so there. */
+/** Title of the class that was last deleted, for the confirmation on the start page. */
 export const deleted = signal<string | null>(null)
 
-/** What the class is called: its lobby knows, and when that is gone perhaps this browser; else its code. */
+/** Returns the class title from the lobby or from browser storage, falling back to the class code. */
 export const titleOf = ({ code, link }: Session): string => link.lobby.value?.title ?? heldClass(code)?.title ?? code
 
-/**
- * How long the class is kept, between rounds and after the last one; and the way back for one that was deleted by date.
- */
+/** Shows how long the class is retained, with controls to delete it or to restore it after it has expired. */
 export function KeepOrDelete({ session, onBack }: { session: Session; onBack?: () => void }) {
   const { code, secret } = session
-  // Asked now: with the class its lobby is gone, and a browser that came by a link knows no name.
+  // Read the title now: deleting the class removes its lobby, and browser storage may not have the title.
   const title = titleOf(session)
   const leave = (): void => {
     deleted.value = title
@@ -38,7 +36,7 @@ export function KeepOrDelete({ session, onBack }: { session: Session; onBack?: (
   )
 }
 
-/** Closing ends the class for everybody, so it asks once more; and what becomes of it then is chosen here too. */
+/** Asks for confirmation before closing the class for everyone, and offers the retention controls. */
 export function EndSheet({ session }: { session: Session }) {
   const stay = (): void => {
     session.sheet.value = null

@@ -6,10 +6,10 @@ import type { Session } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { KeyNotKept } from '../../../components/class/held-list.tsx'
 
-/** Other addresses shown, in case the first does not open. */
+/** Maximum number of alternative addresses listed, in case the first is unreachable. */
 const othersMost = 2
 
-/** The big code for the wall. */
+/** Shows the join address, class code and QR code, large enough to project. */
 export function JoinPanel({ session }: { session: Session }) {
   const { code } = session
   const wallKey = session.links.value?.wall

@@ -17,10 +17,10 @@ import { texts as voteTexts } from '../../../texts/vote.ts'
 import { picked } from '../lesson/ask/picked.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
-/** A round trip above this, in ms, is worth a word. */
+/** Round-trip time above which the connection is shown as slow. */
 const slowMs = 400
 
-/** The bar outside a round. */
+/** Top bar between rounds. */
 export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const { link } = session
   const rttMs = link.rttMs.value
@@ -101,7 +101,7 @@ export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView
   )
 }
 
-/** Lobby and briefing: the code for the wall, who is here, and what comes next. */
+/** Page for the lobby and briefing phases: join code, roster, and the setup or briefing of the next round. */
 export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyView }) {
   return (
     <div class="host-lobby">
@@ -135,7 +135,7 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
   )
 }
 
-/** What to say, and what the students have before them. */
+/** Shows the briefing and rules that the students see, and the button that starts the round. */
 function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const mission = session.scenario()
   if (mission === null) return null

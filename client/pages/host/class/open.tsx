@@ -13,10 +13,9 @@ import { deleted } from './end.tsx'
 import { loaded } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
-/** Longest name of a class. */
 const titleLengthMax = 60
 
-/** The page without a class: open one, or go back to one. */
+/** Start page: opens a new class or returns to an existing one. */
 export function OpenClass() {
   const [title, setTitle] = useState<string>(texts.open.usual)
   const [busy, setBusy] = useState(false)
@@ -74,7 +73,7 @@ export function OpenClass() {
   )
 }
 
-/** A plan that came along in the address waits for a class. */
+/** Announces a fault plan from the URL that will be used once a class is opened. */
 function Carried() {
   const one = loaded.value
   return one === null ? null : (
@@ -84,7 +83,7 @@ function Carried() {
   )
 }
 
-/** A class whose key this browser does not hold. */
+/** Asks for the instructor link of a class whose secret this browser does not have. */
 export function NoSecret({ code }: { code: string }) {
   const [given, setGiven] = useState('')
   const [wrong, setWrong] = useState(false)

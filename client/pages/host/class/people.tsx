@@ -16,7 +16,7 @@ interface Seated {
   at: number
 }
 
-/** All students by cluster; picking one opens what can be done for them. In every phase, by keyboard too. */
+/** Lists all students by cluster. Selecting one opens the actions for that student. Available in every phase. */
 export function PeopleSheet({
   session,
   lobby,
@@ -121,7 +121,7 @@ function Student({
   onBack: () => void
 }) {
   const back = useRef<HTMLDivElement>(null)
-  // The list is gone, and the focus with it.
+  // The list that had the focus has been unmounted.
   useEffect(() => {
     back.current?.querySelector('button')?.focus()
   }, [])
@@ -209,7 +209,7 @@ function Student({
   )
 }
 
-/** One line to one student, or to all. */
+/** Sends a one-line notice to one student, or to all if `student` is null. */
 function Message({ session, student, label }: { session: Session; student: string | null; label: string }) {
   const [text, setText] = useState('')
   const [sent, setSent] = useState(false)

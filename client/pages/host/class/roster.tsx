@@ -8,12 +8,12 @@ import type { Session } from '../state/session.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 
 const words = directTexts.people
-/** More clusters than this stand closer together. */
+/** Cluster count above which the roster uses the compact layout. */
 const clustersWide = 6
 
 export type Seat = LobbyView['clusters'][number]['seats'][number]
 
-/** Who sits where. A click on a student renames or removes them. Below stands what else there is to read. */
+/** Shows the seats of every cluster, followed by `children`. Clicking a student opens the seat editor. */
 export function Roster({
   session,
   lobby,
@@ -136,8 +136,8 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
 }
 
 /**
- * For names that one hand typed in, to fill the class. Behind a school's one address it would be everybody who came
- * later: it first says how many go.
+ * Removes a batch of names that joined from one IP address, such as fake names that fill the class. Behind a school's
+ * shared address this could include everyone who joined later, so the first click only shows the count.
  */
 export function RemoveAlike({ session, student, onDone }: { session: Session; student: string; onDone: () => void }) {
   const [asked, setAsked] = useState(false)

@@ -13,8 +13,8 @@ function missionTitle(id: string): string | undefined {
 }
 
 /**
- * Every round that the class has played, with the replay and the report of each cluster. `children`: stands there when
- * there was none.
+ * Lists the rounds that the class has played, with each cluster's replay and report. Renders `children` if there are
+ * none.
  */
 export function PlayedRounds({
   session,
@@ -32,7 +32,7 @@ export function PlayedRounds({
   )
 }
 
-/** The same over the page, between rounds. */
+/** Shows the played rounds in a modal sheet, between rounds. */
 export function RoundsSheet({ session }: { session: Session }) {
   return (
     <Sheet

@@ -8,7 +8,7 @@ import { pathTo } from '../../../link/page/paths.ts'
 
 const words = texts.share
 
-/** The links of a class: students', the wall's, a co-instructor's, and the host's own for a second device. */
+/** Shows the links of a class: for students, the projector, a co-instructor, and the instructor's own second device. */
 export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const [own, setOwn] = useState(false)
   const { code } = session

@@ -11,10 +11,13 @@ import { Witness, witnessOf } from './witness.tsx'
 import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.judge
-/** Breaches on the page at a time, where there is room; the head says how many there are, and the debrief has all. */
+/** Maximum number of violations shown at once. The heading has the total, and the debrief lists more. */
 const feedMost = 8
 
-/** Lamps of the chosen cluster, breaches of all with their witnesses, and what the runbook says now. */
+/**
+ * Side panel with the invariant statuses of the selected cluster, the violations of all clusters with their witnesses,
+ * and the current runbook entry.
+ */
 export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterSeen | null }) {
   const seen = session.cockpit.value
   followFacts(session)
@@ -75,10 +78,13 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
 
 const keyOf = (item: FeedItem): string => `${item.cluster} ${item.n}`
 
-/** An election with one candidate does not try these claims, and "not tried" would read as if there had been none. */
+/**
+ * Invariants that only a contested election exercises. They get their own note, because "not exercised" would suggest
+ * that no election took place.
+ */
 const TRIED_BY_RIVALS: ReadonlySet<string> = new Set(['one-vote', 'election-safety'])
 
-/** All lamps of a cluster; what is due counts down. */
+/** Lists the status of each invariant of a cluster, with a countdown for pending deadlines. */
 function Lamps({ session, cluster }: { session: Session; cluster: ClusterSeen }) {
   followTime(session)
   followFacts(session)
@@ -100,7 +106,7 @@ function Lamps({ session, cluster }: { session: Session; cluster: ClusterSeen })
   )
 }
 
-/** A claim's lamp; opened, it says in plain words what is claimed. */
+/** Shows an invariant's status. Expands to a plain-language description. */
 function LampRow({ lamp, note }: { lamp: LampSeen; note: string }) {
   return (
     <details class="lamp-row">

@@ -6,7 +6,7 @@ export interface Keys {
   step(): void
   extend(): void
   select(index: number): void
-  /** One cluster on, or back. */
+  /** Selects the next (1) or previous (-1) cluster. */
   turn(by: 1 | -1): void
   people(): void
   ask(): void
@@ -17,9 +17,11 @@ export interface Keys {
   escape(): void
 }
 
-/** Keys belong to a field or a button that has the focus first. */
+/**
+ * Returns true if a key event belongs to a dialog, a focused control or the browser, and must not trigger a shortcut.
+ */
 export function isTaken(event: KeyboardEvent): boolean {
-  // A sheet that lies over the page has the keyboard to itself.
+  // An open modal sheet receives all keys.
   if (document.querySelector('dialog[open]') !== null) return true
   if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return true
   const { target } = event
@@ -29,9 +31,9 @@ export function isTaken(event: KeyboardEvent): boolean {
 }
 
 /**
- * Space pauses, the right arrow steps, digits choose a cluster, N and P the next and the one before, C cuts, K marks
- * the moment, M catches a message, E looks through a node's eyes, R shows the students, F freezes and asks, + gives
- * one more minute, Escape leaves.
+ * Installs the keyboard shortcuts of a round. Space: pause or resume. Right arrow: step. Digits: select a cluster. N,
+ * P: next, previous cluster. C: partition. K: bookmark. M: intercept a message. E: view as a node. R: roster. F: pause
+ * and poll the class. +: one more minute. Escape: cancel.
  */
 export function useKeys(keys: Keys): void {
   const latest = useRef(keys)

@@ -13,9 +13,9 @@ import type { InRound, Session } from '../state/session.ts'
 
 const texts = all.figures
 
-/** The chosen cluster in figures and over time, the lesson's steps, and what was done to it when. */
+/** Shows the selected cluster's metrics and charts, the steps of the session plan, and the fault timeline. */
 export function Metrics({ session, lobby, cluster }: InRound & { cluster: ClusterSeen }) {
-  // A low window has room for one of the two.
+  // A short window has room for either the values or the charts.
   const [curves, setCurves] = useState(false)
   return (
     <div class={curves ? 'metrics is-curves' : 'metrics'}>

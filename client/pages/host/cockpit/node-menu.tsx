@@ -14,22 +14,19 @@ import { seeAs } from '../state/see-as.ts'
 import type { Seat } from '../class/roster.tsx'
 import type { Session } from '../state/session.ts'
 
-/** What a node's menu begins with: the node itself. */
+/** Order of the fault groups in the menu. */
 const menuOrder: readonly FaultGroup[] = ['nodes', 'network', 'messages', 'clocks']
 
+/** The node that a menu belongs to, and the menu's preferred position in pixels relative to the stage. */
 export interface MenuAt {
   node: string
   x: number
   y: number
 }
 
-/** How far the menu stays from the edges of the window, in px. */
 const edgePx = 8
 
-/**
- * Puts the menu beside its node, and moves it in where it would stick out of the window: the stage is often smaller
- * than the menu.
- */
+/** Positions the menu beside its node and keeps it inside the window. The stage is often smaller than the menu. */
 function place(menu: HTMLElement, at: MenuAt): void {
   const stage = menu.parentElement?.getBoundingClientRect()
   const { width, height } = menu.getBoundingClientRect()
@@ -37,7 +34,7 @@ function place(menu: HTMLElement, at: MenuAt): void {
   menu.style.top = `${Math.max(edgePx, Math.min((stage?.top ?? 0) + at.y, innerHeight - height - edgePx))}px`
 }
 
-/** Arrows move between the entries, round and round. */
+/** Moves the focus between the entries with the arrow keys, wrapping around. */
 function moveFocus(event: KeyboardEvent): void {
   const by =
     event.key === 'ArrowDown' || event.key === 'ArrowRight'
@@ -53,7 +50,7 @@ function moveFocus(event: KeyboardEvent): void {
   entries[(at + by + entries.length) % entries.length]?.focus()
 }
 
-/** What can be done to one node, where it was picked. */
+/** Context menu of a node: inject a fault, view as the node, or edit its seat. */
 export function NodeMenu({
   session,
   cluster,
@@ -71,11 +68,11 @@ export function NodeMenu({
   const menu = useRef<HTMLDivElement>(null)
   const [refused, setRefused] = useState<string | null>(null)
   const mission = session.scenario()
-  // Before anything else can move the focus: who closes it finds the keyboard where it was.
+  // Use a layout effect to record the focused element before anything else moves the focus.
   useLayoutEffect(() => {
     const before = document.activeElement
     menu.current?.querySelector('button')?.focus()
-    // The keyboard goes back, unless it has gone on by itself.
+    // Restore the focus, unless it has already moved elsewhere.
     return () => {
       if (
         before instanceof HTMLElement &&
@@ -90,7 +87,7 @@ export function NodeMenu({
     },
     [],
   )
-  // After every drawing: a refusal, or the form for a name, makes it higher.
+  // Reposition after every render: a refusal or the name form changes the height.
   useLayoutEffect(() => {
     if (menu.current !== null) place(menu.current, at)
   })

@@ -18,7 +18,7 @@ import { StageBox } from './stage-box.tsx'
 import type { Cutting } from './stage-box.tsx'
 import { Tiles } from './clusters/tiles.tsx'
 
-/** The cockpit while a round runs or stands. */
+/** The instructor view during a round, whether running or paused. */
 export function Round({ session, lobby }: InRound) {
   const [cutting, setCutting] = useState<Cutting>(null)
   const [menu, setMenu] = useState<MenuAt | null>(null)

@@ -25,13 +25,12 @@ import { theme } from '../state/theme.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
-/** A stage lower than this, in px, has room for one line below a node. */
+/** Stage height below which only one line of text fits under a node. */
 const stageHeightShort = 440
-/** Room that the node menu takes, in px. */
 const menuWidthPx = 452
 const menuOffPx = 44
 
-/** Whether a cut is being drawn, and how it was begun. */
+/** How the instructor began drawing a partition, or null if none is being drawn. */
 export type Cutting = 'pointer' | 'keyboard' | null
 export interface StageBoxProps extends InRound {
   cluster: ClusterSeen
@@ -39,13 +38,13 @@ export interface StageBoxProps extends InRound {
   setCutting: (cutting: Cutting) => void
   menu: MenuAt | null
   setMenu: (menu: MenuAt | null) => void
-  /** The message in the instructor's hand. */
+  /** The message that the instructor has intercepted. */
   caught: Caught | null
   setCaught: (caught: Caught | null) => void
   onCatch: (key: string) => void
 }
 
-/** The chosen cluster as it really is, or as one of its nodes knows it. */
+/** Draws the selected cluster, either in its true state or as one of its nodes knows it. */
 export function StageBox(props: StageBoxProps) {
   const { session, lobby, cluster, cutting, setCutting, menu, setMenu, caught, setCaught, onCatch } = props
   const box = useRef<HTMLDivElement>(null)
@@ -57,7 +56,7 @@ export function StageBox(props: StageBoxProps) {
   const key = JSON.stringify([cluster.cluster, seats, menu?.node ?? null, lobby.paused, short, idle])
   if (look.current.key !== key)
     look.current = { key, look: { ...lookAt(seats, menu?.node ?? null, lobby.paused, cluster, idle), short } }
-  /** One side of the cut that a line would make were it let go now. */
+  /** One side of the partition that the dragged line would create if released now. */
   const [drawn, setDrawn] = useState<readonly string[] | null>(null)
   useLooking(session, eyes)
   useTearing(session, cluster)
@@ -170,7 +169,7 @@ export function StageBox(props: StageBoxProps) {
   )
 }
 
-/** Words at more cuts than this would cover the nodes. The list of faults has them all. */
+/** More partition labels than this would cover the nodes. The fault list still describes them all. */
 const CUTS_WORDED_MAX = 2
 
 const uncrowded = (scene: StageScene): StageScene =>
@@ -178,11 +177,11 @@ const uncrowded = (scene: StageScene): StageScene =>
     ? { ...scene, cuts: scene.cuts.map(cut => ({ ...cut, label: '', sublabel: '' })) }
     : scene
 
-/** The side that counts as cut off. */
+/** Returns the smaller side, which counts as the isolated one. */
 const smaller = ([one, other]: readonly [readonly string[], readonly string[]]): readonly string[] =>
   one.length <= other.length ? one : other
 
-/** Whether the stage has room for one line below a node only. */
+/** Returns true if the stage has room for only one line of text under a node. */
 function useShort(box: { current: HTMLDivElement | null }): boolean {
   const [short, setShort] = useState(false)
   useEffect(() => {
@@ -195,7 +194,7 @@ function useShort(box: { current: HTMLDivElement | null }): boolean {
   return short
 }
 
-/** Asks the room again and again what the node knows. */
+/** Polls the server for the state of the node being viewed. */
 function useLooking(session: Session, eyes: Eyes | null): void {
   useEffect(() => {
     if (eyes === null) return
@@ -206,7 +205,7 @@ function useLooking(session: Session, eyes: Eyes | null): void {
   }, [eyes?.cluster, eyes?.seat])
 }
 
-/** A cut that opens on the stage is heard. */
+/** Plays a sound when a new partition starts in the selected cluster. */
 function useTearing(session: Session, cluster: ClusterSeen): void {
   followTime(session)
   const cuts = cluster.above.cutSpans.length
@@ -217,7 +216,7 @@ function useTearing(session: Session, cluster: ClusterSeen): void {
   }, [cluster, cuts])
 }
 
-/** Where a node's menu stands: beside the node, not on it. */
+/** Places a node's menu to its right, or to its left if it does not fit. */
 function besideNode(node: string, spot: Spot | null, box: HTMLElement | null): MenuAt {
   const width = box?.clientWidth ?? 0
   const { x, y } = spot ?? { x: 0, y: 0 }
@@ -225,7 +224,7 @@ function besideNode(node: string, spot: Spot | null, box: HTMLElement | null): M
   return { node, x: fits ? x + menuOffPx : x - menuOffPx - menuWidthPx, y }
 }
 
-/** Whose eyes to look through: the truth, or a node. */
+/** Selects between the true state and the view of one node. */
 function SeeAs({ cluster, eyes }: { cluster: ClusterSeen; eyes: Eyes | null }) {
   return (
     <label class="see-as">
@@ -270,7 +269,9 @@ function lookAt(
   }
 }
 
-/** True time, or the node's own, in tenths. It writes into the page by itself: nothing else need be drawn for it. */
+/**
+ * Shows true time, or the viewed node's clock, in tenths of a second. Writes to the DOM directly to avoid re-rendering.
+ */
 function Clock({ cluster, eyes }: { cluster: ClusterSeen; eyes: Eyes | null }) {
   const place = useRef<HTMLTimeElement>(null)
   useEffect(() => {

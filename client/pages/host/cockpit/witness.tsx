@@ -11,8 +11,8 @@ import { clockText } from '#shared/i18n/format.ts'
 const texts = all.judge
 
 /**
- * The facts that break a claim, in their order, one at a time: what happened, where on the stage, and the rule that
- * would have prevented it. The stage stays in sight.
+ * Steps through the facts that demonstrate a violation, highlighting each on the stage, and names the rule that would
+ * have prevented it.
  */
 export function Witness({ session, item, onClose }: { session: Session; item: FeedItem; onClose: () => void }) {
   const cluster = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster)
@@ -111,7 +111,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
   )
 }
 
-/** Numbers of the facts that a breach names, in order. */
+/** Returns the numbers of the facts that a violation cites, in ascending order. */
 export function witnessOf(session: Session, item: FeedItem): number[] {
   const breach = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster)?.fact(item.n) ?? null
   return breach === null ? [] : [...new Set([...breach.because, ...breach.before])].toSorted((a, b) => a - b)

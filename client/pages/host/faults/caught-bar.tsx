@@ -11,7 +11,7 @@ import type { Session } from '../state/session.ts'
 
 const texts = all.caught
 
-/** One message in the instructor's hand. `fact`: its sending. */
+/** A message that the instructor is holding in flight. `fact` is its `sent` fact. */
 export interface Caught {
   fact: FactOf<'sent'>
   copy: number
@@ -19,8 +19,8 @@ export interface Caught {
 }
 
 /**
- * Catches the copy that a packet of the stage shows; null when it was not to be had any more. `key`: the packet's, as
- * `messages-in-flight.ts` makes it.
+ * Holds the message that a packet on the stage represents. `key` is the packet's key. Resolves to null if the message
+ * can no longer be held.
  */
 export async function catchPacket(session: Session, cluster: ClusterSeen, key: string): Promise<Caught | null> {
   const [n = '', copy = '0'] = key.split('/', 1)[0]?.split('.') ?? []
@@ -31,7 +31,7 @@ export async function catchPacket(session: Session, cluster: ClusterSeen, key: s
   return isHeld ? { fact, copy: Number(copy), atMs } : null
 }
 
-/** The packet that arrives next, but not at once: for who catches by a key. */
+/** Returns the key of the next packet that will be delivered more than 500 ms from now, for the keyboard shortcut. */
 export function nextPacket(cluster: ClusterSeen): string | null {
   const nowMs = cluster.clock.at(performance.now())
   const soonest = cluster.above
@@ -49,7 +49,10 @@ const send = (
   how: CaughtHow,
 ): Promise<boolean> => session.command({ kind: 'catch', cluster, message, copy, how })
 
-/** What can be done with the message in hand: lose it, let it arrive now, or send it twice. Left alone, it goes on. */
+/**
+ * Offers to drop, deliver or duplicate the intercepted message. If the instructor does nothing, the message continues
+ * when the hold expires.
+ */
 export function CaughtBar({
   session,
   cluster,
@@ -65,7 +68,7 @@ export function CaughtBar({
   const place = useRef<HTMLDivElement>(null)
   const [isSent, setSent] = useState(false)
   useLayoutEffect(() => {
-    // The bar and none of its keys: Space pauses the round, and must not lose the message.
+    // Focus the bar and not a button: Space must pause the round, not drop the message.
     place.current?.focus()
   }, [])
   const leftMs = caught.atMs + CAUGHT_MS - cluster.clock.at(performance.now())
@@ -77,7 +80,7 @@ export function CaughtBar({
     if (isSent) return
     setSent(true)
     const isDone = await send(session, cluster, caught.fact, caught.copy, how)
-    // Of two copies the first leaves the hand at once.
+    // After duplicating, deliver the original immediately.
     if (isDone && how === 'double') await send(session, cluster, caught.fact, caught.copy, 'hurry')
     if (isDone) session.say(texts.done[how])
     onDone()

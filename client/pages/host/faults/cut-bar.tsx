@@ -10,16 +10,16 @@ const texts = all.cut
 export interface CutBarProps {
   cluster: ClusterSeen
   clusters: number
-  /** It was opened by a key, so the keyboard goes on here. */
+  /** Whether a keyboard shortcut opened the bar, in which case it takes the focus. */
   byKeyboard: boolean
-  /** One side of the cut that the mouse is drawing. */
+  /** One side of the partition that is being drawn with the mouse. */
   drawn: readonly string[] | null
   onCut: (side: readonly string[]) => void
 }
 
 /**
- * How to cut the network: a line across the stage, or one side chosen by its letters, which needs no mouse. Whom it
- * parts is marked meanwhile.
+ * Lets the instructor create a partition by dragging a line across the stage or by selecting the nodes of one side. The
+ * stage previews the result.
  */
 export function CutBar({ cluster, clusters, byKeyboard, drawn, onCut }: CutBarProps) {
   const [side, setSide] = useState<readonly string[]>([])

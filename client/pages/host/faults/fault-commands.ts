@@ -10,17 +10,17 @@ import { leaderOf, selectedCluster } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 
 export { faults }
-/** What the palette holds between two faults. */
+/** The fault whose form is open in the palette. */
 export const chosenFault = signal<string | null>(null)
-/** Whether faults hit all clusters or the one on the stage. */
+/** Whether faults apply to all clusters or only to the selected one. */
 export const everywhere = signal(false)
-/** Whom the thing in hand would touch, for the stage. */
+/** The nodes and links to highlight on the stage, such as the targets of a previewed fault. */
 export const aim = signal<StageAim | null>(null)
 const durations = signal<{ readonly [type: string]: number | null }>({})
 const forms = signal<{ readonly [type: string]: FormValues }>({})
 /**
- * Chance for words that leave a choice: what is shown beforehand is what happens, and after each press it is another
- * one.
+ * Seed for selectors that pick a node at random. It is fixed in advance so that the preview matches the outcome, and
+ * redrawn after each use.
  */
 const drawn = signal(newDraw())
 
@@ -36,7 +36,7 @@ export function fillIn(type: string, fault: Fault, name: string, value: FormValu
   forms.value = { ...forms.value, [type]: { ...formOf(type, fault), [name]: value } }
 }
 
-/** How long a fault of this sort lasts, in ms; null until healed. */
+/** Returns the duration selected for a fault type, or null for "until healed". */
 export function durationOf(type: string, fault: Fault): number | null {
   const chosen = durations.value[type]
   return chosen === undefined ? fault.durationMsUsual : durationFor(fault, chosen)
@@ -46,8 +46,8 @@ export const setDuration = (type: string, ms: number | null): void => {
 }
 
 /**
- * The parameters with their words resolved for a cluster as it is now. Where a mission has no leader, any node stands
- * for one.
+ * Resolves the node selectors in a fault's parameters against a cluster's current state. In a mission without leaders,
+ * a random node is used as the leader.
  */
 export function resolvedFor(
   cluster: ClusterSeen,
@@ -62,7 +62,10 @@ export function resolvedFor(
   )
 }
 
-/** Starts a fault with exact parameters, on the chosen cluster or on all. */
+/**
+ * Starts a fault with concrete parameters on the selected cluster or on all. Resolves to whether the server accepted
+ * it.
+ */
 export async function startFault(session: Session, type: string, params: Json): Promise<boolean> {
   const fault = faults[type]
   const cluster = selectedCluster(session)
@@ -76,7 +79,10 @@ export async function startFault(session: Session, type: string, params: Json): 
   })
 }
 
-/** Starts a fault whose parameters may hold words. Where they name the leader, each cluster has its own. */
+/**
+ * Starts a fault whose parameters may contain node selectors, such as the leader. Selectors are resolved separately for
+ * each cluster.
+ */
 export async function startWords(
   session: Session,
   type: string,

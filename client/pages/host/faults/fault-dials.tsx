@@ -17,7 +17,7 @@ import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { planFault } from './plan-draft.ts'
 import { lengthText } from '#shared/i18n/format.ts'
 
-/** How much later a fault may begin, in ms; then it is planned, and stands on the timeline. */
+/** Selectable start delays. A delayed fault is added to the plan and appears on the timeline. */
 const startsInMs: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
 const startsIn = signal(0)
 
@@ -29,9 +29,9 @@ interface FaultFormProps {
   onDone: (byKeyboard: boolean) => void
 }
 
-/** One fault: its ready-made choices, each one press, then its dials; and what it would do, before it does it. */
+/** Form for one fault: one-click presets, parameter fields, and a preview of the effect. */
 export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormProps) {
-  // Who leads changes, and with it whom a word means.
+  // Re-render over time: the leader changes, and with it the nodes that selectors resolve to.
   followTime(session)
   const [pointed, setPointed] = useState<number | null>(null)
   const values = formOf(type, fault)
@@ -208,7 +208,9 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
   )
 }
 
-/** What would happen, in words: whom it touches, what the class is told, how it goes with other faults. */
+/**
+ * Describes what a fault would do: which nodes it affects, how it is announced, and how it combines with other faults.
+ */
 function Previewed({
   preview,
   of,
@@ -244,7 +246,10 @@ function Previewed({
   )
 }
 
-/** How many students of how many would feel it, in the clusters that it is meant for; bots feel nothing. */
+/**
+ * Returns a sentence with the number of students that a fault would affect in the given clusters, or '' if only bots
+ * play.
+ */
 function studentsTouched(
   session: Session,
   fault: Fault,

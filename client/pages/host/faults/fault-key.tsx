@@ -4,19 +4,19 @@ import { faultName } from '../../../model/faults/groups.ts'
 
 export interface FaultKeyProps {
   type: string
-  /** The whole name; the key shows the short one. */
+  /** Full name. The button shows the short name. */
   title: string
-  /** What is shown instead of the short name. */
+  /** Overrides the short name. */
   name?: string
-  /** Why it cannot be started. In the palette it can still be opened, and says so there. */
+  /** Reason why the fault cannot be started. In the palette, its form can still be opened. */
   refusal?: string | null
   role?: 'menuitem'
   onPress: (byKeyboard: boolean) => void
-  /** The pointer or the focus came, or went. */
+  /** Called when the button gains or loses hover or focus. */
   onAim?: (on: boolean) => void
 }
 
-/** One fault as a small key: sign over name. A refused one says why, and can still be looked at. */
+/** Small button with a fault's icon and name. The tooltip of an unavailable fault gives the reason. */
 export function FaultKey({
   type,
   title,

@@ -9,7 +9,10 @@ import { everywhere, faults } from './fault-commands.ts'
 import { followFacts, followTime } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 
-/** Running faults of the chosen cluster, each to be healed, and a count of the others. */
+/**
+ * Lists the active faults of the selected cluster, each with a button to heal it, and counts those of the other
+ * clusters.
+ */
 export function ActiveFaults({ session }: { session: Session }) {
   const seen = session.cockpit.value
   followTime(session)
@@ -78,7 +81,7 @@ export function ActiveFaults({ session }: { session: Session }) {
   )
 }
 
-/** When nothing acts any more but clocks are not what they were: setting them right is a decision of its own. */
+/** Offers to reset the clocks that remain skewed after all faults have ended. Healing a fault does not reset them. */
 export function BentClocks({
   session,
   cluster,

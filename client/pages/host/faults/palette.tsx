@@ -9,12 +9,12 @@ import { FaultKey } from './fault-key.tsx'
 import { grouped } from '../../../model/faults/groups.ts'
 import type { Session } from '../state/session.ts'
 
-/** Every fault of the registry, by what it breaks; choosing one opens its form. */
+/** Shows every registered fault, grouped by what it affects. Selecting one opens its form. */
 export function Palette({ session, cluster }: { session: Session; cluster: ClusterSeen | null }) {
   const type = chosenFault.value
   const fault = type === null ? undefined : faults[type]
   const place = useRef<HTMLDivElement>(null)
-  /** Where the keyboard was: it goes into the form and comes back to the same key. */
+  /** Tracks keyboard use, so that the focus moves into the form and returns to the same button. */
   const by = useRef<{ keyboard: boolean; type: string | null }>({ keyboard: false, type: null })
   useEffect(() => {
     if (!by.current.keyboard) return

@@ -10,7 +10,7 @@ import { clockText } from '#shared/i18n/format.ts'
 
 const words = texts.plans.edit
 
-/** The planned step that is chosen, with what can be done to it; and the way back after a change. */
+/** Toolbar that moves or removes the selected step of the fault plan, and undoes changes. */
 export function PlanBar({
   session,
   lobby,

@@ -9,9 +9,11 @@ import { texts } from '../../../texts/host.ts'
 import { everywhere } from './fault-commands.ts'
 import type { Session } from '../state/session.ts'
 
-/** Changes to what is planned in the round that runs: shown at once, and sent when the hand rests. */
+/**
+ * Edits to the fault plan of the running round. They appear immediately and are sent to the server after a debounce.
+ */
 
-/** Presses within this time go to the room as one change, in wall ms. */
+/** Edits within this wall-clock interval are sent as one change. */
 const restMs = 450
 const undoMost = 20
 
@@ -20,21 +22,21 @@ interface Draft {
   coming: readonly Coming[]
   /** Round time of the change. */
   atMs: number
-  /** What the room had then: once it has another plan, that counts. */
+  /** The server's plans when the draft was made or acknowledged. A settled draft is ignored once they change. */
   over: readonly PlanBegun[]
-  /** It is to be sent yet, or not answered yet: a change before it may still arrive, and does not count. */
+  /** Whether the draft is unsent or unacknowledged. Updates caused by earlier edits do not replace a pending draft. */
   onItsWay: boolean
 }
 const draft = signal<Draft | null>(null)
-/** What was planned before each change. */
+/** The upcoming steps before each edit. */
 const before = signal<readonly { cluster: number; coming: readonly Coming[]; atMs: number }[]>([])
-/** Which step is chosen, by its place among those to come. */
+/** Index of the selected step among the upcoming steps. */
 export const chosenStep = signal<number | null>(null)
 let sending: ReturnType<typeof setTimeout> | undefined
 
 const nowOf = (cluster: ClusterSeen): number => cluster.clock.at(performance.now())
 
-/** What is to come in a cluster, with the changes that are on their way. */
+/** Returns the steps that have not yet started in a cluster, including pending edits. */
 export function comingIn(cluster: ClusterSeen, endMs: number): readonly Coming[] {
   const own = draft.value
   const nowMs = nowOf(cluster)
@@ -81,7 +83,7 @@ function edit(session: Session, lobby: LobbyView, cluster: ClusterSeen, next: re
   change(session, lobby, cluster, next)
 }
 
-/** Moves the step at a place by so much, and gives the place that it has then. */
+/** Shifts an upcoming step by `deltaMs` and returns its new index. */
 export function moveStep(
   session: Session,
   lobby: LobbyView,
@@ -106,7 +108,7 @@ export function removeStep(session: Session, lobby: LobbyView, cluster: ClusterS
   chosenStep.value = null
 }
 
-/** Plans a fault for so much later, in ms. */
+/** Adds a fault to the plan, to start after `delayMs`. */
 export function planFault(
   session: Session,
   lobby: LobbyView,
@@ -117,7 +119,7 @@ export function planFault(
   edit(session, lobby, cluster, withAdded(comingIn(cluster, lobby.durationMs), fault, nowOf(cluster) + inMs))
 }
 
-/** Takes the last change of this cluster's plan back; what has begun since stays begun. */
+/** Reverts the last edit of this cluster's plan. Steps that have started since are not affected. */
 export function undoPlan(session: Session, lobby: LobbyView, cluster: ClusterSeen): void {
   const last = before.value.findLast(one => one.cluster === cluster.cluster)
   if (last === undefined) return

@@ -11,10 +11,7 @@ import { planInFragment } from '../../../link/storage/plan-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { showAddress } from '../../../link/page/history-entry.ts'
 
-/**
- * Chaos plans in the instructor's hands. Which one the next rounds run is the server's to know; this is what the page
- * adds.
- */
+/** Client-side state and file handling for fault plans. The server holds the plan that the next rounds will run. */
 
 const storageKey = 'netsplit-host-plan'
 const seedsMost = 100_000
@@ -27,22 +24,22 @@ function firstRuns(): boolean {
   }
 }
 
-/** Whether the plan runs by itself; sent when the round starts, and kept so that a page opened anew knows it. */
+/** Whether the fault plan runs automatically. Sent when a round starts, and persisted in local storage. */
 export const planRuns = signal(firstRuns())
 export function setPlanRuns(runs: boolean): void {
   planRuns.value = runs
   try {
     localStorage.setItem(storageKey, runs ? 'on' : 'off')
   } catch {
-    /* it holds until the page is closed */
+    /* Without storage, the setting lasts until the page is closed. */
   }
 }
 
-/** What was read from a file or a link and not used yet: a plan, or what is wrong with it. */
+/** A plan read from a file or link and not yet used, or the error from reading it. */
 export type Loaded = { plan: ChaosPlan; error: null } | { plan: null; error: string }
 export const loaded = signal<Loaded | null>(null)
 
-/** Takes a plan out of the page's address, if one came along, and offers it. */
+/** Moves a fault plan from the URL fragment, if there is one, into `loadedPlan`. */
 export async function takePlan(): Promise<void> {
   const found = await planInFragment(location.hash)
   if (found === null) return
@@ -56,8 +53,7 @@ const monkeyTitle = (seed: number | null): string => texts.plans.monkeyTitle(see
 export const isMonkey = (plan: ChaosPlan): boolean => plan.title === monkeyTitle(plan.seed)
 
 /**
- * A random plan within the mission's limits, another one each time. In a long round the room lets the same monkey go
- * on.
+ * Returns a new random plan within the mission's limits. In a long round, the server extends it using the same seed.
  */
 export function monkey(mission: Scenario, clusterSize: number): ChaosPlan {
   const seed = 1 + Math.floor(Math.random() * seedsMost)
@@ -70,10 +66,10 @@ export function monkey(mission: Scenario, clusterSize: number): ChaosPlan {
   }
 }
 
-/** The checks of plans know every mission, so they are loaded only when a plan is read or saved. */
+/** Loads the plan validator on demand, because it imports every mission. */
 export const planChecks = () => import('#shared/chaos/validate-plan.ts')
 
-/** Reads a plan from a file of this computer; what is wrong with it is said with the path of the field. */
+/** Reads and validates a plan from a local file. A validation error includes the path of the field. */
 export async function readFile(file: File, use: PlanUse): Promise<Loaded> {
   const text = await file.text().catch(() => null)
   if (text === null) return { plan: null, error: texts.plans.unreadable(file.name) }
@@ -83,7 +79,6 @@ export async function readFile(file: File, use: PlanUse): Promise<Loaded> {
     : { plan: null, error: `${file.name}: ${planErrorWords(read.error)}` }
 }
 
-/** Hands a plan over as a file. */
 export function download(plan: ChaosPlan): void {
   saveFile(fileName(plan.title), [encodePlan(plan)], 'application/json')
 }

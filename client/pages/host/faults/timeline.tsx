@@ -22,12 +22,12 @@ import { PlanBar } from './plan-bar.tsx'
 import { canUndo, chosenStep, comingIn, moveStep, removeStep } from './plan-draft.ts'
 import { clockText, inSeconds, lengthText } from '#shared/i18n/format.ts'
 
-/** Marks on the line: every minute, and in a long round every ten. */
+/** Returns the spacing of the axis ticks: one minute, or ten in a long round. */
 const tickEveryMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)
-/** Below this height of the window, in px, there is room for one row of bands. */
+/** Window height up to which only one row of bands fits. */
 const lowPx = 690
 const rowsMost = 3
-/** Bands of faults that are over; older ones are in the replay. */
+/** Maximum number of bands for faults that have started. Older ones are in the replay. */
 const bandsMost = 24
 const breachesMost = 40
 
@@ -38,7 +38,8 @@ interface ScriptProps {
 }
 
 /**
- * What was done and what is to come in the chosen cluster, on one line; and how to keep it, load another and run that.
+ * Shows the past and planned faults of the selected cluster on a timeline, with controls to save, share, load and run a
+ * plan.
  */
 export function Script({ session, lobby, cluster }: ScriptProps) {
   followTime(session)
@@ -91,8 +92,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
   const everyMs = tickEveryMs(lobby.durationMs)
   const coming = comingIn(cluster, lobby.durationMs)
   const editing = chosenStep.value !== null || canUndo(cluster)
-  // The band that stands there then, else the one before it, else what is left of the bar: the keyboard is never left
-  // nowhere.
+  // Focus the band at this index, else the previous band, else any remaining button, so that the focus is never lost.
   const keepFocus = (at: number): void => {
     setTimeout(
       () =>
@@ -230,7 +230,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
 
 const shortName = (type: string): string => faultName(type) ?? faults[type]?.title ?? type
 
-/** Faults that began, to their end as far as it is known. */
+/** Returns the bands of faults that have started, each up to its actual or planned end. */
 function ranBands(cluster: ClusterSeen, nowMs: number, endMs: number): TimelineBand[] {
   return cluster.above.faults
     .slice(-bandsMost)
@@ -249,7 +249,7 @@ function ranBands(cluster: ClusterSeen, nowMs: number, endMs: number): TimelineB
     })
 }
 
-/** What a planned step waits for, in words. */
+/** Describes the condition that a planned step waits for. */
 export function waitsFor(when: PlanCondition): string {
   const { waits } = texts.plans
   switch (when.kind) {
@@ -268,7 +268,7 @@ export function waitsFor(when: PlanCondition): string {
   }
 }
 
-/** A step that has not begun: dashed. One with a condition says what it waits for. */
+/** Returns the band of a step that has not started, labelled with its condition if it has one. */
 function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit?: BandEdit): TimelineBand[] {
   if (fromMs >= endMs) return []
   const changed = edit === undefined ? {} : { edit }

@@ -17,20 +17,20 @@ import type { Session } from '../state/session.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
-/** Where a session has put faults of its own in place of the mission's, the runbook keeps to them. */
+/** If a session plan replaces the mission's faults, drops the runbook entries about faults that will not occur. */
 function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry) => Already | null): readonly Due[] {
   const faults = session.running.value?.plan.mission.faults ?? 'mission'
   const hasOwn = faults !== 'mission' && planRuns.value && (session.plan.value?.steps.length ?? 0) > 0
   return hasOwn ? onlyCaused(due, entry => by(entry) !== null) : due
 }
 
-/** The runbook of the round that is set up: that of its start position, or else the mission's. */
+/** Returns the runbook of the round's start position, or else that of the mission. */
 function runbookOf(session: Session): readonly RunbookEntry[] {
   const mission = session.scenario()
   return (positionOf(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
 }
 
-/** The runbook's line that holds at this moment of the round in a cluster, or null. */
+/** Returns a cluster's current and next runbook entries, each null if there is none. */
 export function runbookNow(session: Session, lobby: LobbyView, cluster = selectedCluster(session)) {
   const runbook = runbookOf(session)
   const nowMs = elapsedAt(lobby, performance.now())
@@ -44,7 +44,7 @@ export function runbookNow(session: Session, lobby: LobbyView, cluster = selecte
     nowMs,
     entry: now?.entry ?? null,
     next,
-    /** Whether what the next line asks for is done already, or comes by itself. */
+    /** Returns the past or planned fault that carries out an entry, if any. */
     by,
   }
 }
@@ -53,8 +53,8 @@ const alreadyWords = ({ how, atMs, when }: Already): string =>
   texts.already[how](when === undefined ? clockText(atMs, 'm:ss') : waitsFor(when))
 
 /**
- * What to say and to ask at this minute, and the way to ask it of all. What a plan does in the chosen cluster is not to
- * be done twice.
+ * Shows what to say and ask at this point in the round, with a button to poll the class. Notes faults that the plan
+ * injects, so that the instructor does not repeat them.
  */
 export function Runbook({
   session,
@@ -107,12 +107,12 @@ export function Runbook({
   )
 }
 
-/** The whole runbook, to be read before the round; with what the plan of the round will do by itself. */
+/** Lists the whole runbook for reading before the round, noting what the fault plan will do automatically. */
 export function RunbookList({ session }: { session: Session }) {
   const mission = session.scenario()
   const runbook = runbookOf(session)
   const lobby = session.link.lobby.value
-  // The lobby's own length is that of a round which was begun already.
+  // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.
   const endMs = mission === null || lobby === null ? Infinity : simulatedMs(mission, lobby.level, lobby.minutes)
   const coming = planRuns.value
     ? (session.plan.value?.steps ?? mission?.chaos ?? []).map(step => ({ step, atMs: step.atMs }))

@@ -1,6 +1,6 @@
 import type { SmallTable } from '#shared/sim/model/shown/screen.ts'
 
-/** Figures that go with what the runbook says. */
+/** Renders the table that accompanies a runbook entry. */
 export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
   return (
     <table class="runbook-table">

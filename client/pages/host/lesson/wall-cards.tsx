@@ -3,7 +3,7 @@ import { texts } from '../../../texts/host.ts'
 import { cardName } from '../session/names.ts'
 import type { Session } from '../state/session.ts'
 
-/** The concept cards of a mission, by its id: a press puts one on the wall. */
+/** Lists a mission's concept cards. Clicking one shows it on the projector. */
 export function WallCards({ session, mission }: { session: Session; mission: string }) {
   const cards = cardsOfMission(mission)
   if (cards.length === 0) return null

@@ -6,7 +6,7 @@ import { latinKey } from '../../../model/student/digit-key.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { markVoted } from './votes.ts'
 
-/** Puts the question of a card to the class. For one that has no vote, the space bar goes on from now on. */
+/** Polls the class with a concept card's question. A card without a vote is marked as done, so that Space advances. */
 export function askCard(session: Session, id: string): void {
   const running = session.running.peek()
   if (!isCardId(id)) return
@@ -17,8 +17,8 @@ export function askCard(session: Session, id: string): void {
 }
 
 /**
- * What puts the question of the card that is shown to the class, which the key A does too. Null where no card is
- * shown, where its question is better left open, and while the class is asked something.
+ * Returns a function that polls the class with the current card's question, and binds it to the A key. Returns null if
+ * no card is shown, the card has no vote, or a poll is already running.
  */
 export function useCardQuestion({ session, lobby }: InRound): (() => void) | null {
   const slide = lobby.shown?.slide

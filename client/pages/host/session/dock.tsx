@@ -10,7 +10,7 @@ import { cueName, planNameAndLength, wordsNow } from './names.ts'
 import { SessionStrip, WhenLate } from './strip.tsx'
 import type { Led } from './strip.tsx'
 
-/** Below every page between rounds: the steps, what to leave out, and what the space bar does. */
+/** Footer between rounds: the steps of the session plan, what to skip if late, and the action bound to Space. */
 export function SessionDock({ session, lobby, hasGuide }: InRound & { hasGuide: boolean }) {
   const running = session.running.value
   const next = nextMove({ session, lobby })
@@ -52,7 +52,7 @@ function NextKey({ words, onClick }: { words: string; onClick(): void }) {
   )
 }
 
-/** For a class that has not begun. */
+/** Offers the built-in session plans to a class that has not started. */
 function Offer({ session }: { session: Session }) {
   return (
     <footer class="session-offer">
@@ -66,7 +66,7 @@ function Offer({ session }: { session: Session }) {
   )
 }
 
-/** What is on the wall in this step, what students do, and what to say. */
+/** Shows what is on the projector in this step, what the students do, and what to say. */
 export function Guide({ session, running }: Led) {
   const { plan, at } = running
   const cue = cueAt(plan, at)
@@ -96,7 +96,7 @@ export function Guide({ session, running }: Led) {
   )
 }
 
-/** In a round, where the dock is not: what to say, and what follows. */
+/** Shows what to say and what comes next during a round, when the dock is hidden. */
 export function RoundGuide({ session }: { session: Session }) {
   const running = session.running.value
   if (running === null) return null
@@ -115,7 +115,7 @@ export function RoundGuide({ session }: { session: Session }) {
   )
 }
 
-/** The page that a cue asks the instructor to open: the lab, or the replay of the cluster with the worst breach. */
+/** Links to the page that the current cue needs: the lab, or the replay of the cluster with the worst violation. */
 function OtherPages({ session, running: { plan, at } }: { session: Session; running: RunningSession }) {
   const kind = cueAt(plan, at)?.kind
   const link = (path: string, words: string) => (

@@ -6,7 +6,10 @@ import { useSessionKeys } from './keys.ts'
 import { isOneScreen } from './lead.ts'
 import './session.css'
 
-/** The page of the class's phase with what a session adds to it, or in its place the presenter's view or the wall. */
+/**
+ * Wraps the page of the current phase with the session dock, or replaces it with the presenter view or the projector
+ * view.
+ */
 export function SessionFrame({ session, lobby, children }: InRound & { children: ComponentChildren }) {
   useSessionKeys({ session, lobby })
   const { shown } = lobby

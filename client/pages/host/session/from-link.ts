@@ -2,10 +2,10 @@ import { signal } from '@preact/signals'
 import { showAddress } from '../../../link/page/history-entry.ts'
 import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 
-/** The fragment of a link to a session plan that this tab was opened with. It waits until there is a class. */
+/** URL fragment of the session plan that this tab was opened with. Stored until a class is open. */
 export const linkedSession = signal(keptInTab('session-link'))
 
-/** Takes such a fragment out of the page's address, if one came along. */
+/** Moves a session plan fragment, if there is one, from the URL into `linkedSession`. */
 export function takeSessionLink(): void {
   if (!location.hash.startsWith('#session=')) return
   linkedSession.value = location.hash
@@ -13,7 +13,7 @@ export function takeSessionLink(): void {
   showAddress(`${location.pathname}${location.search}`)
 }
 
-/** It was offered once. */
+/** Clears the fragment after its plan has been offered. */
 export function forgetSessionLink(): void {
   linkedSession.value = null
   keepInTab('session-link', null)

@@ -5,7 +5,9 @@ import { isTaken } from '../cockpit/keys.ts'
 import type { InRound } from '../state/session.ts'
 import { backMove, isOneScreen, nextMove, switchBlank, switchScreen } from './lead.ts'
 
-/** What a key does now; undefined for nothing. A presenter's remote sends the keys for pages, and a full stop. */
+/**
+ * Returns the action currently bound to a key, if any. Presentation remotes send Page Up, Page Down and a full stop.
+ */
 function actionOf(key: string, props: InRound): (() => void) | undefined {
   const { session, lobby } = props
   const running = session.running.peek()
@@ -19,8 +21,9 @@ function actionOf(key: string, props: InRound): (() => void) | undefined {
 }
 
 /**
- * While a session runs or a slide is shown: Space and the arrows go on and back, L leaves out, B blanks the wall, W
- * shows the wall on this screen. They are heard first: the wall has keys of its own.
+ * Installs the shortcuts that apply while a session plan runs or a slide is shown. Space and arrows: next and previous.
+ * L: shorten. B: blank the projector. W: show the projector view on this screen. Listens in the capture phase because
+ * the projector view has its own shortcuts.
  */
 export function useSessionKeys(props: InRound): void {
   const latest = useRef(props)

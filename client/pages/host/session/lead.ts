@@ -12,21 +12,24 @@ import type { InRound, Session } from '../state/session.ts'
 import { cueName } from './names.ts'
 import { cardToVoteOn } from './votes.ts'
 
-/** What the keys of a session do now, between rounds. */
+/** Determines what "next" and "back" do between rounds while a session plan runs or a slide is shown. */
 
-/** What a key will do, in words, and the doing. */
+/** A navigation action and the label of its button. */
 export interface Move {
   words: string
   run(): void
 }
 
-/** Whether this page shows the wall in place of the cockpit. A reload must not put names on the projector. */
+/**
+ * Whether this page shows the projector view instead of the instructor view. Persisted so that a reload does not
+ * project student names.
+ */
 export const isOneScreen = signal(keptInTab('one-screen') !== null)
 
 export function switchScreen(): void {
   isOneScreen.value = !isOneScreen.value
   keepInTab('one-screen', isOneScreen.value ? 'on' : null)
-  // A browser may refuse, and then the wall fills its window.
+  // If the browser refuses full screen, the projector view fills the window.
   const change = isOneScreen.value ? document.documentElement.requestFullscreen?.() : document.exitFullscreen?.()
   change?.catch(() => undefined)
 }
@@ -36,13 +39,13 @@ const commanding = (session: Session, words: string, command: HostCommand): Move
   run: () => void session.command(command),
 })
 
-/** Goes to a cue. A question that is still on the screens would cover it. */
+/** Goes to a cue, first dismissing any poll that would cover it. */
 export async function goTo(session: Session, at: CueAt): Promise<void> {
   if (session.question.peek() !== null) await session.command({ kind: 'dismiss' })
   await session.command({ kind: 'session-go', ...at })
 }
 
-/** A question goes from its vote to a second one where that is advised, the votes, its answer, and off the screens. */
+/** Returns the next step of a poll: a second vote if advised, then the votes, the answer, and dismissal. */
 function afterQuestion(session: Session, question: AskedQuestion): Move {
   const { shows, right } = question
   if (adviceNow(question)?.next === 'talk') return commanding(session, voteTexts.again, { kind: 'vote-again' })
@@ -52,7 +55,7 @@ function afterQuestion(session: Session, question: AskedQuestion): Move {
     : commanding(session, texts.next.dismiss, { kind: 'dismiss' })
 }
 
-/** The space bar. Null in a round, and where there is neither a session nor a slide. */
+/** Returns the action bound to Space. Null during a round, or if there is neither a session plan nor a slide. */
 export function nextMove({ session, lobby }: InRound): Move | null {
   const running = session.running.value
   const question = session.question.value
@@ -61,7 +64,7 @@ export function nextMove({ session, lobby }: InRound): Move | null {
   if (running === null) return commanding(session, texts.next.takeOff, { kind: 'show', slide: null })
   const { plan, at } = running
   const card = cardToVoteOn({ session, lobby })
-  // The cards are no part of what a cockpit loads at first.
+  // Imported on demand to keep the cards out of the initial bundle.
   if (card !== null)
     return {
       words: texts.presenter.ask,
@@ -74,7 +77,7 @@ export function nextMove({ session, lobby }: InRound): Move | null {
   return onwards(session, running)
 }
 
-/** Goes on without the vote that the space bar would call; null where it would not. */
+/** Returns the action that skips the current card's vote, or null if no vote is pending. */
 export function skipVoteMove(props: InRound): Move | null {
   const running = props.session.running.value
   return running === null || cardToVoteOn(props) === null
@@ -82,13 +85,13 @@ export function skipVoteMove(props: InRound): Move | null {
     : { ...onwards(props.session, running), words: texts.next.skipVote }
 }
 
-/** To the next cue, and after the last one to the marks. */
+/** Returns the action that goes to the next cue or, after the last cue, opens the grades. */
 function onwards(session: Session, running: RunningSession): Move {
   const { plan, at } = running
   const [next] = placesFrom(running, at, 1)
   const cue = next && cueAt(plan, next)
   if (next !== undefined && cue !== undefined) return { words: cueName(plan, cue), run: () => void goTo(session, next) }
-  // The marks have names, which a projector must not show.
+  // The grades page has student names, which must not be projected.
   if (isOneScreen.value) return { words: texts.presenter.notesAgain, run: switchScreen }
   return {
     words: texts.next.marks,
@@ -96,7 +99,7 @@ function onwards(session: Session, running: RunningSession): Move {
   }
 }
 
-/** The left arrow; null at the first cue, and in a round. */
+/** Returns the action bound to the left arrow. Null at the first cue and during a round. */
 export function backMove({ session, lobby }: InRound): Move | null {
   const running = session.running.value
   const before = running === null || lobby.phase === 'round' ? undefined : placesFrom(running, running.at, -1)[0]

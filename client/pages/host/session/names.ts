@@ -12,7 +12,7 @@ import { missionNow } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/session.ts'
 
-/** What the parts of a session plan are called, in the page's language. */
+/** Localised names for the parts of a session plan. */
 
 export const cardName = (id: string): string => (isCardId(id) ? cardPlaces[id][language].title : id)
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
@@ -22,7 +22,7 @@ export function missionName(scenario: string): string {
   return stop === undefined ? scenario : wordsOf(stop).name
 }
 
-/** A start position is called by its id until its mission is loaded. */
+/** Uses the id of a start position until its mission has loaded. */
 const roundName = (scenario: string, position: string | undefined): string =>
   position === undefined ? missionName(scenario) : (positionOf(missionNow(scenario), position)?.title ?? position)
 
@@ -35,7 +35,7 @@ export function planName(plan: SessionPlan): string {
 
 export const planNameAndLength = (plan: SessionPlan): string => texts.titles.long(planName(plan), minutesOf(plan))
 
-/** Steps of one kind are numbered where there are several. */
+/** Returns a step's name, numbered if the plan has several steps of that kind. */
 export function stepName({ steps }: SessionPlan, index: number): string {
   const kind = steps[index]?.kind ?? 'orient'
   const alike = steps.flatMap((step, at) => (step.kind === kind ? [at] : []))
@@ -57,13 +57,13 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
   }
 }
 
-/** What students do in a step, and what to say: the instructor's own words, or the ready ones; '' for none. */
+/** Returns what students do in a step and what to say: the instructor's own text, else the built-in text, else ''. */
 export function wordsOfStep({ script, students, say }: SessionStep): { students: string; say: string } {
   const ready = Object.entries(texts.scripts).find(([id]) => id === script)?.[1]
   return { students: students ?? ready?.[0] ?? '', say: say ?? ready?.[1] ?? '' }
 }
 
-/** The same, as far as it holds at the cue where a session stands. */
+/** Returns the parts of the current step's guidance that apply at the current cue. */
 export function wordsNow(running: RunningSession): { students: string; say: string } {
   const { plan, at } = running
   const step = plan.steps[at.step]
@@ -72,7 +72,7 @@ export function wordsNow(running: RunningSession): { students: string; say: stri
   return { students: now('students'), say: now('say') }
 }
 
-/** What becomes of these cues in a late session; '' when nothing does. */
+/** Describes how these cues change when the session runs late. Returns '' if none does. */
 export function lateWords(plan: SessionPlan, cues: readonly Cue[]): string {
   const changes = cues.flatMap(cue => {
     if (cue.late === 'skip')

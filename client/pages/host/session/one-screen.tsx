@@ -10,7 +10,10 @@ import { leftWords } from './strip.tsx'
 import '../../wall/wall.css'
 import '../../wall/after-round.css'
 
-/** For an instructor whose only screen is the projector: the wall itself, without names, above one line of keys. */
+/**
+ * Shows the projector view, which has no student names, above a row of controls. For an instructor whose only screen is
+ * the projector.
+ */
 export function OneScreen({ session, lobby }: InRound) {
   const link = useMemo(() => wallLink({ code: session.code, key: session.secret }), [session])
   const running = session.running.value

@@ -27,7 +27,7 @@ interface PresenterProps extends InRound {
   slide: SlideViewProps['slide']
 }
 
-/** The cockpit while a slide is shown: what the wall has, and beside it the notes that only the instructor sees. */
+/** The instructor view while a slide is shown: a preview of the projector beside the presenter notes. */
 export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
   followTime(session)
   const running = session.running.value
@@ -105,14 +105,14 @@ function PresenterBar({ session, lobby }: InRound) {
   )
 }
 
-/** How many have handed in, as the wall is told it; null until that is known. */
+/** Returns the number of submitted worksheets, read from a projector connection. Null until it is known. */
 function useHandedIn({ code, secret }: Session, isWanted: boolean): number | null {
   const link = useMemo(() => (isWanted ? wallLink({ code, key: secret }) : null), [isWanted])
   useEffect(() => () => link?.close(), [link])
   return link?.view.value?.shown?.handedIn ?? null
 }
 
-/** The votes as they come in. */
+/** Shows the votes of the running poll, if there is one. */
 function Vote({ session }: { session: Session }) {
   const question = session.question.value
   if (question === null) return null
@@ -138,7 +138,7 @@ function Vote({ session }: { session: Session }) {
   )
 }
 
-/** How the slides get to the projector. */
+/** Explains how to put the slides on the projector. */
 function Screens({ session }: { session: Session }) {
   const key = session.links.value?.wall
   return (

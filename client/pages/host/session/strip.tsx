@@ -13,14 +13,13 @@ export interface Led extends InRound {
   running: RunningSession
 }
 
-/** What is left of the step that runs, or how far it is over its time. */
+/** Formats the time left in the current step, or by how much it has overrun. */
 export function leftWords(session: Session, running: RunningSession): string {
   followTime(session)
   const leftMs = stepLeftMs(running, session.serverMs())
   return leftMs >= 0 ? texts.left(lengthText(leftMs)) : texts.over(lengthText(-leftMs))
 }
 
-/** Opens the sheet of session plans. */
 export function SessionKey({ session }: { session: Session }) {
   return (
     <Button
@@ -35,7 +34,10 @@ export function SessionKey({ session }: { session: Session }) {
   )
 }
 
-/** The steps as a row, the one that runs with its time left. Between rounds a click moves to another. */
+/**
+ * Shows the steps of the session plan in a row, with the time left in the current one. Between rounds, a click jumps to
+ * a step.
+ */
 export function SessionStrip({ session, lobby }: InRound) {
   const running = session.running.value
   return (
@@ -88,7 +90,7 @@ function Steps({ session, lobby, running }: Led) {
   )
 }
 
-/** What to leave out, with the key that does so: quiet while the session keeps its time, and loud once it is late. */
+/** Suggests what to shorten or skip, with a button that does so. Highlighted once the session runs late. */
 export function WhenLate({ session, running }: Led) {
   followTime(session)
   const { plan, at, shortened } = running

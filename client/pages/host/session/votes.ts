@@ -3,16 +3,16 @@ import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import type { InRound } from '../state/session.ts'
 
-/** The cues whose vote this page has seen. */
+/** Keys of the cues whose poll has already run on this page. */
 const voted = signal<readonly string[]>([])
 const cueKey = ({ beganMs, at }: RunningSession): string => `${beganMs} ${at.step} ${at.cue}`
 
-/** From now on the space bar does not ask the question of this cue. */
+/** Records that the current cue's poll has run, so that Space does not start it again. */
 export function markVoted(running: RunningSession): void {
   if (!voted.peek().includes(cueKey(running))) voted.value = [...voted.peek(), cueKey(running)]
 }
 
-/** The card on the wall, where the plan has a vote on it that is still to come; else null. */
+/** Returns the id of the projected card if the plan calls for a vote on it that has not run yet, otherwise null. */
 export function cardToVoteOn({ session, lobby }: InRound): string | null {
   const running = session.running.value
   const slide = lobby.shown?.slide

@@ -10,12 +10,12 @@ import { highlightWords } from '../../wall/highlight.tsx'
 
 interface WallWordsProps {
   mission: Scenario
-  /** The recordings of the round, in the order of its clusters. */
+  /** Recording ids of the round, in cluster order. */
   ids: readonly string[]
   part: Exclude<ResultPart, 'clusters'>
 }
 
-/** What the wall shows and asks after a round, with the answer before the class has it. */
+/** Shows the instructor the moment and question that are on the projector after a round, with the answer. */
 export function WallWords({ mission, ids, part }: WallWordsProps) {
   const recordings = useRecordings(ids)
   const highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])

@@ -5,7 +5,7 @@ import { texts } from '../../../texts/host.ts'
 
 const words = texts.setup
 
-/** Numbers that each whole cluster shares in the next round, and what a wrong answer costs there. */
+/** Edits the cluster-wide numeric parameters of the next round, and the cost of a wrong answer. */
 export function Choices({
   mission,
   nodes,

@@ -17,13 +17,15 @@ import './course-sheet.css'
 
 interface CourseSheetProps {
   session: Session
-  /** The id of the mission that is set up now. */
   current: string
   onTake: (id: string) => void
   onClose: () => void
 }
 
-/** The map of the course over the cockpit. It proposes the class's next mission; nothing changes until one is taken. */
+/**
+ * Shows the course map in a dialog and suggests the class's next mission. Nothing changes until the instructor
+ * confirms.
+ */
 export function CourseSheet({ session, current, onTake, onClose }: CourseSheetProps) {
   const [played, setPlayed] = useState<readonly string[] | 'unknown'>([])
   const [picked, setPicked] = useState<string | null>(null)
@@ -42,7 +44,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
   }
   return (
     <Sheet title={texts.title} closeWords={directTexts.close} onClose={onClose}>
-      {/* A form of this method closes its dialog, which gives the focus back. Enter on a mission sends it too. */}
+      {/* Submitting a `dialog` form closes the dialog and restores the focus. Enter on a mission also submits it. */}
       <form class="course-sheet" method="dialog" onSubmit={() => onTake(chosen.id)}>
         <CourseMap
           progress={progress}

@@ -6,7 +6,7 @@ import { texts } from '../../../texts/host.ts'
 import type { Session } from '../state/session.ts'
 import { CourseSheet } from './course-sheet.tsx'
 
-/** The mission of the next round, by its id: from a list for who knows it, or from the map of the course. */
+/** Selects the mission of the next round, from a list or from the course map. */
 export function MissionField({
   session,
   current,
@@ -14,12 +14,12 @@ export function MissionField({
 }: {
   session: Session
   current: string
-  /** `position`: the id of one of its start positions. */
+  /** `position` is the id of one of the mission's start positions. */
   onChoose: (id: string, position?: string) => void
 }) {
   const [showsMap, setShowsMap] = useState(false)
   const listId = useId()
-  // A choice sets up what fits its mission at once. So the others are loaded from here on, behind the page.
+  // Choosing a mission applies its defaults immediately, so start loading all missions in the background.
   const isLoading = stops.map(({ id }) => missionNow(id)).includes(null)
   return (
     <div class="setup-field">
@@ -42,7 +42,7 @@ export function MissionField({
         value={current}
         onChange={({ currentTarget: list }) => {
           const [id = current, position] = list.value.split('/')
-          // The field below names the position, and this one its mission.
+          // This field shows only the mission. The start position has its own field.
           list.value = id
           onChoose(id, position)
         }}

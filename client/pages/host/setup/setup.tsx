@@ -20,10 +20,9 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 
 const words = texts.setup
-/** Levels that a round can be played at. */
 const levels: readonly Level[] = LEVELS
 
-/** The lobby shows what was chosen this long after the room took it, in ms, at the latest. */
+/** Longest expected delay between the server accepting a setup and the lobby state showing it. */
 const lobbyShowsMs = 300
 interface Wish {
   scenario: string
@@ -35,10 +34,10 @@ interface Wish {
   position: LobbyView['position']
 }
 
-/** Lengths of a round to choose from, in minutes by the wall's clock. */
+/** Selectable round lengths, in real minutes. */
 const roundMinutes: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
 
-/** What is played next: mission, help, size, and who breaks things. */
+/** Form for the next round: mission, help level, cluster size, length and source of faults. */
 export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const mission = session.scenario()
   const speed = mission?.speed(lobby.level) ?? 1
@@ -61,17 +60,17 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
     const size = (wish.clusterSize =
       positionOf(next, wish.position)?.nodes ?? Math.max(min, Math.min(max, wish.clusterSize)))
     if (next !== null) wish.minutes = Math.min(wish.minutes, minutesMost(next, wish.level))
-    // What was chosen for another mission or size may not fit this one.
+    // Parameters chosen for another mission or cluster size may be invalid here.
     if (scenario !== lobby.scenario || size !== lobby.clusterSize) wish.chosen = {}
-    // All go together. Until the lobby shows this choice, the next one builds on it and not on what the lobby still
-    // shows.
+    // The command carries all fields. Until the lobby reflects it, further changes build on this value and not on the
+    // stale lobby.
     wished.current = wish
     void session.command({ kind: 'set-up', ...wish }).finally(() =>
       setTimeout(() => {
         if (wished.current === wish) wished.current = null
       }, lobbyShowsMs),
     )
-    // A monkey knows its nodes: another size or mission wants another one.
+    // A random plan names specific nodes, so regenerate it for a new size or mission.
     if (next !== null && whoOf(session) === 'monkey' && (size !== lobby.clusterSize || scenario !== lobby.scenario))
       void session.command({ kind: 'plan', plan: monkey(next, size) })
   }
@@ -176,8 +175,7 @@ function whoOf(session: Session): Who {
 }
 
 /**
- * Who breaks the network in the next rounds: the mission's plan, nobody but the instructor, a monkey, or a plan from a
- * file.
+ * Selects the source of faults in the next rounds: the mission's plan, manual injection only, a random plan, or a file.
  */
 function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const [error, setError] = useState<string | null>(null)
@@ -276,7 +274,7 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
   )
 }
 
-/** What will break by itself in the next round, in a sentence. */
+/** Returns a sentence about the faults that the next round will inject automatically. */
 export function planWords(session: Session, lobby: LobbyView): string {
   const plan = session.plan.value
   const mission = session.scenario()
@@ -289,7 +287,7 @@ export function planWords(session: Session, lobby: LobbyView): string {
         : chosenSteps(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   const faults = words.faults(count)
-  // The chaos plan of a session has an id for its title.
+  // The fault plan of a session plan has an id as its title.
   const title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
   switch (whoOf(session)) {
     case 'none':

@@ -3,16 +3,17 @@ import { heldClass, holdClass } from '../../../link/storage/held-classes.ts'
 import { readHash } from '../../../link/room/host-link.ts'
 import { showAddress } from '../../../link/page/history-entry.ts'
 
-/** The key of a class on its way from an address into the browser's storage. */
+/** Moves the secret of a class from the URL into browser storage. */
 
-/** Puts a key away. It leaves the address, which a projector shows, only when the browser has really kept it. */
+/** Stores a class's secret and, only if that succeeds, removes it from the URL, which may be visible on a projector. */
 export function putAway(held: HeldClass): void {
   if (holdClass(held)) showAddress(`${location.pathname}${location.search}#${held.code}`)
 }
 
 /**
- * Which class the address names, with its key if there is one. A link does not replace a key that is held: any student
- * could write one with a wrong key. Such a key is put away when the server has taken it for the host's.
+ * Returns the class in the URL, with its secret if known. A secret in the URL does not overwrite a different stored
+ * one, because any student could craft a link with a wrong secret. It is stored only once the server has accepted it as
+ * the primary instructor's.
  */
 export function takeAddress(): { code: string; secret: string | null } | null {
   const asked = readHash(location.hash)

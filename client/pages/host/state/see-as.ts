@@ -1,3 +1,5 @@
+// Lets the instructor view a cluster as one of its nodes sees it.
+
 import { signal } from '@preact/signals'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { CLOCK_START_MS } from '#shared/sim/model/limits.ts'
@@ -9,7 +11,6 @@ import { passing } from '../../../model/replay/passing.ts'
 import { sceneOf } from '../../../model/student/scene.ts'
 import type { StageScene } from '../../../stage/scene.ts'
 
-/** How often the room is asked again, in ms. */
 export const lookEveryMs = 500
 
 export interface Eyes {
@@ -17,33 +18,33 @@ export interface Eyes {
   seat: number
   node: string
 }
-/** Which node the instructor looks through, by cluster and seat; null: the truth. */
+/** The node whose view is shown, or null for the true state. */
 export const seeing = signal<Eyes | null>(null)
 
 /**
- * What the room last said that a node knows. Facts alone do not tell: what a student clicked away or set by hand is in
- * its `self` only.
+ * The server's latest snapshot of a node. It cannot be derived from the facts: what a student dismissed or set by hand
+ * is only in the node's `self`.
  */
 const looked = signal<ToClient['looked'] | null>(null)
 export const hearLooked = (message: ToClient['looked']): void => {
   looked.value = message
 }
 
-/** What the node that is looked through knows; null until the room has answered. */
+/** Returns the snapshot of the viewed node, or null until the server has responded. */
 export function knownTo(eyes: Eyes): SelfSnapshot | null {
   const last = looked.value
   return last === null || last.cluster !== eyes.cluster || last.seat !== eyes.seat ? null : last.snapshot
 }
 
-/** The node's own clock at a true time, as its student reads it; it stands while the node does. */
+/** Returns the node's clock reading at a true time. The clock stops while the node is frozen or crashed. */
 export const clockOf = (cluster: ClusterSeen, { node }: Eyes, known: SelfSnapshot, nowMs: SimMs): ClockMs =>
   known.frozen || known.crashed !== null
     ? known.self.clockMs
     : Math.max(0, nowMs + CLOCK_START_MS + cluster.above.offsetMs(node, nowMs))
 
 /**
- * The stage as the node's student sees it: from the same `self`, by the same function, with what leaves the node and
- * what reached it.
+ * Builds the stage as the node's student sees it, from the same state and with the same function, including the node's
+ * outgoing and delivered messages.
  */
 export function seenScene(
   cluster: ClusterSeen,
@@ -69,7 +70,7 @@ export function seenScene(
   })
 }
 
-/** Looks through a node's eyes, or no more. */
+/** Switches to a node's view, or back to the true state if `node` is null. */
 export function seeAs(cluster: ClusterSeen, node: string | null): void {
   const seat = node === null ? -1 : cluster.nodes.indexOf(node)
   seeing.value = node === null || seat < 0 ? null : { cluster: cluster.cluster, seat, node }

@@ -21,54 +21,55 @@ import { texts } from '../../../texts/host.ts'
 import { inOwnWords } from '../../../texts/said.ts'
 import { putAway } from './class-key.ts'
 
-/** Facts that do not follow on ask for everything again, at most this often. */
+/** Minimum interval between full resyncs, which a gap in the facts triggers. */
 const resyncEveryMs = 1_000
-/** Countdowns and tiles move twice a second. */
+/** Refresh interval of countdowns and tiles. */
 const tickMs = 500
-/** How long a refusal stays on the page. */
+/** How long a notice stays on the page. */
 const sayMs = 6_000
 
-/** One class, as long as the page shows it. */
+/** The instructor page's connection to one class, and the state received through it. */
 export interface Session {
   readonly code: string
   readonly link: HostLink
   readonly cockpit: ReadonlySignal<Cockpit | null>
   readonly recordings: ReadonlySignal<ToClient['recordings'] | null>
-  /** The plan that the next rounds run; null for the mission's own. */
+  /** The fault plan of the next rounds, or null for the mission's own. */
   readonly plan: ReadonlySignal<ChaosPlan | null>
-  /** What the class is asked, with its tally; null when nothing is. */
+  /** The current poll with its tally, or null. */
   readonly question: ReadonlySignal<AskedQuestion | null>
-  /** The questions before and after the course. */
+  /** State of the pre- and post-course surveys. */
   readonly sittings: ReadonlySignal<ToClient['sittings']>
-  /** The keys of the other links; null for a co-instructor, and before the room has said. */
+  /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
   readonly links: ReadonlySignal<ToClient['hostWelcome']['links']>
-  /** How many names are like that of the student who was last asked about. */
+  /** How many names joined from the same address as the student last queried. */
   readonly alike: Signal<ToClient['alike'] | null>
-  /** Students who let things wait. */
+  /** Students who are leaving messages or requests unhandled. */
   readonly idle: ReadonlySignal<readonly IdleSeat[]>
-  /** The session plan that the class follows; null for none. */
+  /** The session plan that the class is following, or null. */
   readonly running: ReadonlySignal<RunningSession | null>
-  /** The server's clock, in ms since 1970. */
+  /** Returns the server's clock, in ms since the Unix epoch. */
   serverMs(): number
-  /** How many pages of instructors are open. */
+  /** Number of open instructor pages. */
   readonly hosts: ReadonlySignal<number>
   readonly secret: string
-  /** The sheet that lies over the page. */
+  /** The open dialog, if any. */
   readonly sheet: Signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>
-  /** Index of the cluster on the stage. */
+  /** Index of the selected cluster. */
   readonly selected: Signal<number>
-  /** Moves twice a second. */
+  /** Increments twice a second. */
   readonly tick: ReadonlySignal<number>
-  /** What went wrong last, in words, for a few seconds. */
+  /** The current notice, such as why a command was refused. Cleared after a few seconds. */
   readonly said: ReadonlySignal<string | null>
-  /** Says something on the page for a few seconds. */
+  /** Shows a notice for a few seconds. */
   say(text: string): void
-  /** Sends a command; a refusal is said on the page. True when it was done. */
+  /** Sends a command and resolves to whether it was accepted. A refusal is shown as a notice. */
   command(command: HostCommand): Promise<boolean>
   scenario(): Scenario | null
   close(): void
 }
 
+/** Connects to a class as an instructor. The caller must call `close`. */
 export function openSession(code: string, secret: string): Session {
   const shown = signal<Cockpit | null>(null)
   const recordings = signal<ToClient['recordings'] | null>(null)
@@ -84,7 +85,7 @@ export function openSession(code: string, secret: string): Session {
   const alike = signal<ToClient['alike'] | null>(null)
   const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
   const running = signal<RunningSession | null>(null)
-  /** What the server's clock is ahead of this computer's. */
+  /** The server's clock minus this computer's. */
   let aheadMs = 0
   let resyncedAtMs = -Infinity
   let saying: ReturnType<typeof setTimeout> | undefined
@@ -140,7 +141,7 @@ export function openSession(code: string, secret: string): Session {
     },
     notice: message => say(inOwnWords(message.text)),
   }
-  // A round's mission may still be on its way: what the room says meanwhile waits.
+  // Server messages are queued while the round's mission is loading.
   const link = hostLink(
     code,
     secret,
@@ -150,7 +151,7 @@ export function openSession(code: string, secret: string): Session {
   )
   const scenario = (): Scenario | null => missionNow(link.lobby.value?.scenario ?? '')
 
-  /** By the round's own mission: in a debrief the lobby may name the next one already. */
+  /** Uses the mission in the message, because during a debrief the lobby may already name the next one. */
   function build(message: ToClient['cockpit']): void {
     const mission = missionNow(message.scenario)
     if (mission === null) return
@@ -218,7 +219,7 @@ export function openSession(code: string, secret: string): Session {
   }
 }
 
-/** Why a command was not done, in the page's language. */
+/** Returns the localised reason why a command was refused. */
 function refusedWords(refused: string | Refused): string {
   if (typeof refused === 'string') return refused
   return refused.code === 'unfit-plan'
@@ -226,26 +227,25 @@ function refusedWords(refused: string | Refused): string {
     : faultRefusalWords(refused, faults)
 }
 
-/** What the parts of the cockpit are handed while a round runs. */
+/** Props shared by the components of the instructor view. */
 export interface InRound {
   session: Session
   lobby: LobbyView
 }
 
-/** Has the component drawn anew twice a second: countdowns. */
+/** Makes the calling component re-render twice a second, for countdowns. */
 export function followTime(session: Session): void {
   void session.tick.value
 }
 
-/** Has the component drawn anew when facts came, ten times a second at most. */
+/** Makes the calling component re-render when facts arrive, at most ten times a second. */
 export function followFacts(session: Session): void {
   void session.cockpit.value?.version.value
 }
 
-/** The cluster on the stage, or null before the round. */
+/** Returns the selected cluster, or null before the first round. */
 export function selectedCluster(session: Session): ClusterSeen | null {
   return session.cockpit.value?.clusters[session.selected.value] ?? null
 }
 
-/** The node that leads, or its first node, which stands in where none does. */
 export const leaderOf = (cluster: ClusterSeen): string => cluster.leaders()[0] ?? cluster.nodes[0] ?? 'A'

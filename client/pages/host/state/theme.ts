@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import { keepTheme, keptTheme } from '../../../link/storage/seats.ts'
 
-/** The cockpit is dark unless its user chose otherwise. */
+/** Theme of the instructor view. Dark by default. */
 export const theme = signal(keptTheme())
 
 export function switchTheme(): void {

@@ -22,7 +22,7 @@ const icons: Record<Filed['is'], IconName> = {
   failed: 'plug',
 }
 
-/** Where codes are pasted or dropped, and what became of each. */
+/** Form for pasting or dropping homework codes, with the result of importing each. */
 export function Codes({ tray }: { tray: Tray }) {
   const [text, setText] = useState('')
   const count = (...kinds: (Filed['is'] | undefined)[]): number =>

@@ -17,7 +17,7 @@ import type { TabProps } from '../tab.ts'
 import { dayOf, endOfDay, LastDay } from './last-day.tsx'
 import { Results } from './results.tsx'
 
-/** One exercise: what it is, its address, and who handed in what. */
+/** Shows one exercise: its settings, its link, and the students' submissions. */
 export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
   const { access, work, refresh } = props
   const { exercise, mission } = task

@@ -14,14 +14,14 @@ import { askPasses } from '../../../link/api/homework.ts'
 import { askClassWork, askPiece, insist, putIn } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
 
-/** The way of one code into the class's work. Nothing that is there is replaced unless the lecturer says so. */
+/** Imports a homework code into the class's submissions. Existing work is replaced only if the instructor confirms. */
 
 interface Piece {
   item: Item
   content: Json
 }
 
-/** A code that was played again, as pieces of work: its round first. */
+/** A code that has been verified by replay, as pieces of work. The round comes first. */
 export interface Parcel {
   task: Task
   name: string
@@ -31,8 +31,9 @@ export interface Parcel {
 }
 
 /**
- * `known`: all of it was there. `asks`: it waits for the lecturer; `pieces` are those that the owner does not have as
- * they are, and `replaces` says whether the owner has others in their place. `failed`: the server did not take it.
+ * Result of importing a code. `known`: everything was already stored. `asks`: the instructor must decide; `pieces` are
+ * the new or changed ones, and `replaces` is true if any would overwrite existing work. `failed`: a request to the
+ * server failed.
  */
 export type Filed =
   | { is: 'refused'; refusal: CodeRefusal; name: string | null }
@@ -41,7 +42,10 @@ export type Filed =
   | { is: 'asks'; parcel: Parcel; owner: Exclude<Owner, { is: 'new' }>; pieces: readonly Piece[]; replaces: boolean }
   | { is: 'failed'; parcel: Parcel; reason: string }
 
-/** Plays a code again, and writes its answers on worksheets that are filled from that round. */
+/**
+ * Replays a code and enters its answers into the worksheets generated from that round. Returns a refusal if the code is
+ * invalid.
+ */
 export function* parcelSteps(code: string, tasks: readonly Task[]): Generator<unknown, Parcel | Filed, void> {
   const checked = yield* checkSteps(code, tasks)
   if (!checked.ok) {
@@ -57,19 +61,22 @@ export function* parcelSteps(code: string, tasks: readonly Task[]): Generator<un
   for (const [place, blank] of (yield* blankSheetSteps(task, outcome)).entries()) {
     const work = withAnswers(blank, solution.sheets[place] ?? '')
     if (work === null) return { is: 'refused', refusal: { code: 'unreadable' }, name: named.name }
-    // A sheet is plain JSON, by its shapes.
+    // The worksheet types are plain JSON.
     if (work !== blank) pieces.push({ item: sheetItemOf(task.exercise, work.sheet), content: { ...work } as Json })
   }
   return { task, name: named.name, pass: solution.pass, earned: outcome.earned, pieces }
 }
 
-/** A content as a text that is equal for the same work: when a code was made is no part of its round. */
+/** Returns a string that is equal for identical work. A code's creation time is ignored. */
 function essenceOf(task: Task, content: Json): string {
   const read = typeof content === 'string' ? readSolution(content, [task]) : null
   return read?.ok === true ? roundCodeOf(task, read.solution) : JSON.stringify(content)
 }
 
-/** The pieces that a student does not have as they are. One that cannot be fetched counts as another. */
+/**
+ * Returns the pieces that are new for a student or differ from the stored ones. A piece that cannot be fetched counts
+ * as different.
+ */
 async function newFor(
   access: Access,
   { task, pieces }: Parcel,
@@ -90,7 +97,7 @@ async function newFor(
 const heldBy = ({ pieces }: ClassWork, { id }: Listed): Set<string> =>
   new Set(pieces.filter(({ student }) => student === id).map(({ item }) => itemKey(item)))
 
-/** Puts pieces in for a student of the list, or for a name that is not on it. */
+/** Saves pieces for a student on the roster, or for a new name. */
 export async function put(access: Access, parcel: Parcel, to: Listed | string, pieces = parcel.pieces): Promise<Filed> {
   const isNew = typeof to === 'string'
   let who: PutIn['who'] = isNew ? { name: to } : { student: to.id }
@@ -102,10 +109,13 @@ export async function put(access: Access, parcel: Parcel, to: Listed | string, p
   return { is: 'filed', parcel, name: isNew ? to : to.name, isNew }
 }
 
-/** Files a parcel where it is certain whose it is and nothing is lost by it. */
+/**
+ * Saves a verified code if its owner is certain and nothing would be overwritten. Otherwise leaves the decision to the
+ * instructor.
+ */
 export async function file(access: Access, parcel: Parcel): Promise<Filed> {
-  // Asked anew for each: the code before may have put a name on the list. A whole class at once is
-  // told to wait now and then.
+  // Refetch for every code, because the previous one may have added a student. Importing a whole class can hit the rate
+  // limit, hence the retries.
   const [work, passes] = await Promise.all([
     insist(() => askClassWork(access)),
     insist(() => askPasses(access, parcel.task.exercise.id)),

@@ -21,7 +21,7 @@ import './homework-tab.css'
 
 type Shown = 'form' | 'codes' | { exercise: string }
 
-/** Reckons par of the first exercise that has none, and has it kept with the class; then of the next one. */
+/** Computes and stores the bots' reference score for each exercise that lacks one, one exercise at a time. */
 function useMissingPar({ access, refresh }: TabProps, tasks: readonly Task[]): void {
   const task = tasks.find(({ exercise }) => exercise.par === null)
   const par = useSteps(
@@ -33,7 +33,7 @@ function useMissingPar({ access, refresh }: TabProps, tasks: readonly Task[]): v
   }, [par])
 }
 
-/** The homework of a class: what is set, what came of it, and the place for codes. */
+/** The homework tab: assigns exercises, shows their results and imports codes. */
 export function HomeworkTab(props: TabProps) {
   const { work } = props
   const tasks = work.exercises.toReversed().flatMap((exercise): Task[] => {

@@ -2,16 +2,16 @@ import { texts } from '../../../texts/homework-tab.ts'
 
 const twoDigits = (number: number): string => String(number).padStart(2, '0')
 
-/** The day of a time in ms since 1970 where this browser is, as a field has it: `2030-01-31`. */
+/** Formats an epoch time as a local date for a date input, such as `2030-01-31`. */
 export function dayOf(atMs: number): string {
   const date = new Date(atMs)
   return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`
 }
 
-/** The last millisecond of such a day; NaN for what is none. */
+/** Returns the last millisecond of a local date, or NaN if the date is invalid. */
 export const endOfDay = (day: string): number => new Date(`${day}T23:59:59.999`).getTime()
 
-/** The field for the last day. `min`: the first day that may be chosen. */
+/** Input for the due date. `min` is the earliest selectable date. */
 export function LastDay({ day, min, onInput }: { day: string; min?: string; onInput: (day: string) => void }) {
   return (
     <label class="homework-field">

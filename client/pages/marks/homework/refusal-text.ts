@@ -5,7 +5,7 @@ import { texts } from '../../../texts/homework-tab.ts'
 
 const say = texts.refusals
 
-/** Why a code is refused, as a sentence for the lecturer. */
+/** Returns a sentence that tells the instructor why a code was rejected. */
 export function refusalText(refusal: CodeRefusal): string {
   switch (refusal.code) {
     case 'cut-off':

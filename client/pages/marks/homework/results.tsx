@@ -27,7 +27,7 @@ function textOf({ task, outcome: { recording } }: Accepted): string {
   return encodeRecording(recordInputs(task.mission, seed, settings, inputsOf(recording), cluster))
 }
 
-/** Who handed in, by name, with what came of playing their round again; and who has not. */
+/** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
 export function Results({ access, work, task }: TabProps & { task: Task }) {
   const { exercise } = task
   const { par } = exercise

@@ -25,7 +25,7 @@ const WEEK_MS = 7 * 86_400_000
 
 type Choice = Pick<WantedExercise, 'level' | 'sheets' | 'role'> & { mission: Scenario }
 
-/** `done`: the sheets that the class has handed in before; none of them is chosen. */
+/** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
 function usualChoice(id: string, done: ReadonlySet<string>): Choice {
   const mission = scenarios[id] ?? fail(`there is no mission ${id}`)
   return {
@@ -37,7 +37,7 @@ function usualChoice(id: string, done: ReadonlySet<string>): Choice {
   }
 }
 
-/** Sets an exercise. `onSet` is given its id, once the class's work has it. */
+/** Form that assigns an exercise. Calls `onAssigned` with its id after the class's work has been refreshed. */
 export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (id: string) => void }) {
   const done = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
   const [choice, setChoice] = useState(() => usualChoice(stops[0]?.id ?? '', done))

@@ -7,12 +7,14 @@ import { askPiece } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 
-/** After so long a piece that did not come is asked for again, in ms. */
 const ASK_AGAIN_MS = 3_000
 
 const keyOf = ({ student, handed }: HandedPiece): string => `${student} ${handed.n}`
 
-/** Fetches the rounds that were handed in and plays them in this page, one after the other. Undefined until then. */
+/**
+ * Fetches and replays the submitted rounds one at a time. The returned lookup gives undefined for a round that is not
+ * finished yet.
+ */
 export function useReplayed(
   access: Access,
   task: Task,

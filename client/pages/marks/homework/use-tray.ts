@@ -8,11 +8,11 @@ import type { TabProps } from '../tab.ts'
 import { file, parcelSteps } from './filing.ts'
 import type { Filed } from './filing.ts'
 
-/** Taken at once: a few codes of each student of the largest class, in a text or file of so many characters. */
+/** Limits for one text or file: enough for a few codes from each student of the largest class. */
 const CODES_MAX = 300
 const TEXT_LENGTH_MAX = 4_000_000
 
-/** `from`: the name of its file, '' for what was pasted. `filed`: null while it waits or is played. */
+/** `fileName` is '' for pasted text. `result` is null while the code is queued or being replayed. */
 export interface Entry {
   n: number
   code: string
@@ -20,15 +20,15 @@ export interface Entry {
   filed: Filed | null
 }
 
-/** The codes that were put in since the tab was opened, the first first. They are worked off one after the other. */
+/** The codes added since the tab was opened. They are imported one at a time, in order. */
 export interface Tray {
   entries: readonly Entry[]
-  /** What was wrong with the latest text or files as a whole. */
+  /** Errors about the latest text or files as a whole. */
   troubles: readonly string[]
-  /** Says whether it was taken. */
+  /** Returns whether the text was accepted. */
   takeText(text: string): boolean
   takeFiles(files: readonly File[]): Promise<void>
-  /** Does what the lecturer decided about one. */
+  /** Runs an import action for an entry, such as the instructor's decision, and records the result. */
   settle(entry: Entry, doing: (access: Access) => Promise<Filed>): Promise<void>
 }
 
@@ -47,7 +47,7 @@ export function useTray({ access, refresh }: TabProps, tasks: readonly Task[]): 
     settle(next, async () => {
       const made = await inSlices(parcelSteps(next.code, tasks), mine.signal, () => undefined).catch(
         (error: unknown): Filed => {
-          // Whatever one code does to a mission, those behind it have their turn.
+          // A code that makes the mission throw must not block the rest of the queue.
           if (mine.signal.aborted) throw error
           console.error(error)
           return { is: 'refused', refusal: { code: 'runaway' }, name: null }
@@ -58,7 +58,7 @@ export function useTray({ access, refresh }: TabProps, tasks: readonly Task[]): 
     return () => mine.abort()
   }, [next?.n])
 
-  /** Null, or what is wrong with it. */
+  /** Queues the codes in a text. Returns an error message, or null on success. */
   function take(text: string | null, from: string): string | null {
     const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : codesIn(text)
     if (codes === null || codes.length > CODES_MAX) return texts.codes.tooMuch(CODES_MAX)

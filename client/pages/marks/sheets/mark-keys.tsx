@@ -10,9 +10,9 @@ export const LINE_ID = 'marking-line'
 
 interface MarkKeysProps {
   sheet: SheetId
-  /** The mark that this very content has. */
+  /** The grade of this version of the worksheet, if any. */
   given: MarkLevel | null
-  /** False while the sheet is not there to be read. */
+  /** False until the latest version of the worksheet is displayed. */
   canMark: boolean
   line: string
   onLine: (text: string) => void
@@ -21,7 +21,7 @@ interface MarkKeysProps {
   onTakeBack: () => void
 }
 
-/** The rubric as four keys, and the line back. */
+/** Shows the rubric as four buttons, and a field for one line of feedback. */
 export function MarkKeys({ sheet, given, canMark, line, onLine, onLineDone, onMark, onTakeBack }: MarkKeysProps) {
   const rubric = { 'not-yet': texts.belowMinimum, ...sheetWords(sheet).rubric }
   return (
@@ -34,7 +34,7 @@ export function MarkKeys({ sheet, given, canMark, line, onLine, onLineDone, onMa
           consequence={rubric[level]}
           state={!canMark ? 'refused' : level === given ? 'hot' : 'rest'}
           onPress={isDoubleClick => {
-            // The second click would mark the next sheet, unread.
+            // The second click would grade the next worksheet unread.
             if (!isDoubleClick) onMark(level)
           }}
         />

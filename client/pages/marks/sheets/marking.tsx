@@ -20,7 +20,7 @@ import { useSheet } from './use-sheet.ts'
 const texts = all.sheets
 const timeOf = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
 
-/** Whether the arrow keys mean something to it. */
+/** Returns true if the element handles arrow keys itself. */
 const hasArrows = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest('select, [role="radiogroup"]') !== null
 
@@ -31,9 +31,9 @@ interface MarkingProps {
   give: (piece: HandedPiece, wanted: WantedMark) => void
 }
 
-/** One pile: who is in it, one sheet, and the keys that mark it. */
+/** Grades the submissions of one worksheet: the list of students, the open submission, and the grade buttons. */
 export function Marking({ access, pile: { pieces, sheet: sheetId }, students, give }: MarkingProps) {
-  // As it was when it was opened: a sheet that is handed in again does not change under its reader's eyes.
+  // A snapshot from when the piece was opened, so that a resubmission does not change it while it is being read.
   const [opened, setOpened] = useState(() => pieceInAddress(pieces) ?? nextWaiting(pieces, null) ?? pieces[0] ?? null)
   const [trail, setTrail] = useState<readonly string[]>([])
   const [lines, setLines] = useState<ReadonlyMap<string, string>>(new Map())
@@ -47,7 +47,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
   const line = lines.get(piece?.student ?? '') ?? piece?.mark?.line ?? ''
   const before = pieces.find(({ student }) => student === trail.at(-1)) ?? pieces[at - 1]
 
-  // The keys that scroll are the sheet's, unless somebody is choosing a pile or a tab with them.
+  // Focus the worksheet so that keys scroll it, unless a list or the tab bar is using the arrow keys.
   const paper = useRef<HTMLElement>(null)
   useLayoutEffect(() => {
     if (!hasArrows(document.activeElement)) paper.current?.focus({ preventScroll: true })

@@ -15,12 +15,15 @@ export function standingWords(piece: HandedPiece): string {
 interface PileListProps {
   pieces: readonly HandedPiece[]
   students: ClassWork['students']
-  /** The student whose sheet is shown. */
+  /** Id of the student whose worksheet is shown. */
   open: string | null
   onOpen: (piece: HandedPiece) => void
 }
 
-/** Who has handed in, with their marks, and who has not. One stop for the keyboard: arrows turn the sheets. */
+/**
+ * Lists the students who have submitted, with their grades, and those who have not. The list is a single tab stop;
+ * arrow keys move between worksheets.
+ */
 export function PileList({ pieces, students, open, onOpen }: PileListProps) {
   const list = useRef<HTMLElement>(null)
   const names = new Map(students.map(({ id, name }) => [id, name]))

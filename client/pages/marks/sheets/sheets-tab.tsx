@@ -17,7 +17,7 @@ import './sheets-tab.css'
 const texts = all.sheets
 const dayOf = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short' })
 
-/** Of the page and not of the tab: marks go on their way while another tab is open. */
+/** Module-level, so that grades continue to be sent while another tab is open. */
 const outbox = new Outbox()
 addEventListener('beforeunload', event => {
   if (outbox.onTheirWay.value.size > 0) event.preventDefault()
@@ -34,7 +34,7 @@ function pileWords({ item, sheet, pieces }: Pile): string {
   ].join(' · ')
 }
 
-/** Worksheets are read and marked, one pile at a time. */
+/** The worksheets tab, where submissions are read and graded one worksheet at a time. */
 export function SheetsTab({ access, work, refresh }: TabProps) {
   const piles = pilesOf(work.pieces.map(outbox.withMark))
   const [chosen, choose] = useState(() => piles.find(({ pieces }) => pieceInAddress(pieces))?.key ?? null)
@@ -47,7 +47,7 @@ export function SheetsTab({ access, work, refresh }: TabProps) {
         <p>{texts.none.words}</p>
       </div>
     )
-  // The pile stays when its last sheet is marked, and when another one is begun.
+  // Pin the selection, so that it does not change when the last submission is graded or a new worksheet appears.
   if (pile.key !== chosen) choose(pile.key)
   const post: Post = { send: (piece, wanted) => markPiece(access, piece, wanted), refresh }
   const nameOf = (student: string): string => work.students.find(({ id }) => id === student)?.name ?? ''

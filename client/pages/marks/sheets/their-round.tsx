@@ -7,7 +7,7 @@ import { texts as all } from '../../../texts/marks.ts'
 
 const texts = all.sheets.round
 
-/** By recording: five students share one. What has failed is not kept. */
+/** Reports by recording id, which the students of a cluster share. Failures are not cached. */
 const reports = new Map<string, Promise<Report | null>>()
 
 async function reckon(recording: string): Promise<Report | null> {
@@ -30,7 +30,7 @@ function reportOf(recording: string): Promise<Report | null> {
   return report
 }
 
-/** The round that a sheet is about, in a few lines, and the way to its replay. */
+/** Summarises the round that a worksheet refers to, with a link to its replay. */
 export function TheirRound({ from }: { from: Origin | null }) {
   const recording = from?.recording ?? null
   const report = useLoaded(() => (recording === null ? undefined : reportOf(recording)), [recording])

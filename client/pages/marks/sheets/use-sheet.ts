@@ -6,7 +6,7 @@ import { askPiece } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { pieceKey } from '../../../model/marks/outbox.ts'
 
-/** What was handed in, and the number of that hand-in: it may be a later one than was asked for. */
+/** A worksheet's content and its submission number, which may be later than the one requested. */
 interface Sheet {
   n: number
   read: ReadWork
@@ -15,8 +15,8 @@ interface Sheet {
 const keyOf = (piece: HandedPiece | null): string => (piece === null ? '' : `${pieceKey(piece)} ${piece.handed.n}`)
 
 /**
- * The content of the piece that is open; null until it is here. `ahead` is fetched with it, so that the next sheet
- * stands there with the key. `trouble`: why it did not come.
+ * Fetches the open piece and prefetches the next. `sheet` is null until it has loaded, and `errorText` is set if the
+ * request failed.
  */
 export function useSheet(
   access: Access,

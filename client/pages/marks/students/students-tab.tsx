@@ -14,12 +14,12 @@ import './students.css'
 const texts = all.students
 type Student = GivenSeat['student']
 
-/** The list of the class: the way back into it for a student whose browser has forgotten their seat, and off it. */
+/** The roster tab: issues a new link to a student whose browser has lost their credentials, and removes students. */
 export function StudentsTab({ access, work, refresh }: TabProps) {
   const [asked, setAsked] = useState<Student | null>(null)
   const [ticked, setTicked] = useState<readonly string[]>([])
   const [isTakingOff, setTakingOff] = useState(false)
-  // In the order in which they came.
+  // In joining order.
   const ids = work.students.map(({ id }) => id)
   const chosen = ids.filter(id => ticked.includes(id))
   const toggle = (id: string): void =>
@@ -63,7 +63,7 @@ export function StudentsTab({ access, work, refresh }: TabProps) {
   )
 }
 
-/** Asks first: the new link ends the old one. */
+/** Asks for confirmation first, because the new link invalidates the old one. */
 function GiveBack({ access, student, onClose }: { access: Access; student: Student; onClose: () => void }) {
   const [link, setLink] = useState<string | null>(null)
   const [refused, setRefused] = useState('')

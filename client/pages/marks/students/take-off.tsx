@@ -6,7 +6,7 @@ import type { TabProps } from '../tab.ts'
 
 const texts = all.students
 
-/** Asks, with every name and the count of their work, before students are taken off the list. `chosen`: their ids. */
+/** Confirms the removal of students, listing their names and how many submissions will be deleted. */
 export function TakeOff({
   access,
   work,

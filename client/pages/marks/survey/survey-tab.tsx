@@ -12,10 +12,9 @@ import { Misconceptions, percentOf, RightAnswers } from './tables.tsx'
 import './survey.css'
 
 const texts = all.results
-/** What the cockpit opens or closes, and each answer, appears within so long, in ms. */
 const ASK_EVERY_MS = 3_000
 
-/** The questions before and after the course: what the class has learnt, and which misconceptions it still holds. */
+/** Compares the pre- and post-course surveys: what the class has learnt, and which misconceptions remain. */
 export function SurveyTab({ access }: TabProps) {
   const { value: told, trouble } = usePolled(askSittings, access, ASK_EVERY_MS)
   if (told === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>

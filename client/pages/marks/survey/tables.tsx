@@ -15,7 +15,7 @@ const ideas = language === 'en' ? english : (await import('#shared/lesson/survey
 
 export const percentOf = (share: Share): number => Math.round(100 * fractionOf(share))
 
-/** Each misconception with how many chose it, the most pressing first. */
+/** Lists each misconception with the share of students who chose it, most pressing first. */
 export function Misconceptions({ results: { misconceptions } }: { results: SurveyResults }) {
   const hasFates = misconceptions.some(({ fate }) => fate !== null)
   return (
@@ -58,7 +58,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
   )
 }
 
-/** Each question with how many were right, and how many said that they do not know. */
+/** Lists each question with the share of correct answers and the number of "don't know" answers. */
 export function RightAnswers({ results: { questions } }: { results: SurveyResults }) {
   return (
     <section>

@@ -13,23 +13,22 @@ import { addressOf } from '../piece-address.ts'
 
 const { words } = texts
 
-/** A column of the table. `value`: what it is sorted by; null for a row that has none. */
+/** A column of the term table. `value` returns a row's sort key, or null if it has none. */
 export interface Column {
   key: string
   kind: 'summary' | 'work' | 'round'
   title: string
-  /** In small letters below the title. */
   about?: string
   value: (row: StudentRow) => number | null
   cell: (row: StudentRow) => ComponentChildren
 }
 
-/** What a round's cell may show. */
+/** The measures that a round's cell can show. */
 export const MEASURES = ['quality', 'par', 'played'] as const
 export type Measure = (typeof MEASURES)[number]
 
 const quiet = (text: string) => <span class="term-none">{text}</span>
-/** A sign to look at, and words to hear. */
+/** Renders a symbol with an accessible label. */
 const sign = (shown: string, said: string) => (
   <span class="term-none" role="img" aria-label={said} title={said}>
     {shown}
@@ -135,7 +134,7 @@ function measureShown(part: Played, measure: Measure): ComponentChildren {
   return `${mayBeLuck ? '≈ ' : ''}${value > 0 ? '+' : value < 0 ? '−' : ''}${Math.abs(value)}`
 }
 
-/** All that is known of a part, for whoever points at it. */
+/** Returns the tooltip with all details of a student's participation in a round. */
 const partTitle = ({ cluster, node, level, played, decisions, earned, par }: Played): string =>
   [
     `${texts.seat(cluster, node)}, ${level}`,

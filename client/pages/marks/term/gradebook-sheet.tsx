@@ -17,17 +17,17 @@ import type { Listed } from './listed.ts'
 import { MatchList } from './match-list.tsx'
 
 const texts = all.gradebook
-/** More people without a match are not named one by one: the list may be that of a whole year. */
+/** Maximum number of unmatched people listed by name. The roster may cover a whole year group. */
 const NAMED_MAX = 20
 
 interface Grades {
   code: string
-  /** Of the class: it begins each heading, so that two classes can feed one course. */
+  /** Class title. It prefixes each column heading, so that two classes can export to one course. */
   title: string
   term: Term
   points: Points
   naming: Naming
-  /** Why the rounds cannot be counted yet; null when they can. */
+  /** Why the rounds cannot be counted yet, or null if they can. */
   waiting: string | null
 }
 
@@ -37,7 +37,10 @@ interface GradebookSheetProps extends Grades {
   onClose: () => void
 }
 
-/** From a platform's list of people to a file that its gradebook imports. All of it happens in this page. */
+/**
+ * Dialog that reads a learning platform's roster and exports grades in that platform's import format. All processing
+ * happens in the browser.
+ */
 export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, ...grades }: GradebookSheetProps) {
   return (
     <Sheet title={texts.title} closeWords={all.close} onClose={onClose}>

@@ -2,7 +2,7 @@ import type { StudentRow } from '#shared/lesson/term/table.ts'
 import { texts } from '../../../texts/term.ts'
 import type { Column } from './columns.tsx'
 
-/** `key`: of a column, or `BY_NAME`. */
+/** `key` is a column key or `BY_NAME`. */
 export interface Order {
   key: string
   descending: boolean
@@ -16,7 +16,9 @@ const STEPS: { readonly [key: string]: readonly [rows: number, columns: number] 
   ArrowRight: [0, 1],
 }
 
-/** A thousand links are one stop of the Tab key: arrows go to the next cell that has something to press. */
+/**
+ * Moves the focus with the arrow keys to the next cell that has a link or button. The whole table is a single tab stop.
+ */
 function moveFocus(event: KeyboardEvent): void {
   const step = event.altKey || event.metaKey ? undefined : STEPS[event.key]
   const from = event.target instanceof Element ? event.target.closest<HTMLTableCellElement>('th, td') : null
@@ -38,11 +40,11 @@ function moveFocus(event: KeyboardEvent): void {
 interface GridProps {
   columns: readonly Column[]
   rows: readonly StudentRow[]
-  /** Absent on paper. */
+  /** Omitted when printing. */
   sorting?: { order: Order; onOrder: (order: Order) => void }
 }
 
-/** Students by columns. A heading sorts by its column, and the other way round at the second press. */
+/** Table with one row per student. Clicking a heading sorts by its column, and clicking again reverses the order. */
 export function Grid({ columns, rows, sorting }: GridProps) {
   const heading = ({ key, title, about }: Pick<Column, 'key' | 'title' | 'about'>, classes?: string) => {
     const order = sorting?.order.key === key ? sorting.order : null

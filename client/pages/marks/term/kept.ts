@@ -11,15 +11,15 @@ import { MARK_LEVELS } from '#shared/wire/work.ts'
 import { attempt } from '../../../link/storage/attempt.ts'
 import { termKey } from '../../../link/storage/held-classes.ts'
 
-/** How marks become points. `thresholds` null: homework rounds get no level by themselves. */
+/** Maps grades to points. If `thresholds` is null, homework rounds are not graded automatically. */
 export interface Scale {
   points: Points
   thresholds: Thresholds | null
 }
 
 /**
- * What this browser remembers of a class's term: no name and no address. A round that is over never changes, so its
- * figures are worked out once; they stay right when an update changes its mission.
+ * What this browser stores about a class's term. It contains no names or addresses. A finished round never changes, so
+ * its metrics are computed once and remain valid when an update changes the mission.
  */
 export interface Kept extends Scale {
   figures: { readonly [recording: string]: RoundFigures }
@@ -27,7 +27,7 @@ export interface Kept extends Scale {
   choices: Choices
 }
 
-// Our Content-Security-Policy forbids compiling checks from text.
+// The Content-Security-Policy forbids zod from compiling validators at run time.
 config({ jitless: true })
 
 const seat = z.object({
@@ -35,7 +35,9 @@ const seat = z.object({
   played: z.int(),
   decisions: z.object({ offered: z.int(), agreed: z.int() }).nullable(),
 })
-/** Each part falls back alone: figures of another shape are worked out again, and the lecturer's choices stay. */
+/**
+ * Each field falls back independently, so that outdated metrics are recomputed while the instructor's choices survive.
+ */
 const shape = z.object({
   figures: z
     .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seat) }))
@@ -52,7 +54,7 @@ const shape = z.object({
 export const keptTerm = (code: string): Kept =>
   attempt(() => shape.parse(JSON.parse(localStorage.getItem(termKey(code)) ?? '{}')), shape.parse({}))
 
-/** A browser that keeps nothing works it all out again the next time. */
+/** Merges a change into storage. If storage is unavailable, everything is recomputed on the next visit. */
 export function keepTerm(code: string, change: Partial<Kept>): void {
   attempt(() => localStorage.setItem(termKey(code), JSON.stringify({ ...keptTerm(code), ...change })), undefined)
 }

@@ -1,13 +1,13 @@
 import { readRoster, ROSTER_BYTES_MAX } from '#shared/lesson/term/gradebook/roster.ts'
 import type { Roster, RosterRefusal } from '#shared/lesson/term/gradebook/roster.ts'
 
-/** The list that was read last, and what was wrong with a file that came after it. */
+/** The last roster that was read successfully, and the error of any later file. */
 export interface Listed {
   roster: Roster | null
   refusal: RosterRefusal | 'unreadable' | null
 }
 
-/** Reads a file that the lecturer chose. One that is refused leaves the list as it was. Never rejects. */
+/** Reads a roster file. If it is invalid, returns the previous roster with the error. Never rejects. */
 export async function listedAfter(file: File, { roster }: Listed): Promise<Listed> {
   const bytes = await file
     .slice(0, ROSTER_BYTES_MAX + 1)

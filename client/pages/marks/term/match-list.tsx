@@ -8,9 +8,9 @@ import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
 
 const texts = all.gradebook
-/** What needs the lecturer comes first. */
+/** Matches that need the instructor's attention come first. */
 const ORDER: readonly Match['is'][] = ['open', 'guess', 'chosen', 'same']
-/** The value of a list in which nothing is chosen. No person has this key. */
+/** Value of a select with nothing chosen. No person has this key. */
 const OPEN = '?'
 
 interface MatchListProps {
@@ -20,7 +20,10 @@ interface MatchListProps {
   onChoose: (more: Choices) => void
 }
 
-/** Each student beside who they are in the platform's list. Rows keep their places while they are mended. */
+/**
+ * Shows each student beside their match in the platform's roster. Rows keep their initial order while matches are
+ * corrected.
+ */
 export function MatchList({ students, people, matches, onChoose }: MatchListProps) {
   const [first] = useState(matches)
   const place = ({ id }: StudentRow): number => ORDER.indexOf(first.get(id)?.is ?? 'open')

@@ -4,7 +4,7 @@ import type { StudentRow } from '#shared/lesson/term/table.ts'
 import type { Column } from './columns.tsx'
 import { Grid } from './grid.tsx'
 
-/** How much of the width of A4 a column takes; the names have the rest. */
+/** Relative column widths on an A4 page. `PAGE_WIDTH` excludes the name column. */
 const WIDTH: { readonly [K in Column['kind']]: number } = { summary: 3, work: 4, round: 3 }
 const PAGE_WIDTH = 27
 
@@ -30,8 +30,8 @@ interface PaperProps {
 }
 
 /**
- * The table on A4: as many columns as fit a page, and the names on each. It is drawn when the browser is about to
- * print, and at once, since the browser does not wait.
+ * Lays out the table for A4, with as many columns as fit on each page and the names repeated. Renders synchronously on
+ * `beforeprint`, because the browser does not wait.
  */
 export function Paper({ title, note, columns, rows }: PaperProps) {
   const paper = useRef<HTMLDivElement>(null)

@@ -17,7 +17,10 @@ interface NumbersProps<L extends MarkLevel> {
   onChange: (values: NumbersProps<L>['values']) => void
 }
 
-/** A number for each level. It counts as soon as it is one; what is none stays in its field, and is named. */
+/**
+ * Shows a number input for each grade level. Valid input takes effect immediately; invalid input stays in its field and
+ * is flagged.
+ */
 function Numbers<L extends MarkLevel>({ values, most, labelOf, onChange }: NumbersProps<L>) {
   const [typed, setTyped] = useState<{ [level in MarkLevel]?: string }>({})
   const levels = MARK_LEVELS.filter((level): level is L => level in values)
@@ -51,7 +54,7 @@ interface PointsSheetProps {
   onClose: () => void
 }
 
-/** What each level is worth, and how a homework's round comes by its level. */
+/** Dialog that sets the points for each grade level and the thresholds for grading homework rounds automatically. */
 export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }: PointsSheetProps) {
   const [resets, setResets] = useState(0)
   const reset = (): void => {

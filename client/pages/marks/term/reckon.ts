@@ -8,10 +8,12 @@ import { recordingText } from '../../../link/api/recording-text.ts'
 import { watchWorker } from '../../../link/page/updates.ts'
 import type { TermAsked, TermTold } from '../../../workers/term-worker.ts'
 
-/** One core is left to the page, and a lecturer's laptop may be running the class. */
+/**
+ * At most this many workers, and one core fewer than available: the instructor's laptop may also be running the class.
+ */
 const WORKERS_MAX = 4
 
-/** As `Reckoned`, to be filled. */
+/** Results by recording id, filled in as they are computed. */
 export interface Reckoning {
   figures: Map<string, RoundFigures | null>
   pars: Map<string, Range | null>
@@ -23,8 +25,8 @@ interface Job {
 }
 
 /**
- * Works out what `into` lacks of these recordings, in their order: the figures of all, and then par, which takes many
- * times as long. `onStep`: `into` has one more. Ends when `signal` says so.
+ * Computes the entries that `results` lacks for these recordings, in order: first all metrics, then the bots' reference
+ * scores, which take much longer. Calls `onStep` after each entry, and stops when `signal` aborts.
  */
 export function reckon(ids: readonly string[], into: Reckoning, onStep: () => void, signal: AbortSignal): void {
   const jobs: Job[] = [
@@ -49,7 +51,7 @@ export function reckon(ids: readonly string[], into: Reckoning, onStep: () => vo
   for (let n = 0; n < workers; n++) void work()
 }
 
-/** Null where the server has nothing to work from. */
+/** Runs one job in a worker. Resolves to null if the server does not have the data that it needs. */
 async function answerTo({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermTold | null> {
   const ask = (asked: TermAsked): Promise<TermTold> =>
     new Promise(done => {

@@ -27,7 +27,7 @@ import './term.css'
 
 const SHOWN = ['all', 'work', 'rounds'] as const
 
-/** Each student over all rounds, sheets and homework; to read, to print, and to take to other programs. */
+/** The term tab: each student's results over all rounds, worksheets and homework, for reading, printing and export. */
 export function TermTab({ access, work }: TabProps) {
   const rounds = useRounds(access)
   if (rounds === null) return null
@@ -41,7 +41,7 @@ export function TermTab({ access, work }: TabProps) {
   )
 }
 
-/** What is being worked out, and how far it is; null when all is done. */
+/** Returns the current stage of the computation and its progress, or null when it has finished. */
 function progressOf(ids: readonly string[], reckoned: Reckoned): { of: keyof Reckoned; done: number } | null {
   for (const of of ['figures', 'pars'] as const) {
     const done = ids.filter(id => reckoned[of].has(id)).length
@@ -50,7 +50,7 @@ function progressOf(ids: readonly string[], reckoned: Reckoned): { of: keyof Rec
   return null
 }
 
-/** Equal rows stay in the order of their names. */
+/** Sorts rows by a column, breaking ties by name. */
 function inOrder(rows: readonly StudentRow[], columns: readonly Column[], { key, descending }: Order): StudentRow[] {
   const { compare } = new Intl.Collator(language, { numeric: true })
   const byName = rows.toSorted((a, b) => compare(a.name, b.name))

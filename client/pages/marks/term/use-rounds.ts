@@ -8,23 +8,22 @@ import { keepTerm, keptTerm } from './kept.ts'
 import { reckon } from './reckon.ts'
 import type { Reckoning } from './reckon.ts'
 
-/** A round that has ended appears within so long, in ms. */
 const ASK_EVERY_MS = 10_000
-/** While recordings are worked out, the table is drawn and stored at most so often, in ms. */
+/** Minimum interval between re-rendering and storing the results while they are being computed. */
 const DRAW_EVERY_MS = 700
 
 /**
- * The rounds of a class that are over: null until the server has told, and the same object while nothing has changed.
- * What is wrong with the server, or with the key, the page says above all tabs.
+ * Returns a class's finished rounds, or null until they have loaded. The array's identity changes only when its content
+ * does. Errors are ignored here, because the page shows them above all tabs.
  */
 export const useRounds = (access: Access): readonly SeatedRound[] | null =>
   usePolled(askSeatings, access, ASK_EVERY_MS).value?.rounds ?? null
 
-/** What could not be known is not remembered: the server may have it the next time. */
+/** Drops the missing results before storing, so that they are tried again on the next visit. */
 const known = <T>(all: ReadonlyMap<string, T | null>): { [id: string]: T } =>
   Object.fromEntries([...all].flatMap(([id, one]) => (one === null ? [] : [[id, one]])))
 
-/** The figures of recordings as they come: at once those that this browser remembers. */
+/** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
 export function useReckoned(code: string, ids: readonly string[]): Reckoned {
   const reckoning = useMemo((): Reckoning => {
     const { figures, pars } = keptTerm(code)

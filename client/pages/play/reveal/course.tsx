@@ -6,12 +6,12 @@ import type { Par } from '#shared/report/par.ts'
 import type { Reveal } from '#shared/reveal/reveal.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
-/** A difference of so many points fills the line's height at least: a single customer is a small step. */
+/** Minimum range of the y axis, in points, so that a single client request appears as a small step. */
 const SPAN_LEAST = 6
-/** The numbers of two moments stand at least so many percent of the line apart, or one would hide the other. */
+/** Minimum distance between numbered markers, in percent of the width, so that they do not overlap. */
 const APART_LEAST = 2.4
 
-/** One line of time. Par is straight, the cluster steps away from it, and the numbered moments sit on its way. */
+/** Plots the cluster's score relative to par over time, with the numbered moments on the curve. */
 export function Course({
   reveal: { earned, endMs, faults },
   par,
@@ -29,7 +29,7 @@ export function Course({
   const placeOf = (at: number): number =>
     Math.min(...moments.slice(at).map(({ atMs }, later) => xOf(atMs) - later * APART_LEAST))
   const tickMs = 60_000 * Math.max(1, Math.ceil(endMs / 360_000))
-  // What lasts for most of a round is its weather, and would cover the events.
+  // Omit long-lasting faults, which would hide the short ones.
   const events = faults.filter(({ atMs, durationMs }) => (durationMs ?? endMs - atMs) <= 90_000)
   return (
     <div class="course" role="img" aria-label={texts.moment.course}>

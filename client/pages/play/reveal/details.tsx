@@ -8,7 +8,7 @@ import { isDoubtful } from '#shared/reveal/moments.ts'
 
 const DOUBTFUL_SHOWN = 12
 
-/** Below the picture: how each bet came out, and each doubtful decision with its reason. */
+/** Lists the outcome of each bet and the doubtful decisions with their reasons. */
 export function Details({
   reveal: { bets, moments },
   scenario,

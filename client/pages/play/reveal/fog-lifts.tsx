@@ -29,12 +29,15 @@ import { FUTURES } from '../../../model/what-if/what-if.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 import { OwnClosing } from '../../../components/position/closing.tsx'
 
-/** So long the fog lifts, in ms. A key ends that and does nothing else: it may have been meant for the round. */
+/**
+ * Duration of the fog-lifting animation. A key press during it only skips the animation, since it may have been meant
+ * for the round.
+ */
 const LIFTING_MS = 2_400
-/** Nothing can be done on the page before the reveal is there, so its slices may be long. In ms. */
+/** Time slices can be long because the page is not interactive until the debrief is computed. */
 const REVEAL_SLICE_MS = 250
 
-/** In how many futures of a moment some promise breaks, as the replay's "what if" counts them. */
+/** Counts the futures forked at `atMs` that violate an invariant, in the same way as the replay's "what if". */
 function* brokenFutures(scenario: Scenario, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
   const future = futuresOf(originOf(scenario, yield* replaySteps(recording), atMs), { atMs, changes: [] })
   let broken = 0
@@ -45,7 +48,7 @@ function* brokenFutures(scenario: Scenario, recording: Recording, atMs: SimMs): 
   return broken
 }
 
-/** The reveal of a seat; null until it is reckoned. */
+/** Computes a seat's debrief in time slices. Returns null until it is done. */
 export const useReveal = (
   scenario: Scenario | null,
   recording: Recording | null,
@@ -61,7 +64,7 @@ export const useReveal = (
     },
   )
 
-/** The room of the picture, while it is reckoned. */
+/** Placeholder displayed while the debrief is computed. */
 export const StillFog = () => (
   <section class="reveal reveal-waiting" role="status">
     <h2>{texts.lifting}</h2>
@@ -74,14 +77,14 @@ interface Props {
   reveal: Reveal
   par: Par | null
   figures: FiguresTold['values'] | null
-  /** What the try before earned on the same network. */
+  /** Score of the previous attempt on the same network. */
   before?: number | undefined
   onAgain: () => void
-  /** Opens the replay; `hash` says where. */
+  /** Opens the replay at the URL fragment `hash`. */
   onReplay: (hash: string) => void
 }
 
-/** The end of a round: the truth around the student's map, three moments, the number, and the ways on. */
+/** Summarises a round: the student's beliefs against the true state, the key moments, the score and the next steps. */
 export function FogLifts({ scenario, recording, reveal, par, figures, before, onAgain, onReplay }: Props) {
   const [isLifting, setLifting] = useState(true)
   const below = useRef<HTMLDivElement>(null)
@@ -97,7 +100,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
   const say = texts.keys
   const doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful)
   const forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0)
-  // Par comes first. After good play no future breaks anything.
+  // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
   const isCounted = par !== null && doubtful !== undefined
   const broken = useSteps(() => (isCounted ? brokenFutures(scenario, recording, forkMs) : null), [reveal, isCounted])
   const settled = reveal.bets.flatMap(({ outcome }) => outcome ?? [])
@@ -106,7 +109,8 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
     { label: say.above, note: say.whole, go: () => onReplay('#above') },
     {
       label: say.whatIf(clockText(forkMs, 'm:ss')),
-      // Bots play on in the futures. Where that mends all, a 0 would seem to deny what has just broken.
+      // Bots play the futures. If they avoid every violation, a count of 0 would seem to contradict the one that just
+      // happened.
       note: broken === null || broken === 0 ? say.change : say.futures(broken, FUTURES),
       go: () => onReplay(`#what-if=${forkMs}`),
     },

@@ -22,9 +22,14 @@ import { missionNow } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
-/** What a class's page loads while its round runs, so that the fog lifts at once. */
+/**
+ * The debrief components of the class page. They are loaded lazily during the round, so that the debrief appears
+ * without delay.
+ */
 
-/** The reveal of a seat in a class, from the recording with this id; it fails where that cannot be played here. */
+/**
+ * Shows a seat's debrief from the recording `id`. Calls `onDone('failed')` if the recording cannot be replayed here.
+ */
 export function ClassReveal({
   id,
   node,
@@ -51,7 +56,7 @@ export function ClassReveal({
   }, [reveal, recordings])
   if (recording === null || scenario === null || reveal === null) return <StillFog />
   const { seed, settings } = recording.header
-  // The plan of a start position waits for what the nodes do, which takes another time in another try.
+  // Reuse a start position's own fault plan: its steps wait for node behaviour, so their times differ between attempts.
   const steps = positionOf(scenario, settings.position)?.chaos ?? reveal.faults
   const again = (): void =>
     onAgain({
@@ -79,7 +84,10 @@ export function ClassReveal({
   )
 }
 
-/** The same network once more, with bots. It runs in the class's page, so the class can call the student back. */
+/**
+ * Plays the same network again with bots. It stays within the class page, so the student returns when the class moves
+ * on.
+ */
 export function Rematch({ choice, onBack }: { choice: SoloChoice; onBack: () => void }) {
   const [solo, setSolo] = useState(() => startSolo(choice))
   return (
@@ -91,10 +99,10 @@ export function Rematch({ choice, onBack }: { choice: SoloChoice; onBack: () => 
   )
 }
 
-/** Simulated ms of the round that `warmUp` plays. */
+/** Simulated duration of the round that `warmUp` plays. */
 const WARM_UP_MS = 200_000
 
-/** Reveals a made-up round and throws it away: code that runs for the first time takes several times as long. */
+/** Computes and discards the debrief of a dummy round to warm up the JIT. Cold code is several times slower. */
 export async function warmUp(scenario: Scenario, signal: AbortSignal): Promise<void> {
   const settings = settingsFor(
     scenario,

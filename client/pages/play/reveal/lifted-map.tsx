@@ -12,10 +12,10 @@ import { layoutNodes } from '../../../stage/layout.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import type { Spot } from '../../../stage/scene.ts'
 
-/** The stage on which the places of the peers are found: as in a round, on a low screen. In px. */
+/** Stage size in px used to lay out the peers, matching a round on a short screen. */
 const STAGE = { width: 726, height: 399 }
 
-/** Peers stay on the side and in the row where they were; the distances follow the room that there is. */
+/** Positions each peer on the same side and row as during the round, scaled to the available space. */
 function spotsOf({ nodes }: Sight, own: NodeId, width: number, height: number): Record<NodeId, Spot> {
   const before = layoutNodes(
     { viewport: 'student', nodes: nodes.map(({ id }) => ({ id, own: id === own })) },
@@ -35,7 +35,7 @@ function spotsOf({ nodes }: Sight, own: NodeId, width: number, height: number): 
   )
 }
 
-/** The student's map with the truth around it: at their greatest error, or at the end. */
+/** Shows the student's beliefs beside the true state, either when they differed most or at the end of the round. */
 export function LiftedMap({ reveal }: { reveal: Reveal }) {
   const { last, worst, node } = reveal
   const [isEnd, setEnd] = useState(false)

@@ -5,11 +5,11 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { momentWords } from '../../../localized/reveal-words.ts'
 
-/** The replay opens so long before a moment, in ms. */
+/** How long before a moment the replay starts. */
 const RUN_UP_MS = 3_000
 export const justBefore = (atMs: SimMs): SimMs => Math.max(0, atMs - RUN_UP_MS)
 
-/** Moments, each with its reason, and each a way to that second of the replay. */
+/** Lists moments with their explanations. Each one opens the replay at that time. */
 export function MomentList({
   moments,
   scenario,
@@ -19,7 +19,7 @@ export function MomentList({
   moments: readonly Moment[]
   scenario: Scenario
   onReplay: (hash: string) => void
-  /** As on the line of time. Other lists have no numbers, or one moment would have two. */
+  /** Numbers the items to match the timeline. Only one list may do so, or a moment would have two numbers. */
   isNumbered?: boolean
 }) {
   return (

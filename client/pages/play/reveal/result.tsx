@@ -7,7 +7,10 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { meets } from '#shared/analysis/figures.ts'
 import type { Reveal } from '#shared/reveal/reveal.ts'
 
-/** The number beside par, what it is made of, and the try before. `figures`: the mission's, where they were told. */
+/**
+ * Shows the score beside par, its breakdown and the previous attempt's score. `metrics` is null if the mission's
+ * metrics are unavailable.
+ */
 export function Result({
   scenario,
   reveal: {

@@ -9,11 +9,11 @@ import type { Confidence } from './question.tsx'
 import { useTick } from '../../../components/hooks/use-tick.ts'
 import { lengthText } from '#shared/i18n/format.ts'
 
-/** On the stage: the node is down, and for how long still. */
+/** Stage overlay for a crashed node, with a countdown to its restart. */
 export function Crashed({ game, speed }: { game: Game; speed: number }) {
   useTick(250)
   const leftMs = useLeft(game.student.crash.value, speed, game.now())
-  // Nobody can tell this page that its node is up again.
+  // Without a connection, the page cannot learn that the node has restarted.
   const unseen = leftMs === 0 && game.link.state.value === 'lost'
   return (
     <section class="crashed">
@@ -34,7 +34,10 @@ export function Crashed({ game, speed }: { game: Game; speed: number }) {
   )
 }
 
-/** In the dock: one question about what the node will know when it is up again. It is answered by what comes. */
+/**
+ * Asks the student to predict what the node will remember after its restart. Gives feedback on unmount, when the node
+ * restarts.
+ */
 export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
   const [question] = useState(() => predictionOf(seat.scenario.view(seat.self).plate))
   const [guess, setGuess] = useState('')
@@ -58,7 +61,7 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
   )
   if (question === null) return null
   const words = question.asks === 'kept' ? texts.predictKept : texts.predictGone
-  // For the replay: it shows who foresaw what. Here the restart answers, whether or not this was written down.
+  // Sends the prediction so that the replay can show it. The local feedback does not depend on the request succeeding.
   const foresee = (nextGuess: string, nextSure: Confidence): void => {
     setGuess(nextGuess)
     setSure(nextSure)
@@ -85,7 +88,7 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
   )
 }
 
-/** Simulated ms until the restart, counted down at the room's speed from when it was told. */
+/** Returns the simulated ms until the restart, counting down at the round's speed from when the crash was reported. */
 function useLeft(crash: Crash | null, speed: number, now: number): number | null {
   const state = useRef<{ crash: Crash | null; leftMs: number | null; atMs: number; speed: number }>({
     crash: null,

@@ -12,10 +12,10 @@ import { Glossed } from './glossed.tsx'
 import { Keys } from './keys.tsx'
 import { Policy, policyLine } from './policy.tsx'
 
-/** With more keys than these the level's sentence would take a row of its own. */
+/** With more buttons than this, the help level's description would wrap onto its own row and is hidden. */
 const keysBesideLevel = 2
 
-/** Below: what to look at, and what the node may do unasked. */
+/** The bottom bar: what needs attention now, and the actions that the node can take on its own initiative. */
 export function Dock({
   game,
   desk,

@@ -1,4 +1,7 @@
-/** Taking a thing turns its button into keys: the keyboard's place goes along, to the first of them. */
+/**
+ * Focuses the first action button inside `selector` after the next render. Selecting a card replaces the focused
+ * element with its action buttons.
+ */
 export function focusHot(selector: string): void {
   requestAnimationFrame(() =>
     requestAnimationFrame(() => document.querySelector<HTMLElement>(`${selector} .key`)?.focus()),

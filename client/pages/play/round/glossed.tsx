@@ -9,9 +9,7 @@ interface Part {
   meaning: string | null
 }
 
-/**
- * What finds the terms of a glossary. Screens are drawn four times a second, and a mission's glossary stays the same.
- */
+/** Compiled pattern for each glossary. Screens render four times a second, and a mission's glossary never changes. */
 const finders = new WeakMap<Glossary, RegExp>()
 function finderOf(glossary: Glossary): RegExp | null {
   const terms = Object.keys(glossary)
@@ -25,8 +23,8 @@ function finderOf(glossary: Glossary): RegExp | null {
 }
 
 /**
- * Parts of a text; a term of the glossary carries its meaning. Longer terms win over those that they contain, and a
- * plural is the same term.
+ * Splits a text into plain segments and glossary terms with their meanings. Prefers the longest term and also matches
+ * plurals.
  */
 export function glossedParts(text: string, glossary: Glossary): Part[] {
   const finder = finderOf(glossary)
@@ -42,7 +40,7 @@ export function glossedParts(text: string, glossary: Glossary): Part[] {
     })
 }
 
-/** A text whose terms explain themselves when pointed at or touched. */
+/** Renders text whose glossary terms show a tooltip on hover or touch. */
 export function Glossed({ text, glossary }: { text: string; glossary: Glossary }) {
   return (
     <>
@@ -62,8 +60,8 @@ export function Glossed({ text, glossary }: { text: string; glossary: Glossary }
 }
 
 /**
- * A place that explains all of its terms at once when the keyboard comes to it: one stop, however many there are, and
- * none where there are none.
+ * A region that shows the meanings of all its terms when it receives keyboard focus. It is a single tab stop, or none
+ * if it contains no terms.
  */
 export function Explained({ label, children }: { label: string; children: ComponentChildren }) {
   const place = useRef<HTMLDivElement>(null)
@@ -78,7 +76,7 @@ export function Explained({ label, children }: { label: string; children: Compon
   )
 }
 
-/** What is explained now: terms with their meanings, and beside what. */
+/** The terms in a tooltip, and the element it is anchored to. */
 interface Explaining {
   of: Element
   terms: readonly (readonly [term: string, meaning: string])[]
@@ -92,18 +90,21 @@ function explaining(of: Element, places: Iterable<Element>): Explaining | null {
   return terms.size === 0 ? null : { of, terms: [...terms] }
 }
 
-/** The widest that an explanation may be, and how far it keeps from the window's edge, in px. */
+/** The tooltip's maximum width and its margin from the window's edge, in px. */
 const widthMax = 340
 const edge = 8
 
-/** What the keyboard asked for stays until it goes on, whatever moves below a mouse that stands still. */
+/**
+ * Closes the tooltip unless its anchor has keyboard focus, so that content moving under a stationary pointer does not
+ * dismiss it.
+ */
 const unlessFocused = (now: Explaining | null): Explaining | null => (now?.of === document.activeElement ? now : null)
 
-/** Explains the terms of a page, one place at a time; Escape puts it away. It lies over everything, sheets included. */
+/** The page's single glossary tooltip. It appears above everything, including dialogs, and Escape closes it. */
 export function Meanings() {
   const [shown, setShown] = useState<Explaining | null>(null)
   const box = useRef<HTMLDivElement>(null)
-  // Before a term can be touched, not a frame later.
+  // A layout effect, so that the listeners exist before a term can be touched.
   useLayoutEffect(() => {
     const stops = new AbortController()
     const listen = { signal: stops.signal, capture: true }
@@ -112,7 +113,7 @@ export function Meanings() {
       ({ target, pointerType }) => {
         if (!(target instanceof Element) || box.current?.contains(target) === true) return
         const term = target.closest('[data-meaning]')
-        // A finger on a card that is a button takes the card.
+        // On touch, tapping a term inside a button activates the button instead.
         if (term === null || (pointerType === 'touch' && term.closest('button') !== null)) setShown(unlessFocused)
         else setShown(explaining(term, [term]))
       },
@@ -137,7 +138,7 @@ export function Meanings() {
     )
     return () => stops.abort()
   }, [])
-  // In the top layer, where the browser has one for it; else where it stands.
+  // Use the top layer if the browser supports popovers; otherwise render in place.
   useLayoutEffect(() => {
     box.current?.showPopover?.()
   }, [shown !== null])

@@ -58,7 +58,7 @@ function Slip({
   )
 }
 
-/** What arrived, when it arrived: what waits for an answer first, then newest first. */
+/** Lists received messages: those awaiting a response first, then newest first. */
 export function Inbox({
   game,
   desk,
@@ -74,7 +74,7 @@ export function Inbox({
   clockMs: ClockMs
   onRules: () => void
 }) {
-  // Where no card has a key, the list itself must be reached to be scrolled.
+  // If no card has a button, the list itself must be focusable so that it can be scrolled by keyboard.
   const isBare = desk.cards.length > 0 && desk.cards.every(card => card.choices.length === 0)
   return (
     <section class="side side-left" aria-label={texts.peersTell}>

@@ -9,7 +9,7 @@ import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
-/** Where a number's slider begins: at what it is now, on one of its steps, or at what is usual. */
+/** Returns a slider's initial value: the current value, rounded to a step and clamped, or else the default. */
 function startOf(
   { now }: Choice,
   name: string,
@@ -19,7 +19,7 @@ function startOf(
   return value === undefined ? usual : Math.max(least, Math.min(most, Math.round(value / step) * step))
 }
 
-/** A clock and a vector to type in: one box for the clock, one for each node. */
+/** Input for a logical timestamp: one box for the Lamport clock and one for each entry of the vector clock. */
 export function StampInput({
   label,
   peers,
@@ -61,9 +61,9 @@ export function StampInput({
   )
 }
 
-/** What a choice still asks for: a number, one of some words, or a peer. */
+/** Form for the arguments that an action still needs: a number, a timestamp, one of several options, or a peer. */
 function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; peers: readonly NodeId[] }) {
-  // It stays as it was opened, though the key may aim at another peer meanwhile.
+  // Freeze the choice as it was when the form opened, since the button's target peer may change meanwhile.
   const [choice] = useState(now)
   const [values, setValues] = useState<{ [name: string]: Json }>(() =>
     Object.fromEntries(
@@ -127,7 +127,7 @@ function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; pee
       class="ask-form"
       aria-label={choice.label}
       onKeyDown={event => {
-        // A peer's own letter names it.
+        // Typing a peer's letter selects it.
         const peer = peers.find(id => id === latinKey(event).toUpperCase())
         const asked = choice.asks.find(({ field }) => field.type === 'peer')
         if (peer !== undefined && asked !== undefined) settle(asked.name, peer)
@@ -159,7 +159,7 @@ function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; pee
   )
 }
 
-/** A row of keys, and the form that the pressed one opened. */
+/** A row of action buttons, with the argument form of the one being edited. */
 export function Keys({
   game,
   choices,
@@ -174,14 +174,14 @@ export function Keys({
   const { hands, link } = game
   const lost = link.state.value !== 'live'
   const open = choices.find(choice => choice.id === hands.editing.value)
-  // While a question is open the figures answer it, and nothing else glows.
+  // While a question is open, the digit keys answer it and no action is highlighted.
   const asked = game.student.question.value?.open === true
   return (
     <>
       {choices.map(choice => {
         const warned = hands.warned.value === choice.id
         const sending = hands.sending.value.has(choice.id)
-        // On a screen that stands still a key stays down, and its words do not change.
+        // While the node is paused, a pressed button stays down and its text does not change.
         const underWay = !game.student.frozen.value && hands.underWay.value.has(choice.id)
         const refusal = lost ? texts.goneShort : choice.refusal
         return (

@@ -14,7 +14,7 @@ import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { RuleCard } from './rule-card.tsx'
 
-/** What there is to do at L3, in a sentence or two. */
+/** Returns the student's task at L3, as lines to display and as text for screen readers. */
 export function policyLine({ scenario }: Seat): { seen: string[]; spoken: string } {
   const can = settable(scenario)
   const seen = can === 'nothing' ? [texts.nothingToSet] : [scenario.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
@@ -22,7 +22,7 @@ export function policyLine({ scenario }: Seat): { seen: string[]; spoken: string
   return { seen, spoken: seen.join(' ') }
 }
 
-/** L3: the numbers that the student sets, and what comes of them. */
+/** The L3 controls: sliders for the parameters, and the resulting metrics. */
 export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Seat }) {
   const { dials, link, student } = game
   const lost = link.state.value !== 'live'
@@ -34,7 +34,7 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
           {desk.dials.map((dial, index) => {
             const value = dials.at(dial)
             const state = dials.state(dial)
-            // A screen that stands still shows nothing new, not even this.
+            // A paused node's screen does not update, not even this status.
             const becomes =
               student.frozen.value || state === 'still'
                 ? dial.handBack?.length === 0
@@ -76,10 +76,12 @@ const RecentFigures = ({ game: { student, dials }, seat }: { game: Game; seat: S
   <MissionFigures scenario={seat.scenario} values={student.recentFigures.value} before={dials.before.value} />
 )
 
-/** Whether L3's figures stand beside the stage: a drawing or a chart on it needs the height. */
+/**
+ * Whether the L3 metrics go beside the stage, which is the case when a mission's drawing needs the stage's full height.
+ */
 export const hasFiguresAside = ({ scenario, level }: Seat): boolean => level === 'L3' && scenario.drawing !== undefined
 
-/** The figures beside the stage, in the place of the customers. */
+/** Side panel with the metrics, in place of the client requests. */
 export const FiguresAside = ({ game, seat, children }: { game: Game; seat: Seat; children: ComponentChildren }) => (
   <section class="side side-right" aria-label={texts.clusterFigures}>
     <h2 class="side-head">{texts.clusterFigures}</h2>
@@ -88,7 +90,9 @@ export const FiguresAside = ({ game, seat, children }: { game: Game; seat: Seat;
   </section>
 )
 
-/** At L3 of a mission with a chart, in the place of the letters: the settings that the cluster has left. */
+/**
+ * Side panel with the settings that the cluster has used before. Replaces the inbox at L3 in a mission with a chart.
+ */
 export function TriedAside({ game, scenario, onRules }: { game: Game; scenario: Scenario; onRules: () => void }) {
   const told = game.student.chart.value
   return (
@@ -113,8 +117,8 @@ interface MissionFiguresProps {
 }
 
 /**
- * The mission's figures of the own cluster: what each is, what it should be, and what it was when a number was last set
- * (`before`). `over`: they are of the whole round, and what has not come will not come.
+ * Table of the cluster's metrics with their objectives. `before` has the values from when a parameter was last changed.
+ * `isFinal` means that the values cover the whole round, so missing ones will never arrive.
  */
 export function MissionFigures({ scenario, values, before = null, over = false }: MissionFiguresProps) {
   const none = over ? texts.noneAtAll : texts.none

@@ -6,11 +6,10 @@ import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 
-/** How sure somebody is, in percent, behind three words. */
+/** The three selectable confidence levels, in percent. */
 const confidences = [50, 75, 95] as const
 export type Confidence = (typeof confidences)[number]
 
-/** Asks how sure one is. */
 export function HowSure({ value, onChange }: { value: Confidence; onChange: (next: Confidence) => void }) {
   return (
     <div class="question-sure">
@@ -27,12 +26,12 @@ export function HowSure({ value, onChange }: { value: Confidence; onChange: (nex
 
 interface OptionKeysProps {
   options: readonly string[]
-  /** The place of the own answer; -1 for none. */
+  /** Index of the selected option, or -1. */
   chosen: number
   onChoose: (place: number) => void
 }
 
-/** The answers to a question, as keys with their figures. */
+/** A question's options, as buttons with digit shortcuts. */
 export function OptionKeys({ options, chosen, onChoose }: OptionKeysProps) {
   return (
     <div class="question-options">
@@ -58,19 +57,19 @@ export function OptionKeys({ options, chosen, onChoose }: OptionKeysProps) {
   )
 }
 
-/** What a figure does while a question is open; the sheet that shows it says. */
+/** Handles a digit key while a question is open. Set by the mounted `QuestionSheet`. */
 let answerKey: (figure: number) => void = () => undefined
 export const pressAnswer = (figure: number): void => answerKey(figure)
 
 /**
- * Freeze and ask, on the student's stage: the question, its answers with figures, how sure one is; and then what the
- * class thinks.
+ * Shows the instructor's question over the stage, with its options and a confidence picker, and afterwards the class's
+ * votes.
  */
 export function QuestionSheet({ game }: { game: Game }) {
   const question = game.student.question.value
   const [sure, setSure] = useState<Confidence>(75)
   const [refusal, setRefusal] = useState<string | null>(null)
-  // It comes while the class votes.
+  // Load the results chart while the class is voting.
   const result = useLoaded(
     () => (question === null ? undefined : import('../../../components/class/vote-result.tsx')),
     [question?.n],
@@ -110,7 +109,7 @@ export function QuestionSheet({ game }: { game: Game }) {
   )
 }
 
-/** The same outside of a round, where no other key has a figure. */
+/** Shows the question outside a round, and handles its digit shortcuts itself. */
 export function QuestionAfter({ game }: { game: Game }) {
   useKeys(event => {
     const figure = figureOf(event)

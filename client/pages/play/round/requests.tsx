@@ -14,13 +14,13 @@ import type { Glossary } from './glossed.tsx'
 import { Keys } from './keys.tsx'
 import { clockText } from '#shared/i18n/format.ts'
 
-/** No tick for an answer: the node does not know whether it was right. */
+/** A reply gets no check mark, because the node cannot know whether it was correct. */
 const marks: Record<Outcome['how'], IconName> = { replied: 'said', redirected: 'right', expired: 'cross' }
 const logged = 4
 
 /**
- * Who waits for an answer, the soonest deadline first, what the node keeps, and how the last ones ended. Where nobody
- * asks (`asked`), what the node knows alone.
+ * Lists pending client requests by earliest deadline, the node's state panels and the latest outcomes. Shows only the
+ * state panels unless `hasClients`.
  */
 export function Requests({
   game,
@@ -37,7 +37,7 @@ export function Requests({
   peers: readonly NodeId[]
   asked: boolean
   glossary: Glossary
-  /** What fills a quiet minute. */
+  /** Content for idle periods, such as a bet. */
   children: ComponentChildren
 }) {
   const outcomes = game.student.outcomes.value.slice(0, logged)

@@ -75,13 +75,15 @@ function OwnClock({ game }: { game: Game }) {
   )
 }
 
-/** Keys that a hand finds without looking: figures act, ? opens the rules. */
+/**
+ * Handles keyboard shortcuts: digits trigger actions, letters answer guesses, Escape cancels and `?` opens the rules.
+ */
 function hearKey(event: KeyboardEvent, game: Game, desk: Desk, openRules: () => void): void {
   if (event.key === 'Escape') return game.hands.cancel()
   if (event.key === '?') return openRules()
   const figure = figureOf(event)
   if (figure === null) return pressGuess(latinKey(event))
-  // While a question is open the figures answer it: the world stands still.
+  // While a question is open, the simulation is paused and the digits answer the question.
   if (game.student.question.value?.open === true) {
     event.preventDefault()
     if (game.hands.isSteady(figure)) pressAnswer(figure)
@@ -93,7 +95,7 @@ function hearKey(event: KeyboardEvent, game: Game, desk: Desk, openRules: () => 
   else game.hands.pressNumber(desk, figure)
 }
 
-/** One thing that is said once, for as long as it takes to read. */
+/** Shows a notice for long enough to read it. */
 function SaidLine({ game }: { game: Game }) {
   const said = game.student.said.value
   const [gone, setGone] = useState<number | null>(null)
@@ -110,7 +112,7 @@ function SaidLine({ game }: { game: Game }) {
   )
 }
 
-/** What the instructor says, in their own words, until it is put away. */
+/** Shows the instructor's announcement until it is dismissed. */
 function ToldLine({ game }: { game: Game }) {
   const { told } = game.student
   return (
@@ -139,8 +141,8 @@ function ToldLine({ game }: { game: Game }) {
 }
 
 /**
- * `tools`: in the bar, of a page that plays alone; `coach`: lies over the stage, for who plays for the first time.
- * `watched`: it is looked at, not played; nothing is heard, and no key does anything.
+ * `tools` are extra top-bar controls for solo play. `coach` is the tutorial's overlay on the stage. `isReadOnly`
+ * disables sound and keyboard input, for replays.
  */
 interface RoundProps {
   game: Game
@@ -148,13 +150,14 @@ interface RoundProps {
   seat: Seat
   tools?: ComponentChildren
   coach?: ComponentChildren
-  /** What stands in the place of bets, if anything does. */
+  /** Content that replaces the bet card. */
   aside?: () => ComponentChildren
   watched?: true
 }
 
 /**
- * The student's screen: left peers, right customers, in the middle what is believed, below what may be done unasked.
+ * The student's screen during a round: the inbox on the left, client requests on the right, the node's view of the
+ * cluster in the middle and its own actions below.
  */
 export function Round({ game, lobby, seat, tools = null, coach = null, aside, watched }: RoundProps) {
   useTick(panelsEveryMs)
@@ -166,9 +169,10 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
     ? emptyDesk(seat.scenario.view(seat.self))
     : deskOf(seat.scenario, self, seat.level, hands.picked.value, hands.target.value)
   const question = student.question.value
-  // Before a key can be pressed on this desk, not a frame later.
+  // A layout effect, so that the controls are registered before any key can be pressed.
   useLayoutEffect(() => hands.see(desk, question?.open === true ? `question ${question.n}` : null))
-  // The instructor's question lies on the node's screen, and has to be read. A replay shows the node's screen alone.
+  // No pause overlay while the instructor's question must be readable, or in a replay, which shows only the node's
+  // screen.
   const asleepMs = student.asleepMs() ?? 0
   const isAsleep = asleepMs >= ASLEEP_AFTER_MS && question === null && watched !== true
   const alarms = useMemo(alarmWatch, [])

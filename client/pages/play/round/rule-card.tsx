@@ -7,7 +7,7 @@ import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
 import { texts } from '../../../texts/play.ts'
 import { Glossed } from './glossed.tsx'
 
-/** The rules in order, as the mission has them at a level. */
+/** Lists a mission's rules in order, as they apply at a help level. */
 export function Rules({ scenario, level }: { scenario: Scenario; level: Level }) {
   const { glossary } = scenario.lesson
   return (
@@ -26,7 +26,7 @@ export function Rules({ scenario, level }: { scenario: Scenario; level: Level })
   )
 }
 
-/** How to use the screen. `asked`: whether customers come in this mission. */
+/** Explains the parts of the screen. */
 export function HowTo({ level, asked }: { level: Level; asked: boolean }) {
   const [left, right, below] = texts.howTo
   return (
@@ -40,7 +40,7 @@ export function HowTo({ level, asked }: { level: Level; asked: boolean }) {
   )
 }
 
-/** The card at the foot of the inbox; on a low screen only its title, which opens the whole. */
+/** The rule card below the inbox. A short screen shows only its title, which opens the full rule sheet. */
 export function RuleCard({ scenario, level, onOpen }: { scenario: Scenario; level: Level; onOpen: () => void }) {
   return (
     <section class="rules">
@@ -54,7 +54,7 @@ export function RuleCard({ scenario, level, onOpen }: { scenario: Scenario; leve
   )
 }
 
-/** Rules of the mission that run by themselves at a level, and those that are left to the student. */
+/** Lists which rules are left to the student at a help level and which run automatically. */
 function Shares({ scenario, level }: { scenario: Scenario; level: Level }) {
   const { rules, levels } = scenario
   const own = (runs: boolean): string[] =>
@@ -86,8 +86,8 @@ function Shares({ scenario, level }: { scenario: Scenario; level: Level }) {
 }
 
 /**
- * All that a student needs who is lost, or came late: the screen, the mission, its rules, who does what, and the words.
- * Escape closes it.
+ * Help dialog for a student who is lost or joined late: the screen, the mission, its rules, their automation and the
+ * glossary. Escape closes it.
  */
 export function RuleSheet({
   scenario,

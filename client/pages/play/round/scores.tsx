@@ -6,8 +6,8 @@ import { secondsText } from '#shared/i18n/format.ts'
 import type { Range } from '#shared/report/par.ts'
 
 /**
- * The public numbers of the own cluster: live only if the instructor says so, else after the round. Where nobody asks
- * (`asked`), only what was earned and safety are there.
+ * Shows the cluster's scores: live if the instructor allows it, otherwise after the round. Omits timeliness and latency
+ * unless `hasClients`.
  */
 export function Scores({
   score: { earned, safety, inTime, p99Ms, few },
@@ -18,7 +18,7 @@ export function Scores({
   score: Score
   asked: boolean
   over?: boolean
-  /** Null until the round is over and par is reckoned. */
+  /** Null until the round is over and par has been computed. */
   par?: Range | null
 }) {
   const none = over ? texts.noneAtAll : texts.none

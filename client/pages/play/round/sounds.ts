@@ -4,12 +4,12 @@ import type { Desk } from '../../../model/student/desk.ts'
 import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import type { Game } from '../../../model/student/game.ts'
 
-/** A request that has less time left than this, in ms, knocks once. */
+/** A request plays one warning sound when it has less time left than this. */
 const lateMs = 5_000
 
 /**
- * A card has come, a customer was answered, one is about to leave, the world stands still: what the screen shows, for
- * the ear. Of what goes by at L3 nothing waits for the student.
+ * Plays sounds for a new message, an answered request, an approaching deadline and a new question. At L3 only questions
+ * play a sound, since nothing else needs the student.
  */
 export function useSounds(game: Game, desk: Desk, clockMs: ClockMs, level: Level, on: boolean): void {
   const { student } = game

@@ -3,7 +3,9 @@ import { Icon } from '../../../components/icon.tsx'
 import type { Game } from '../../../model/student/game.ts'
 import { texts } from '../../../texts/play.ts'
 
-/** Says that the student's node plays by its rules, and gives it back. Any key of the node does so too. */
+/**
+ * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.
+ */
 export function StandIn({ game }: { game: Game }) {
   return (
     <div class="stand-in" role="status">

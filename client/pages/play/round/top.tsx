@@ -9,7 +9,10 @@ import type { Game } from '../../../model/student/game.ts'
 
 const slowMs = 400
 
-/** The bar of real things: it is the same in all phases, and goes on when the node stands still. */
+/**
+ * Top bar with the real connection's status and the sound and theme toggles. It appears in every phase and stays live
+ * while the node is paused.
+ */
 export function Top({ game, keys, children }: { game: Game; keys?: ComponentChildren; children?: ComponentChildren }) {
   const { link, theme } = game
   const rttMs = link.rttMs.value
@@ -62,11 +65,11 @@ export function Top({ game, keys, children }: { game: Game; keys?: ComponentChil
   )
 }
 
-/** Says that the real network is gone, whatever the screen shows. */
+/** Shows that the real connection to the server is lost, on any screen. */
 export function LostBanner({ game }: { game: Game }) {
   if (game.link.state.value !== 'lost') return null
   const { blocked, busy, lobby, proxyFault } = game.link
-  // Outside a round no bot plays for anybody.
+  // Bots take over only during a round.
   const node = lobby.value?.phase === 'round' ? (game.place.value?.node ?? null) : null
   return (
     <div class="play-banner">

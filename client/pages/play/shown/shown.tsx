@@ -13,7 +13,9 @@ import { texts } from '../../../texts/slides.ts'
 import { isSurveyOnScreen } from '../survey/on-screen.ts'
 import './shown.css'
 
-/** What the instructor shows between rounds, over the student's own page. A question to the class comes first. */
+/**
+ * Shows the instructor's current slide over the student's page between rounds. A question or survey takes precedence.
+ */
 export function ShownToStudent({
   game,
   lobby,
@@ -38,12 +40,12 @@ export function ShownToStudent({
   )
 }
 
-/** The page below keeps its state, and has no keyboard for as long. */
+/** A modal dialog. The page below keeps its state but gets no keyboard input. */
 function Cover({ onClose, children }: { onClose(): void; children: preact.ComponentChildren }) {
   const cover = useRef<HTMLDialogElement>(null)
   useEffect(() => {
     cover.current?.showModal()
-    // Not the first button: a key that was meant for the round would press it.
+    // Focus the dialog rather than its first button, which a key meant for the round would otherwise press.
     cover.current?.focus()
   }, [])
   return (
@@ -56,9 +58,9 @@ function Cover({ onClose, children }: { onClose(): void; children: preact.Compon
   )
 }
 
-/** Null for what is on the wall alone. */
+/** Returns null for slides that appear only in the projector view. */
 function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): preact.JSX.Element | null {
-  // A browser that keeps nothing has its seat behind the `#`.
+  // Keep the fragment: without browser storage, it holds the seat token.
   const addressOf = (sheet: string, question?: number, untilMs?: number): string =>
     sheetPath({ code, sheet: isSheetId(sheet) ? sheet : undefined, occasion: { round }, question, untilMs }) +
     location.hash
@@ -113,7 +115,7 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
   }
 }
 
-/** In a tab of its own: this one keeps the student's seat in the class. */
+/** Opens a new tab, so that this one keeps the student's seat. */
 function NewTab({ address, words }: { address: string; words: string }) {
   return (
     <a class="button button-primary" href={address} target="_blank" rel="noopener">

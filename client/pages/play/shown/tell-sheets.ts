@@ -5,7 +5,7 @@ import type { ClassNews } from '../../../link/page/class-tab.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { isSurveyOnScreen } from '../survey/on-screen.ts'
 
-/** Null where this tab is in no class any more. */
+/** Returns null if this tab is no longer in a class. */
 function newsOf({ link, student }: Game): ClassNews | null {
   const lobby = link.lobby.value
   if (lobby === null || lobby.phase === 'closed' || link.state.value === 'refused') return null
@@ -19,7 +19,7 @@ function newsOf({ link, student }: Game): ClassNews | null {
   }
 }
 
-/** Keeps the tabs of worksheets informed, also while this one is hidden. It draws nothing. */
+/** Broadcasts the class's status to worksheet tabs, even while this tab is hidden. Renders nothing. */
 export function TellSheets({ game, code }: { game: Game; code: string }): null {
   useEffect(() => {
     const teller = classTeller(code)

@@ -2,7 +2,10 @@ import { useRef } from 'preact/hooks'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Game } from '../../../model/student/game.ts'
 
-/** Loads the cards when the instructor first shows something, and the news for worksheets once there can be one. */
+/**
+ * Lazily loads the slide overlay when the instructor first shows a slide, and the worksheet notifier once a worksheet
+ * could be open.
+ */
 export function WhenShown({ game }: { game: Game }) {
   const lobby = game.link.lobby.value
   const shown = game.link.state.value === 'refused' || lobby?.phase === 'closed' ? undefined : lobby?.shown

@@ -1,4 +1,4 @@
 import { signal } from '@preact/signals'
 
-/** Whether the questions before or after lie over the page. A slide waits for that long. */
+/** Whether the pre- or post-course survey covers the page. Slides stay hidden meanwhile. */
 export const isSurveyOnScreen = signal(false)

@@ -20,7 +20,10 @@ interface SurveyFormProps {
   onLater: () => void
 }
 
-/** One question at a time: a figure chooses, Enter goes on. All answers are sent together, after the last. */
+/**
+ * Shows one question at a time. A digit selects an option and Enter advances. All answers are sent together after the
+ * last question.
+ */
 export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   const [orders] = useState(() => SURVEY_QUESTIONS.map(() => shuffledOptions(Math.random)))
   const [choices, setChoices] = useState(() => keptDraft(occasion))
@@ -28,7 +31,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   const [isSending, setIsSending] = useState(false)
   const [refusal, setRefusal] = useState<string | null>(null)
   const heading = useRef<HTMLHeadingElement>(null)
-  // After the sheet has opened, which puts the keyboard on its first button.
+  // Wait a frame, because opening the dialog focuses its first button.
   useEffect(() => void requestAnimationFrame(() => heading.current?.focus()), [at])
   const id = SURVEY_QUESTIONS[at]
   const order = orders[at]

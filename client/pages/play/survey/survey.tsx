@@ -15,15 +15,15 @@ import './survey.css'
 const texts = all.student
 
 /**
- * The questions before or after the course, over whatever the page shows. Who puts them away finds them behind a key
- * above the page. Who has answered is not asked again.
+ * Shows the pre- or post-course survey over the page. Once dismissed, it can be reopened with a button above the page.
+ * A student who has answered is not asked again.
  */
 export function Survey({ game, told }: { game: Game; told: SurveyTold }) {
   const occasion = `${game.student.studentId.value} ${told.stage === 'open' ? told.time : told.stage}`
   return <Occasion key={occasion} game={game} told={told} occasion={occasion} />
 }
 
-/** `occasion` names a student and what they are shown: two may share a laptop. */
+/** `occasion` identifies both the student and the survey stage, since two students may share a laptop. */
 function Occasion({ game, told, occasion }: { game: Game; told: SurveyTold; occasion: string }) {
   const isDone = told.stage === 'open' && told.hasAnswered
   const [isShown, setIsShown] = useState(() => !isDone && keptInTab('survey-put-away') !== occasion)

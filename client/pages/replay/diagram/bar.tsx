@@ -23,23 +23,23 @@ export interface BarProps {
   onAxis: () => void
   lights: boolean
   onLights: () => void
-  /** So little room that all of it is behind one button. */
+  /** Whether the controls are collapsed behind one button. */
   narrow: boolean
-  /** Whether that is open; a key opens it too. */
+  /** Whether the collapsed controls are open. The `/` key also opens them. */
   open: boolean
   onOpen: (open: boolean) => void
-  /** Leaves the field, back to the diagram. */
+  /** Moves focus from the search field back to the diagram. */
   onLeave: () => void
 }
 
 const toggled = <T,>(set: ReadonlySet<T>, one: T): ReadonlySet<T> =>
   new Set(set.has(one) ? [...set].filter(other => other !== one) : [...set, one])
 
-/** What of the round is shown, what is searched for, and along which axis. */
+/** The diagram's filters, search field and display toggles. */
 export function DiagramBar(props: BarProps) {
   const { narrow, open, filter } = props
   const on = filter.nodes.size + filter.kinds.size + (props.search.query === '' ? 0 : 1)
-  // On the projector it is only there while it is used.
+  // On a projector the toolbar is visible only while it is in use.
   const used = open || on > 0 ? 'is-used' : ''
   if (!narrow)
     return (

@@ -35,44 +35,38 @@ import { clockText } from '#shared/i18n/format.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
 const texts = all.spaceTime
-/** One press of plus or minus, and one of a shifted arrow. */
+/** Zoom factor for the plus and minus keys. `PAN_STEP` is the share of the view that Shift with an arrow key moves. */
 const zoomBy = 1.5
 const panBy = 0.25
-/**
- * How much room the switch of the views leaves the bar, what its buttons take, and what one node and one kind of
- * message do, in px.
- */
+/** Widths that decide whether the toolbar collapses: the view switch, the fixed controls, and each filter button. */
 const switchPx = 310
 const barPx = 350
 const nodePx = 26
 const kindPx = 32
-/** A lower diagram has lanes that touch. */
+/** Below this height the lanes would touch, so nothing is drawn. */
 const heightPxMin = 150
 
 export interface DiagramProps {
   round: Round
   knowledge: Knowledge
-  /** The breach whose witness is marked; null where nothing broke. */
+  /** The violation whose witness is marked, or null. */
   walk: BreachWalk | null
   index: FactNo
   nowMs: SimMs
   playing: boolean
-  /** How far the chosen node's knowledge reaches at the cursor; null where none is chosen. */
+  /** The selected node's knowledge horizon at the cursor; null if no node is selected. */
   horizon: KnownTo | null
-  /** How the news of the fact at the cursor came to that node, from fact to fact; empty where there is no such way. */
+  /** The causal path from the fact at the cursor to that node; empty if there is none. */
   way: readonly FactNo[]
-  /** Whether the switch of the views lies over its corner. */
+  /** Whether the view switch covers the diagram's corner. */
   hasSwitch: boolean
-  /** The page's: another one is other colours. */
+  /** The page's theme. A change triggers a redraw. */
   theme: 'dark' | 'light'
   onSeek: (ms: SimMs) => void
   onFact: (fact: FactNo) => void
 }
 
-/**
- * A round as a space-time diagram: time to the right, a lane for each node, a line for each message. Only what is
- * visible is drawn.
- */
+/** A round as a space-time diagram: time runs to the right, with a lane for each node and a line for each message. */
 export function Diagram({
   round,
   knowledge,
@@ -141,7 +135,7 @@ export function Diagram({
     if (canvas === null || context === null || !shown) return
     const beganMs = performance.now()
     paintDiagram(context, picture, geometry, readPalette(canvas))
-    // What is drawn, for who looks at a canvas from outside; the last is how long it took, in ms.
+    // Expose what was drawn, so that tests can inspect the canvas.
     Object.assign(canvas.dataset, {
       axis: chart.axis.kind,
       from: String(Math.round(view.from)),
@@ -172,7 +166,7 @@ export function Diagram({
     if (next !== null) onFact(next)
   }
   const zoom = (by: number, round: number): void => show(zoomed(chart.axis, view, by, round))
-  /** By keyboard round the cursor, where it is to be seen. */
+  /** Keyboard zoom is anchored at the cursor if it is visible, otherwise at the centre. */
   const middle = (): number => (place >= view.from && place <= view.to ? place : (view.from + view.to) / 2)
   useWheel(plot, event => {
     const sideways = event.shiftKey ? event.deltaY : event.deltaX
@@ -223,7 +217,7 @@ export function Diagram({
     event.preventDefault()
     event.stopPropagation()
   }
-  // The field may only come with the next drawing, where the bar is narrow.
+  // In a narrow toolbar the search field exists only after the next render.
   const [seeking, setSeeking] = useState(false)
   useLayoutEffect(() => {
     if (seeking) {

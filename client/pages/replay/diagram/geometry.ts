@@ -1,12 +1,12 @@
 import type { View } from '../../../model/diagram/view.ts'
 
-/** Room round the lanes, in px: letters to the left; bar and times above; the legend below. */
+/** Margins around the lanes: for node labels on the left, the toolbar and times above, and the legend below. */
 const leftPx = 52
 const rightPx = 14
 const topPx = 62
 const bottomPx = 30
 
-/** Where things stand in a picture of some size that shows a stretch of an axis, all in CSS px. */
+/** Maps between axis positions, seats and canvas coordinates in CSS px. */
 export interface Geometry {
   width: number
   height: number
@@ -17,9 +17,9 @@ export interface Geometry {
   lanePx: number
   x(place: number): number
   y(seat: number): number
-  /** The place on the axis below a point. */
+  /** Returns the axis position at an x coordinate. */
   placeAt(x: number): number
-  /** The lane that is nearest to a point. */
+  /** Returns the seat of the lane nearest to a y coordinate. */
   seatAt(y: number): number
 }
 

@@ -3,11 +3,11 @@ import type { Geometry } from './geometry.ts'
 import { endsOf } from './paint/paint-messages.ts'
 import type { Picture } from './picture.ts'
 
-/** How near a press must be, in px. */
+/** Hit radius for events and for message lines. */
 const dotPxMax = 10
 const linePxMax = 6
 
-/** The fact below a point: an event's, or the end of a message that is nearer; null for none. */
+/** Returns the fact at a point: an event, or else the nearer end of a message line. Returns null if there is none. */
 export function factAt({ events, lines, chart }: Picture, geometry: Geometry, px: number, py: number): FactNo | null {
   let best: { fact: FactNo; away: number } | null = null
   for (const { fact, at, seat } of events ?? []) {

@@ -1,7 +1,9 @@
 import type { RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks'
 
-/** A canvas of a size in CSS px, as fine as the screen, ready to be drawn on; null before it is there. */
+/**
+ * Sizes a canvas for the screen's pixel ratio and returns a context that draws in CSS px, or null if it is not mounted.
+ */
 export function contextOf(
   canvas: HTMLCanvasElement | null,
   width: number,
@@ -12,7 +14,7 @@ export function contextOf(
   const fine = devicePixelRatio
   const wide = Math.round(width * fine)
   const tall = Math.round(height * fine)
-  // Setting a size throws away what was drawn, so only when it changes.
+  // Setting the size clears the canvas, so do it only on a change.
   if (canvas.width !== wide || canvas.height !== tall) {
     canvas.width = wide
     canvas.height = tall
@@ -21,7 +23,7 @@ export function contextOf(
   return context
 }
 
-/** Draws in the next frame after something it depends on changed, and at most once a frame. */
+/** Calls `draw` on the next animation frame after a dependency changes, at most once per frame. */
 export function useDrawing(draw: () => void, depends: readonly unknown[]): void {
   const latest = useRef(draw)
   const asked = useRef(0)
@@ -34,7 +36,7 @@ export function useDrawing(draw: () => void, depends: readonly unknown[]): void 
     })
   }, [...depends])
   useEffect(() => {
-    // Letters are drawn anew once their font is there.
+    // Redraw text once the fonts have loaded.
     void document.fonts.ready.then(() => {
       if (asked.current === 0) latest.current()
     })
@@ -42,7 +44,7 @@ export function useDrawing(draw: () => void, depends: readonly unknown[]): void 
   }, [])
 }
 
-/** A wheel that the page does not scroll by. */
+/** Handles wheel events on an element without scrolling the page. */
 export function useWheel(place: RefObject<HTMLElement | null>, turn: (event: WheelEvent) => void): void {
   const latest = useRef(turn)
   latest.current = turn

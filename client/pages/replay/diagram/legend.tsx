@@ -3,7 +3,7 @@ import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.spaceTime
 
-/** How lines look, by what became of the message; and what else is drawn. */
+/** Explains the line styles and the overlays that are currently drawn. */
 export function DiagramLegend({
   node,
   hasWay,
@@ -12,7 +12,7 @@ export function DiagramLegend({
   dense,
 }: {
   node: NodeId | null
-  /** Whether the way is lit by which news came to the node. */
+  /** Whether a causal path to the node is highlighted. */
   hasWay: boolean
   lit: FactNo | null
   logical: boolean

@@ -7,13 +7,13 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, MessageId, NodeId } from '#shared/sim/model/types.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 
-/** How far a node's knowledge of each node reaches: its last fact that the node could know; null for none. */
+/** For each node, the last of its facts that `node` could know of, or null. */
 export interface KnownTo {
   node: NodeId
   ends: readonly { node: NodeId; fact: FactNo | null }[]
 }
 
-/** All that the lower layer of the diagram shows: a function of this, of a size and of colours. */
+/** Everything that the diagram's base layer needs, apart from its size and colours. */
 export interface Picture {
   round: Round
   chart: Chart
@@ -21,18 +21,17 @@ export interface Picture {
   filter: Filter
   lit: Lit | null
   horizon: KnownTo | null
-  /** Messages of the witness. */
   witness: ReadonlySet<MessageId>
   matches: readonly FactNo[]
-  /** By seat: whether a student plays there. */
+  /** By seat: whether a student plays it. */
   students: readonly boolean[]
   words: { crashed: string; paused: string }
-  /** Null where there are too many to draw. */
+  /** Null if there are too many to draw. */
   lines: readonly PlacedLine[] | null
   events: readonly Placed[] | null
 }
 
-/** What a window shows of a chart, filled in. */
+/** Completes a scene with the lines and events that are visible. */
 export function pictureOf(parts: Omit<Picture, 'lines' | 'events'>): Picture {
   const lines = parts.chart.lines(parts.view, parts.filter, LINES_MAX)
   return {
@@ -66,13 +65,13 @@ function isEventShown(
   )
 }
 
-/** Whether what a node lived through is to be seen clearly: in a cone of the lit fact, or else within the horizon. */
+/** Returns whether an event lies in the causal cones if they are shown, or else within the horizon. */
 export function isClear({ lit, horizon }: Pick<Picture, 'lit' | 'horizon'>, seat: number, fact: FactNo): boolean {
   if (lit !== null) return isLit(lit, seat, fact)
   return horizon === null || fact <= (horizon.ends[seat]?.fact ?? -1)
 }
 
-/** The same of a message: by its sending, where a horizon asks. */
+/** Returns whether a message lies in the causal cones if they are shown, or else was sent within the horizon. */
 export function isLineClear(
   picture: Pick<Picture, 'lit' | 'horizon'>,
   { line, fromSeat, toSeat }: PlacedLine,
@@ -83,7 +82,7 @@ export function isLineClear(
     : isLineLit(lit, fromSeat, toSeat, line.sent, line.fate === 'lost' ? null : line.ended)
 }
 
-/** Up to where on the axis a node's life lies within the horizon. */
+/** Returns the axis position of the horizon on one lane. */
 export function horizonAt({ chart }: Pick<Picture, 'chart'>, end: KnownTo['ends'][number]): number {
   return end.fact === null ? 0 : chart.axis.of(end.fact)
 }

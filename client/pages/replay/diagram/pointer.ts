@@ -6,7 +6,7 @@ import type { Geometry } from './geometry.ts'
 import { factAt } from './hit.ts'
 import type { Picture } from './picture.ts'
 
-/** A press that moves farther is a drag, in px. */
+/** A press that moves at least this far is a drag. */
 const dragPxMin = 4
 
 export interface Over {
@@ -23,9 +23,7 @@ interface Hand {
   onFact(fact: FactNo): void
 }
 
-/**
- * The mouse or a finger: a drag moves what is shown, a press chooses a fact or a moment, and hovering tells the fact.
- */
+/** Handles pointer input: dragging pans, clicking selects a fact or a time, and hovering previews a fact. */
 export function usePointer({ picture, geometry, show, onSeek, onFact }: Hand) {
   const [over, setOver] = useState<Over | null>(null)
   const held = useRef<{ x: number; view: View; dragged: boolean } | null>(null)
@@ -67,7 +65,7 @@ export function usePointer({ picture, geometry, show, onSeek, onFact }: Hand) {
         0,
         Math.min(axis.end, geometry.placeAt(Math.max(geometry.left, Math.min(geometry.right, point.x)))),
       )
-      // A logical time is no moment: there a press chooses the nearest that the lane's node lived through.
+      // A logical position has no real time, so select the nearest event on that lane.
       const fact =
         factAt(picture, geometry, point.x, point.y) ??
         (axis.kind === 'logical' ? (picture.chart.nearest(geometry.seatAt(point.y), place)?.fact ?? null) : null)

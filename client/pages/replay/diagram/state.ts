@@ -10,14 +10,14 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import type { KnownTo } from './picture.ts'
 
-/** Where the cursor stands on an axis: at its time, or at the last fact until then that a node lived through. */
+/** Returns the cursor's axis position: its time or, on the logical axis, that of the latest node event. */
 export function cursorPlace(axis: Axis, facts: readonly Fact[], index: FactNo, nowMs: SimMs): number {
   if (axis.kind === 'true') return nowMs
   for (let at = index; at >= 0; at--) if (facts[at]?.node !== null) return axis.of(at)
   return 0
 }
 
-/** The round on an axis; each is laid out once, when it is first asked for. */
+/** Returns the round's chart for an axis. Each is built on first use. */
 export function useChart(round: Round, kind: AxisKind, lines: readonly Line[]): Chart {
   const made = useMemo(() => new Map<AxisKind, Chart>(), [lines])
   const chart = made.get(kind) ?? chartOf(round, kind, lines)
@@ -25,7 +25,7 @@ export function useChart(round: Round, kind: AxisKind, lines: readonly Line[]): 
   return chart
 }
 
-/** What is shown: another breach or another axis brings its own stretch, and a cursor that leaves turns the page. */
+/** Holds the visible range. It resets for a new violation or axis, and pages to follow the cursor. */
 export function useView(chart: Chart, walk: BreachWalk | null, place: number): [View, (view: View) => void] {
   const held = useRef<{ chart: Chart; walk: BreachWalk | null; place: number; view: View } | null>(null)
   const [, drawAgain] = useState(0)
@@ -43,12 +43,12 @@ export function useView(chart: Chart, walk: BreachWalk | null, place: number): [
   ]
 }
 
-/** The same object for as long as the horizon says the same, so that a cursor that moves draws nothing anew. */
+/** Returns the same object while the horizon is unchanged, so that moving the cursor does not redraw the base layer. */
 export function useSteadyHorizon(given: KnownTo | null): KnownTo | null {
   return useMemo(() => given, [given === null ? null : [given.node, ...given.ends.map(({ fact }) => fact)].join(' ')])
 }
 
-/** By seat, whether a student plays there at the cursor. */
+/** Returns, for each seat, whether a student plays it at the cursor. */
 export function useStudents(round: Round, index: FactNo): readonly boolean[] {
   const changes = useMemo(() => round.replayed.facts.filter(fact => fact.kind === 'seat-changed'), [round])
   const { nodes, settings } = round.replayed.recording.header

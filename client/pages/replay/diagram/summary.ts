@@ -5,7 +5,7 @@ import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.spaceTime
 
-/** What the window shows, in words, for who cannot see it. */
+/** Describes the visible part of the diagram for screen readers. */
 export function summaryOf({ chart, view, lines }: Picture): string {
   const { axis } = chart
   const from = Math.max(0, view.from)

@@ -7,12 +7,12 @@ import type { FactNo } from '#shared/sim/model/types.ts'
 export interface Search {
   query: string
   matches: readonly FactNo[]
-  /** The words of the round are not all made yet. */
+  /** Whether the search index is still being built. */
   reading: boolean
   ask(query: string): void
 }
 
-/** Searches a round. Its words are made once somebody asks for any, in slices. */
+/** Searches a round's facts. The index is built in slices, on the first query. */
 export function useSearch(round: Round): Search {
   const [query, setQuery] = useState('')
   const [read, setRead] = useState<{ round: Round; texts: readonly string[] } | null>(null)

@@ -12,10 +12,9 @@ const texts = all.moments
 export interface MomentsProps {
   bookmarks: readonly Bookmark[]
   asked: readonly Asked[]
-  /** Asked for once: it looks at the round at several times. */
+  /** Called only once, because it seeks through the round. */
   foreseen: () => readonly Foreseen[]
   nowMs: SimMs
-  /** What did not work, in a sentence. */
   said: string
   onToggle: () => void
   onNote: (mark: Bookmark, text: string) => void
@@ -24,10 +23,7 @@ export interface MomentsProps {
   onClose: () => void
 }
 
-/**
- * Marked moments of the round, what the class was asked, and what students foresaw of their own crash, in order of
- * time.
- */
+/** Lists the round's bookmarks, the questions put to the class, and students' crash predictions. */
 export function Moments({
   bookmarks,
   asked,

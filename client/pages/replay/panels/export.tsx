@@ -9,7 +9,7 @@ import { texts as all } from '../../../texts/replay.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 
 const texts = all.save
-/** How a file of each form is called, after the round's own name, and its media type. */
+/** Each format's file name suffix and media type. */
 const files: { readonly [F in FormatName]: [ending: string, type: string] } = {
   csv: ['.csv', 'text/csv'],
   shiviz: ['-shiviz.log', 'text/plain'],
@@ -19,7 +19,7 @@ const files: { readonly [F in FormatName]: [ending: string, type: string] } = {
   elle: ['-elle.edn', 'application/edn'],
 }
 
-/** The round as a file: the recording itself, or a form that other tools read. `name`: of the recording's file. */
+/** Downloads the recording, or an export for other tools. `name` is the recording's file name. */
 export function Export({
   round,
   text,

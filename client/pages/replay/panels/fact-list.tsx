@@ -10,7 +10,7 @@ import { clockText } from '#shared/i18n/format.ts'
 const before = 3
 const after = 5
 
-/** What happened round the cursor, one sentence a fact. */
+/** Lists the facts around the cursor, one sentence each. */
 export function FactList({
   title,
   parts = null,
@@ -21,9 +21,9 @@ export function FactList({
   playing,
   onPick,
 }: {
-  /** Another heading than the usual one. */
+  /** Overrides the default heading. */
   title?: string
-  /** The fact in which this history parts from another one. */
+  /** The fact at which this history diverges from the one that it is compared with. */
   parts?: FactNo | null
   facts: readonly Fact[]
   scenario: Scenario

@@ -7,7 +7,7 @@ import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.horizon
 
-/** Could this node have known of the fact at the cursor? With the way by which the news came. */
+/** Shows whether a node could have known of the fact at the cursor, and by which causal path. */
 export function Horizon({
   round,
   node,
@@ -23,8 +23,8 @@ export function Horizon({
 }) {
   const { facts } = round.replayed
   const { way } = news
-  // Only where it changes hands: what a node did meanwhile carried nothing on. It begins with the event, which is said
-  // anyway; of a breach that is one of several.
+  // List only the steps where the path changes node. Its first fact is already shown, unless it is one of a violation's
+  // several witness facts.
   const steps = way.filter((n, at) =>
     at === 0
       ? news.kind === 'all'

@@ -10,7 +10,7 @@ import { texts } from '../../../texts/replay.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { clockText, inSeconds } from '#shared/i18n/format.ts'
 
-/** What the picked node knew at the cursor, and nothing else. */
+/** Shows what the selected node knew at the cursor. */
 export function NodeState({
   round,
   node,
@@ -44,7 +44,7 @@ export function NodeState({
   )
 }
 
-/** After a crash only the disk is left. */
+/** Shows a crashed node's disk, which is all that survives. */
 function Disk({ self }: { self: Self }) {
   return (
     <>
@@ -103,7 +103,7 @@ function Known({ scenario, self }: { scenario: Scenario; self: Self }) {
   )
 }
 
-/** E.g. `leads term 2, heard 1.1 s ago`. */
+/** Returns e.g. `leads term 2, heard 1.1 s ago`. */
 function beliefWords(belief: PeerView, clockMs: number): string {
   if (belief.heardAtMs === null) return texts.nothingHeard
   const heard = texts.node.heard(inSeconds(clockMs - belief.heardAtMs, 'running'))

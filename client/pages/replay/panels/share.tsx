@@ -16,17 +16,17 @@ const dateOf = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyl
 const wordsOf = ({ names, untilMs }: RecordingShare): string => texts.until(names, dateOf.format(untilMs))
 
 export interface ShareSheetProps {
-  /** The recording's id; null for a file of this computer, to which no link can lead. */
+  /** The recording's id; null for a local file, which cannot be linked to. */
   id: string | null
-  /** What the server tells of it; null for nothing. */
+  /** The server's information about the recording, or null. */
   about: RecordingAbout | null
-  /** The recording, and how its file is called. */
+  /** The recording's text. `name` is its file name. */
   text: string
   name: string
   onClose: () => void
 }
 
-/** How a round is handed on: by a link that ends, which an instructor makes, or as one file. */
+/** Shares a round as a file or, for instructors, by an expiring link. */
 export function ShareSheet({ id, about, text, name, onClose }: ShareSheetProps) {
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzipped(text)], 'application/gzip')
@@ -54,7 +54,7 @@ export function ShareSheet({ id, about, text, name, onClose }: ShareSheetProps) 
   )
 }
 
-/** The links of a recording: another one, and those there are, the newest first of those made here. */
+/** Lists, creates and revokes a recording's share links. */
 function Links({ id }: { id: string }) {
   const [names, setNames] = useState<'with' | 'without'>('without')
   const [days, setDays] = useState<(typeof daysOffered)[number]>(7)
@@ -82,7 +82,7 @@ function Links({ id }: { id: string }) {
     const revoked = await revokeShare(id, link.id)
     if (revoked.ok) setLinks(before => before.filter(one => one.id !== link.id))
     tell(revoked, texts.revoked)
-    // The button that was pressed is gone: the keyboard goes on from what is said.
+    // The pressed button is gone, so move focus to the status line.
     if (revoked.ok) status.current?.focus()
   }
   return (

@@ -21,8 +21,8 @@ export interface EyesProps {
 }
 
 /**
- * The screen that the node's student had at the cursor, as large as it fits. It is looked at: nothing on it can be
- * pressed, and it says whose it was to nobody, since a replay is mostly watched together.
+ * Shows the screen that the node's student had at the cursor, scaled to fit. It is inert, and anonymous because replays
+ * are usually watched in a group.
  */
 export function Eyes({ round, node, student, player, playing, nowMs, theme }: EyesProps) {
   const place = useRef<HTMLDivElement>(null)
@@ -59,7 +59,7 @@ export function Eyes({ round, node, student, player, playing, nowMs, theme }: Ey
         {seat !== null && width > 0 && (
           <div
             class="eyes-screen"
-            // Letters as large as on a student's page, whatever the page around it has for a whole room.
+            // Use the student page's text size even when the surrounding page is in projector mode.
             data-theme={theme}
             inert
             style={{ width: `${page.width}px`, height: `${page.height}px`, transform: `scale(${scale})` }}
@@ -72,7 +72,9 @@ export function Eyes({ round, node, student, player, playing, nowMs, theme }: Ey
   )
 }
 
-/** A student's page is as large as this one: what its style sheets ask for is the window's size. */
+/**
+ * Returns the window size. The student page must be laid out at that size, because its styles depend on the viewport.
+ */
 function usePageSize(): { width: number; height: number } {
   const now = (): { width: number; height: number } => ({ width: innerWidth, height: innerHeight })
   const [size, setSize] = useState(now)

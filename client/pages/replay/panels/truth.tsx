@@ -13,16 +13,16 @@ import { texts } from '../../../texts/replay.ts'
 import { Witness } from './witness.tsx'
 import { clockText } from '#shared/i18n/format.ts'
 
-/** A stage lower than this has no room for words below its nodes. */
+/** A lower stage has no room for labels below its nodes. */
 const HEIGHT_PX_FOR_WORDS = 300
 
 export interface TruthProps {
   round: Round
   theme: 'dark' | 'light'
   scene: () => StageScene
-  /** Of the scene; null where there is no room for what the nodes hold. */
+  /** The scene's badges; null if there is no room for the table of replicas. */
   badges: ReadonlySignal<readonly Badge[]> | null
-  /** Whose horizon greys out the rest; null for nobody's. */
+  /** The node whose knowledge decides what is greyed out, or null. */
   greyFor: NodeId | null
   walk: BreachWalk | null
   index: FactNo
@@ -32,7 +32,7 @@ export interface TruthProps {
   onPick: (node: NodeId) => void
 }
 
-/** The cluster from above at the cursor, as it really was, with the facts of the breach that is walked. */
+/** Shows the true state of the cluster at the cursor, with the selected violation's witness. */
 export function Truth({
   round,
   theme,

@@ -13,16 +13,16 @@ export interface WalkProps {
   index: FactNo
   onChoose: (breach: number) => void
   onFact: (fact: FactNo) => void
-  /** Asks what would have been if all had played by the rules; null where nothing can be played on. */
+  /** Opens the what-if in which every node follows the rules; null if the round cannot be forked. */
   onTry: (() => void) | null
   children?: ComponentChildren
 }
 
-/** Every broken claim, and how the chosen one broke, fact by fact. */
+/** Lists the round's violations, and steps through the witness of the selected one. */
 export function Walk({ round, chosen, index, onChoose, onFact, onTry, children }: WalkProps) {
   const { breaches } = round
   const walk = chosen === null ? undefined : breaches[chosen]
-  // A round may hold hundreds, and the words are drawn ten times a second while it plays.
+  // Memoised because there may be hundreds, and the panel re-renders ten times a second during playback.
   const choose = useRef(onChoose)
   choose.current = onChoose
   const list = useMemo(

@@ -13,8 +13,7 @@ const ringPxMost = 21
 const ringPerRadius = 0.8
 
 /**
- * The witness of a breach, numbered on the stage: nodes where its facts happened, ways of its messages, packets under
- * way.
+ * Draws a violation's witness over the stage: numbered markers at nodes, rings around packets, and the current link.
  */
 export function Witness({
   round,
@@ -40,7 +39,7 @@ export function Witness({
   const ringPx = Math.min(ringPxMost, ringPerRadius * Math.min(...Object.values(spots).map(({ r }) => r)))
   const packets = useMemo(() => walk.steps.map(step => packetOf(step.fact, round)), [walk, round])
 
-  // Packets move with every frame; what is numbered stands.
+  // The rings follow their packets on every frame; the markers are static.
   useEffect(() => {
     const draw = (): void => {
       const group = rings.current
@@ -69,7 +68,7 @@ export function Witness({
     return () => cancelAnimationFrame(frame)
   })
 
-  // Marks of one node stand side by side, the first one leftmost.
+  // A node's markers are placed side by side, the first leftmost.
   const left = new Map<NodeId, number>()
   for (const { fact } of walk.steps) {
     const { at } = nodesOf(fact)
@@ -117,7 +116,7 @@ export function Witness({
   )
 }
 
-/** The packet that a fact sent or received, or null. */
+/** Returns the packet that a fact sent or delivered, or null. */
 function packetOf(fact: Fact, round: Round): StagePacket | null {
   const sent = fact.kind === 'sent' ? fact : fact.kind === 'delivered' ? sentOf(fact, round.replayed.facts) : undefined
   if (sent === undefined) return null
@@ -128,7 +127,7 @@ function packetOf(fact: Fact, round: Round): StagePacket | null {
   )
 }
 
-/** Where the message was sent. Among its causes is also what the receiver did before, which may be another message. */
+/** Finds a delivery's `sent` fact. Its causes also include the receiver's previous event, which may be another send. */
 function sentOf(fact: FactOf<'delivered'>, facts: readonly Fact[]): FactOf<'sent'> | undefined {
   for (const n of fact.before) {
     const cause = facts[n]
@@ -137,7 +136,7 @@ function sentOf(fact: FactOf<'delivered'>, facts: readonly Fact[]): FactOf<'sent
   return undefined
 }
 
-/** From edge to edge of two nodes. */
+/** Returns the line between the edges of two nodes. */
 function wayOf(from: Spot | undefined, to: Spot | undefined): [number, number, number, number] | null {
   if (from === undefined || to === undefined) return null
   const dx = to.x - from.x

@@ -9,7 +9,7 @@ import { BranchPanel } from '../what-if/branch.tsx'
 import { WhatIfPanel } from '../what-if/what-if-panel.tsx'
 import type { Page } from './use-page.ts'
 
-/** Below the picture: the branch that is open, or the facts of the round, or what else could have happened. */
+/** The panel below the main view: the open comparison, or else the fact list or the what-if panel. */
 export function Below({ page, states, name }: { page: Page; states: Cursor; name: string }) {
   const { round, cursor, branches, picked, below } = page
   const { branch } = branches

@@ -22,26 +22,26 @@ export interface ReplayKeys {
 }
 
 /**
- * Keys belong to the field that has the focus, and to a button or slider that was reached by keyboard. What was merely
- * clicked lets them go: who clicks a breach and then presses Space wants the round to play.
+ * Returns whether a key belongs to a focused field, or to a control that was focused by keyboard. A control that was
+ * only clicked gives up focus, so that Space after clicking a violation starts playback.
  */
 function taken(event: KeyboardEvent, clicked: boolean): boolean {
   if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return true
-  // A sheet over the page has the keys.
+  // An open dialog gets all keys.
   if (document.querySelector('dialog[open]') !== null) return true
   const { target } = event
   if (!(target instanceof HTMLElement)) return false
   const field = target.closest('input:not([type="file"]), select, textarea')
-  // A list of choices is gone through up and down, and all other keys are the page's.
+  // A radio group uses only Space, Up and Down.
   if (field !== null)
     return !field.matches('[type="radio"]') || event.key === ' ' || event.key === 'ArrowUp' || event.key === 'ArrowDown'
-  // In the diagram it moves what is shown, where a plain arrow steps.
+  // In the diagram, Shift with an arrow key pans.
   if (event.shiftKey && event.key.startsWith('Arrow') && target.closest('.diagram') !== null) return true
   const control = target.closest('button, a, label, input, [role="slider"]')
   if (control === null) return false
   if (clicked) {
     const diagram = target.closest('.diagram')?.querySelector('.diagram-plot')
-    // The diagram has keys of its own, and goes on with them.
+    // Keep the focus in the diagram, which has its own shortcuts.
     if (diagram instanceof HTMLElement) diagram.focus()
     else target.blur()
     return false
@@ -51,8 +51,7 @@ function taken(event: KeyboardEvent, clicked: boolean): boolean {
 }
 
 /**
- * Keys of the diagram: there they are its own, and from elsewhere on the page they are handed on to it. True where the
- * page has nothing to do with one.
+ * Forwards the diagram's shortcuts to it when the focus is elsewhere. Returns true if the page should ignore the key.
  */
 function handedOn(event: KeyboardEvent): boolean {
   const isIts = /^[+=\-_lLtT/]$/.test(latinKey(event)) || (event.shiftKey && event.key.startsWith('Arrow'))
@@ -69,17 +68,18 @@ function handedOn(event: KeyboardEvent): boolean {
 }
 
 /**
- * Space plays and pauses, < and > set the speed, arrows step a fact, Home and End, B goes to the next breach, . and ,
- * through the facts that show it, W asks what if, O shows the history of what is chosen there and C puts another one
- * together, V changes the view, figures pick a node (0 all), M marks the moment, [ and ] go to marked ones, P is for
- * the projector, N goes to where another history parts from this one, Escape lets the node go.
+ * Installs the page's shortcuts. Space plays and pauses, < and > set the speed, the arrows step one fact, and Home and
+ * End seek. B goes to the next violation, and comma and period step through its witness. W toggles the what-if panel, O
+ * opens the chosen alternative, C composes one, and N goes to the divergence. M toggles a bookmark, and [ and ] jump
+ * between moments. V cycles the view, P toggles projector mode, digits select a node (0 for all), and Escape deselects
+ * it.
  */
 export function useReplayKeys(keys: ReplayKeys): void {
   const latest = useRef(keys)
   latest.current = keys
-  // At once, not after the next frame: on a slow laptop the first key was lost.
+  // A layout effect, so that the first key press is not lost on a slow laptop.
   useLayoutEffect(() => {
-    // Asked when the focus comes: a key pressed later makes any focus a visible one.
+    // Checked on focus, because a later key press makes any focus `:focus-visible`.
     let clicked = false
     const focused = (event: FocusEvent): void => {
       clicked = event.target instanceof HTMLElement && !event.target.matches(':focus-visible')
@@ -163,7 +163,7 @@ export function useReplayKeys(keys: ReplayKeys): void {
       event.preventDefault()
       event.stopPropagation()
     }
-    // Before the controls themselves, some of which have arrows of their own.
+    // Capture, to run before controls that handle arrow keys themselves.
     addEventListener('keydown', press, { capture: true })
     addEventListener('focusin', focused)
     return () => {

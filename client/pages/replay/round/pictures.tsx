@@ -10,7 +10,7 @@ import { Views } from './views.tsx'
 
 const NO_WAY: readonly FactNo[] = []
 
-/** The cluster from above, with the breach that is walked. */
+/** The cluster stage, connected to the page's state. */
 export function TruthSeen({ page, seen }: { page: Page; seen: Seen }) {
   const { round, branches, chosen, cursor } = page
   return (
@@ -30,7 +30,7 @@ export function TruthSeen({ page, seen }: { page: Page; seen: Seen }) {
   )
 }
 
-/** The large picture: the round beside another history, or one of its views. */
+/** The main area: two histories side by side, or the selected view of the round. */
 export function Pictures({ page, seen }: { page: Page; seen: Seen }) {
   const { round, cursor, theme, view, wall } = page
   const { branch } = page.branches

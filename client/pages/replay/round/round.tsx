@@ -18,7 +18,7 @@ import { usePage } from './use-page.ts'
 import { useSeen } from './use-seen.ts'
 import { WallCaption } from './wall.tsx'
 
-/** A replayed round: everything on the page is a function of it and of one cursor. */
+/** The page of a replayed round. Everything on it derives from the round and one cursor. */
 export function RoundPage({
   round,
   id,
@@ -27,7 +27,7 @@ export function RoundPage({
   onFile,
 }: {
   round: Round
-  /** Of the server's recording; null for a file. */
+  /** The recording's id on the server; null for a local file. */
   id: string | null
   text: string
   name: string
@@ -37,7 +37,7 @@ export function RoundPage({
   const seen = useSeen(page)
   const about = useAbout(id)
   const [sheet, setSheet] = useState<SheetName | null>(null)
-  // Two cursors over the state: the stage's runs ahead of the words', and neither must drag the other back.
+  // The panels get their own state cursor. The stage's runs ahead, and sharing it would force constant rewinds.
   const wordsCursor = useMemo(() => cursorOf(round.replayed), [round])
   const { cursor, branches, picked, view, wall } = page
   const { nowMs, index, seek, goTo } = cursor

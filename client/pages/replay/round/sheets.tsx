@@ -9,16 +9,16 @@ import { Compare } from '../what-if/compare.tsx'
 import { Compose } from '../what-if/compose.tsx'
 import type { Page } from './use-page.ts'
 
-/** Decisions to choose from, for what is put together by hand. */
+/** Most decisions offered when composing a what-if. */
 const DECISIONS_SHOWN = 8
 
-/** What can lie over the page. */
+/** The dialogs that the page can open. */
 export type SheetName = 'moments' | 'share' | 'compare' | 'save'
 
 export interface SheetsProps {
   page: Page
   open: SheetName | null
-  /** Of the server's recording; null for a file. */
+  /** The recording's id on the server; null for a local file. */
   id: string | null
   about: RecordingAbout | null
   text: string
@@ -26,7 +26,7 @@ export interface SheetsProps {
   onClose: () => void
 }
 
-/** The sheets of the page: one that was asked for, and the one in which a branch is put together. */
+/** Renders the open dialog, and the one for composing a what-if. */
 export function Sheets({ page, open, id, about, text, name, onClose }: SheetsProps) {
   const { round, moments, branches, picked, cursor } = page
   const { header } = round.replayed.recording

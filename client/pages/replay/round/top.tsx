@@ -11,13 +11,13 @@ const glossary = { [texts.digest.word]: texts.digest.means }
 
 export interface RoundTopProps {
   page: Page
-  /** Of the server's recording; null for a file. */
+  /** The recording's id on the server; null for a local file. */
   id: string | null
   onSheet: (sheet: SheetName) => void
   onFile: (file: File) => void
 }
 
-/** Which round this is and whether it replays as it was, whom to look at, and the tools. */
+/** Shows the round's name and digest status, the node selector and the tool buttons. */
 export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
   const { replayed, scenario } = page.round
   const { header } = replayed.recording

@@ -5,23 +5,23 @@ import type { Player } from '../../../model/replay/player.ts'
 import { factBeside, factIndexAt } from '../../../model/replay/replay.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 
-/** Texts and lists follow a playing round this often; the stage follows every frame. */
+/** How often text and lists update during playback. The stage updates on every frame. */
 const wordsEveryMs = 100
 
-/** The one cursor of the page: a time, and which of the facts of one millisecond it is on. */
+/** The page's cursor: a time, and a fact index that distinguishes facts within one millisecond. */
 export interface PageCursor {
   player: Player
   playing: boolean
   nowMs: SimMs
   index: FactNo
   seek(ms: SimMs): void
-  /** Stops at a fact. */
+  /** Pauses at a fact. */
   goTo(fact: FactNo): void
-  /** To the next fact or the one before; of the picked node, if one is. */
+  /** Moves to the next or previous fact, of the selected node if there is one. */
   step(by: 1 | -1): void
   /** Plays or pauses. */
   toggle(): void
-  /** One speed faster or slower, as far as they go. */
+  /** Selects the next faster or slower speed, if there is one. */
   speed(by: 1 | -1): void
 }
 

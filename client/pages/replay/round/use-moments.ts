@@ -17,27 +17,26 @@ import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.moments
 
-/** The marked moments of a round, and what to do with them. */
+/** A round's bookmarks and questions, with operations on the bookmarks. */
 export interface MomentsHeld {
   bookmarks: readonly Bookmark[]
   asked: readonly Asked[]
-  /** What did not work, in a sentence. */
   said: string
   toggle(ms: SimMs): void
   note(mark: Bookmark, text: string): void
   remove(mark: Bookmark): void
   beside(ms: SimMs, by: 1 | -1): SimMs | null
-  /** The text of the recording, with the own marks in it. */
+  /** Returns the recording's text with the local bookmarks embedded. */
   inFile(text: string): string
 }
 
-/** Where storage is blocked, even its name throws: it is named only inside of the calls, which are guarded. */
+/** Where storage is blocked, even reading `localStorage` throws, so it is read only inside these guarded calls. */
 const storage: Keeping = {
   getItem: key => localStorage.getItem(key),
   setItem: (key, value) => localStorage.setItem(key, value),
 }
 
-/** Bookmarks of the recording and of this browser, which keeps its own by the round's digest. */
+/** Combines the recording's bookmarks with the local ones, which are stored under the round's digest. */
 export function useMoments({ replayed }: Round): MomentsHeld {
   const { digest, recording } = replayed
   const recorded = useMemo(() => recordedBookmarks(recording), [recording])

@@ -11,7 +11,7 @@ import { VIEWS } from './views.tsx'
 import type { View } from './views.tsx'
 import { useWall } from './wall.tsx'
 
-/** What is chosen on the page of a round, and what can be done there, by hand or by key. */
+/** The state of a round's page, and the commands available by pointer or keyboard. */
 export type Page = ReturnType<typeof usePage>
 
 export function usePage(round: Round) {
@@ -25,7 +25,7 @@ export function usePage(round: Round) {
   const [below, setBelow] = useState<'facts' | 'whatIf'>('facts')
   const [view, setView] = useState<View>(location.hash === '#above' ? 'stage' : 'diagram')
   const [wall, toggleWall] = useWall()
-  // What another version recorded cannot be played on as it would have gone.
+  // A recording from another version cannot be continued faithfully.
   const canFork = !replayed.fromCache && replayed.version === 'same'
   const branches = useBranches(round, cursor, picked, canFork && below === 'whatIf')
   const { branch, setBranch } = branches
@@ -37,8 +37,8 @@ export function usePage(round: Round) {
     setWalk(breach)
     goTo(one.n)
   }
-  // The debrief links to one breach, by its fact: `/replay/ID#breach=412`; any link may name a moment in ms:
-  // `#t=61500`, or `#what-if=61500` for its futures.
+  // The URL's hash may select a violation by its fact number, a time in ms (`#t=61500`), or a time with the what-if
+  // panel open (`#what-if=61500`).
   useEffect(() => {
     const asked = /^#breach=(\d{1,9})$/.exec(location.hash)?.[1]
     const atMs = /^#(?:t|what-if)=(\d{1,9})$/.exec(location.hash)?.[1]
@@ -53,7 +53,7 @@ export function usePage(round: Round) {
     if (parts.own !== null && replayed.facts[parts.own]?.atMs === parts.atMs) goTo(parts.own)
     else seek(parts.atMs)
   }
-  // Who comes to the what-ifs by key goes on by key: the choice has the focus then.
+  // When the what-if panel is opened by keyboard, focus its selected alternative.
   const [ledThere, setLedThere] = useState(0)
   useLayoutEffect(() => {
     if (ledThere > 0) document.querySelector<HTMLElement>('.what-if input:checked')?.focus()
@@ -71,7 +71,7 @@ export function usePage(round: Round) {
     setBranch(null)
     setBelow('whatIf')
     branches.choose(ALL_GOOD)
-    // Before the first fact that shows it: from there on it could still have gone otherwise.
+    // Fork just before the witness's first fact, when the violation could still be avoided.
     if (first !== null) seek(Math.max(0, first.atMs - 1))
   }
   useReplayKeys({
@@ -100,7 +100,7 @@ export function usePage(round: Round) {
       if (asksWhatIf) setBelow('facts')
       else toWhatIf()
     },
-    // What is not to be seen is shown first.
+    // If the what-if panel is hidden, show it first.
     open: () => {
       if (asksWhatIf) branches.openChosen()
       else if (branch === null) toWhatIf()
@@ -124,7 +124,7 @@ export function usePage(round: Round) {
     picked,
     setPicked,
     pick: (node: NodeId): void => setPicked(before => (before === node ? null : node)),
-    /** The breach that is walked, as its number and as itself. */
+    /** The index of the selected violation. */
     walk,
     chosen,
     choose,
@@ -136,7 +136,7 @@ export function usePage(round: Round) {
     wall,
     toggleWall,
     theme: wall ? ('light' as const) : ('dark' as const),
-    /** Where the branch beside the round parts from it. */
+    /** Where the open comparison diverges from the round. */
     parts,
     toParting,
   }

@@ -9,14 +9,14 @@ import { KnownScene } from '../../../model/replay/known-scene.ts'
 import type { StageScene } from '../../../stage/scene.ts'
 import type { Page } from './use-page.ts'
 
-/** What the page's pictures show at the cursor: scenes from above, and what a node could know. */
+/** The data that the page's views show at the cursor: stage scenes, and what the selected node could know. */
 export type Seen = ReturnType<typeof useSeen>
 
 export function useSeen({ round, cursor: { player, playing, index }, branches: { branch }, picked, view }: Page) {
   const { facts, recording } = round.replayed
   const { header } = recording
   const students = useRef<readonly boolean[]>([])
-  /** Of the scene that was drawn last. */
+  /** The badges of the last scene drawn. */
   const badges = useSignal<readonly Badge[]>([])
   const look = useMemo(
     (): Look => ({ selected: picked, still: !playing, students: seat => students.current[seat] ?? false }),
@@ -44,9 +44,9 @@ export function useSeen({ round, cursor: { player, playing, index }, branches: {
     () => (picked === null ? null : { node: picked, ends: knowledge.horizon(picked, index) }),
     [picked, index, knowledge],
   )
-  // Whose screen there is to look at: the picked node's, or the first student's.
+  // The node whose screen is shown: the selected one, or else the first student's.
   const looker = picked ?? header.nodes[Math.max(0, header.settings.playedBy.indexOf('student'))] ?? ''
-  // Beside a node's own screen only what it could know is lit.
+  // Beside a node's screen, the stage greys out what that node could not know.
   const greyFor = branch === null && view === 'eyes' ? looker : null
   return {
     badges,

@@ -4,11 +4,11 @@ import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.views
 
-/** What fills the large place of the page. */
+/** The views that can fill the main area. */
 export const VIEWS = ['diagram', 'stage', 'eyes'] as const
 export type View = (typeof VIEWS)[number]
 
-/** The choice between them; V goes to the next. `node`: whose screen there is. */
+/** Selects the main view. `node` is the node whose screen the student view shows. */
 export function Views({ view, node, onView }: { view: View; node: NodeId; onView: (view: View) => void }) {
   return (
     <div class="replay-views">

@@ -7,13 +7,11 @@ import { clockText } from '#shared/i18n/format.ts'
 import { showAddress } from '../../../link/page/history-entry.ts'
 
 const texts = all.wall
-/** In the page's address it asks for the projector's view. */
+/** The query parameter that enables projector mode. */
 const ASKED = 'wall'
 
 type KeyList = readonly (readonly [string | null, keyof typeof texts.does])[]
-/**
- * What stands below the stage, each with its keys as they are on a keyboard; null: one that has to be put into words.
- */
+/** The shortcuts to list for each bottom panel. Null stands for a key label that is computed or translated. */
 const KEYS = {
   facts: [
     [null, 'play'],
@@ -46,12 +44,11 @@ const KEYS = {
 } as const satisfies { [below: string]: KeyList }
 
 /**
- * Whether the page is shown to a whole room: bright, large, by keyboard alone. The address says so too, so that it can
- * be opened like that.
+ * Returns whether projector mode (light, large, keyboard only) is on, and a toggle. The mode is mirrored in the URL.
  */
 export function useWall(): [boolean, () => void] {
   const [wall, setWall] = useState(() => new URLSearchParams(location.search).has(ASKED))
-  // Before anything is drawn: what is on a canvas takes its colours then.
+  // Set the theme before painting, because canvases read their colours then.
   useLayoutEffect(() => {
     document.documentElement.dataset['theme'] = wall ? 'light' : 'dark'
     const address = new URL(location.href)
@@ -62,7 +59,7 @@ export function useWall(): [boolean, () => void] {
   return [wall, () => setWall(now => !now)]
 }
 
-/** The last row: what happens at the cursor, where no list below the stage says so, and the keys that work. */
+/** The projector's footer: the current fact, unless a panel already shows it, and the available shortcuts. */
 export function WallCaption({ round, index, below }: { round: Round; index: FactNo; below: keyof typeof KEYS }) {
   const fact = round.replayed.facts[index]
   const nodes = Math.min(9, round.replayed.recording.header.nodes.length)

@@ -9,7 +9,7 @@ const texts = all.scrub
 const COLUMN_PX = 5
 const BARS_PX = 14
 
-/** How much happened when, as bars: a path for an SVG that is as wide as told and `BARS_PX` high. */
+/** Returns an SVG path for a histogram that is `widthPx` wide and `BARS_PX` high. */
 function barsOf(bars: readonly number[], widthPx: number): string {
   const most = Math.max(1, ...bars)
   const step = widthPx / Math.max(1, bars.length)
@@ -22,7 +22,7 @@ function barsOf(bars: readonly number[], widthPx: number): string {
     .join('')
 }
 
-/** Bars at the foot of a line of time. */
+/** A histogram of facts along the bottom of a timeline. */
 export function Activity({ round, fromMs, toMs }: { round: Round; fromMs: SimMs; toMs: SimMs }) {
   const place = useRef<HTMLDivElement>(null)
   const { width } = useSize(place)
@@ -40,8 +40,8 @@ export function Activity({ round, fromMs, toMs }: { round: Round; fromMs: SimMs;
 }
 
 /**
- * A whole long round in one strip, with the part that is shown above; a press goes there. The slider above has the
- * keyboard.
+ * A clickable strip for the whole of a long round, which outlines the part shown above. Keyboard users seek with the
+ * slider above.
  */
 export function Overview({
   round,

@@ -23,19 +23,18 @@ export interface ScrubProps {
   onStep: (by: 1 | -1) => void
   onBreach: (breach: number) => void
   moments: MomentsHeld
-  /** When another history that stands beside the round parts from it; null for none. */
+  /** When the open comparison diverges from the round, or null. */
   partsMs: SimMs | null
   onMoments: () => void
 }
 
-/** Whole minutes of a part. */
 const ticksOf = ({ fromMs, toMs }: { fromMs: SimMs; toMs: SimMs }): { atMs: SimMs; label: string }[] =>
   Array.from({ length: Math.floor(toMs / 60_000) - Math.ceil(fromMs / 60_000) + 1 }, (_, n) => ({
     atMs: (Math.ceil(fromMs / 60_000) + n) * 60_000,
     label: `${Math.ceil(fromMs / 60_000) + n}:00`,
   }))
 
-/** The clock, its keys, and the whole round as a line. */
+/** The clock, the playback controls and the round's timeline. */
 export function Scrub({
   round,
   player,

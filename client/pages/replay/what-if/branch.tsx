@@ -15,7 +15,7 @@ const texts = all.fork
 
 export interface BranchPanelProps {
   round: Round
-  /** Of the recording's file. */
+  /** The recording's file name. */
   name: string
   branch: Beside
   nowMs: SimMs
@@ -24,14 +24,13 @@ export interface BranchPanelProps {
   playing: boolean
   onPick: (fact: FactNo) => void
   onSeek: (ms: SimMs) => void
-  /** To where the histories part. */
   onParting: () => void
   onClose: () => void
 }
 
 /**
- * Two histories side by side: what happened in each round the cursor, and of a what-if where they part, what it breaks,
- * and what has no place in it.
+ * Lists the facts of two histories around the cursor. For a fork, also shows the divergence, the violations and the
+ * decisions that were dropped.
  */
 export function BranchPanel({
   round,
@@ -50,7 +49,7 @@ export function BranchPanel({
   const parts = branch.firstDifference
   const { scenario } = round
   const { fork } = branch
-  // Of the facts of one moment the other list stands on the one in which the histories part.
+  // Among facts of the same millisecond, select the diverging one in the other list.
   const its = parts?.its ?? -1
   const itsIndex = facts[its]?.atMs === nowMs ? its : factIndexAt(facts, nowMs)
   return (
@@ -128,7 +127,7 @@ export function BranchPanel({
   )
 }
 
-/** What a history broke, each claim once: a press goes there. `name`: of the cluster; null for a what-if. */
+/** Lists the first violation of each invariant, as links. `name` is the cluster's, or null for a fork. */
 export function FirstBreaches({
   round,
   name,

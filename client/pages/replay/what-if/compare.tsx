@@ -18,7 +18,7 @@ export interface CompareProps {
   onClose: () => void
 }
 
-/** Chooses another cluster's round to stand beside this one: of the same class, or a file of this computer. */
+/** Chooses a round to compare with: another cluster of the same class, or a local file. */
 export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
   const [said, setSaid] = useState('')
   const running = useRef(new AbortController())

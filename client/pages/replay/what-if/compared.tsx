@@ -16,12 +16,11 @@ export interface ComparedProps {
   round: Round
   branch: Beside
   onSeek: (ms: SimMs) => void
-  /** To where the histories part. */
   onParting: () => void
   onClose: () => void
 }
 
-/** Two clusters in figures and breaches, beside what happened in each: where they part, and how each fared. */
+/** Compares two clusters: where they diverge, their metrics and their violations. */
 export function Compared({ round, branch, onSeek, onParting, onClose }: ComparedProps) {
   const names = namesOf(round, branch.round)
   const parts = branch.firstDifference
@@ -57,7 +56,7 @@ export function Compared({ round, branch, onSeek, onParting, onClose }: Compared
   )
 }
 
-/** The main figures side by side, as soon as they are counted. */
+/** Shows both rounds' metrics once they are computed. */
 function Figures({ round, other, names }: { round: Round; other: Round; names: readonly [string, string] }) {
   const [rows, setRows] = useState<readonly FigureRow[] | null>(null)
   useEffect(() => {

@@ -17,15 +17,13 @@ const texts = all.compose
 
 export interface DecisionPartProps {
   round: Round
-  /** The node whose decisions these are; null for all. */
+  /** The node whose decisions are listed; null for all nodes. */
   node: NodeId | null
   decisions: readonly Decision[]
   onAdd: (part: Alternative) => void
 }
 
-/**
- * Decisions to come, each to be left out or taken otherwise: as another action, or as the same one with other values.
- */
+/** Lists upcoming decisions. Each can be omitted, replaced by another action, or given other values. */
 export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProps) {
   const [asking, setAsking] = useState('')
   if (decisions.length === 0) return <p class="quiet">{node === null ? texts.noDecision : texts.noDecisionOf(node)}</p>
@@ -76,7 +74,7 @@ export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProp
   )
 }
 
-/** The values of one action, refused in the words that the student would have read. */
+/** Edits an action's values, showing the refusal that the student would have seen. */
 function ValuesForm({
   round,
   decision,

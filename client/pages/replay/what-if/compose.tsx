@@ -27,20 +27,20 @@ import { DecisionPart } from './compose-decision.tsx'
 import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.compose
-/** A fault that is added lasts so long at first, in ms. */
+/** Initial duration of an added fault. */
 const USUAL_MS = 30_000
 
 export interface ComposeProps {
   round: Round
   atMs: SimMs
-  /** The node that is looked at, whose decisions these are; null for all. */
+  /** The selected node, whose decisions are listed; null for all nodes. */
   node: NodeId | null
   decisions: readonly Decision[]
   onDone: (made: Alternative) => void
   onClose: () => void
 }
 
-/** Puts a what-if together: faults, players and decisions that are otherwise from the cursor on. */
+/** Composes a what-if from changes to faults, players and decisions from the cursor on. */
 export function Compose({ round, atMs, node, decisions, onDone, onClose }: ComposeProps) {
   const [parts, setParts] = useState<readonly Alternative[]>([])
   const [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
@@ -187,7 +187,7 @@ function FaultPart({
   )
 }
 
-/** Recorded faults, any of which are taken away from then on. */
+/** Selects recorded faults to remove. */
 function WithoutPart({
   round,
   atMs,

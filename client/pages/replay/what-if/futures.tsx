@@ -20,7 +20,7 @@ export interface FutureCurveProps {
   onSeek: (ms: SimMs) => void
 }
 
-/** The share of futures that break, over the fork time. A press goes to that time. */
+/** Plots the percentage of violating futures against the fork time. Clicking seeks to that time. */
 export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: FutureCurveProps) {
   const place = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(place)
@@ -108,7 +108,7 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
   )
 }
 
-/** A square a future: those that break are hatched, those that hold are plain, those to come are outlines. */
+/** Shows one square per future: hatched if it has a violation, solid if not, and outlined while pending. */
 export function FutureGrid({ of, broken }: { of: number; broken: number }) {
   return (
     <>

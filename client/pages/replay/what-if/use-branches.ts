@@ -9,34 +9,33 @@ import { inSlices } from '../../../model/what-if/in-slices.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import type { PageCursor } from '../round/use-cursor.ts'
 
-/** What-ifs put together by hand that are kept. */
+/** Most hand-composed alternatives retained. */
 const OWN_MAX = 4
 
-/** What could be otherwise from the cursor on, and the other history that stands beside the round. */
+/** The alternatives at the cursor, and the history that is open beside the round. */
 export interface Branches {
   branch: Beside | null
   setBranch(beside: Beside | null): void
-  /** A history is being made. */
+  /** Whether a fork is being simulated. */
   making: boolean
   offered: readonly Alternative[]
-  /** Makes the history of an alternative and puts it beside the round. */
+  /** Simulates an alternative and opens it beside the round. */
   open(alternative: Alternative): void
-  /** The alternative that is chosen in the panel, which says so here. */
+  /** The selected alternative. The what-if panel writes it. */
   chosen: { current: Alternative | null }
-  /** Opens the one that is chosen. */
   openChosen(): void
-  /** The time for which something is being put together by hand; null for none. */
+  /** The fork time of the alternative being composed, or null. */
   composing: SimMs | null
   compose(): void
-  /** It is put together, or given up. */
+  /** Closes the composer. Null means that it was cancelled. */
   composed(made: Alternative | null): void
-  /** An alternative that was asked for elsewhere on the page, each time anew. */
+  /** A request for the panel to select an alternative. Each request is a new object. */
   wish: { key: string } | null
   choose(key: string): void
   selfAt: SelfAt
 }
 
-/** `isAsked`: somebody looks at what-ifs, and the round can be played on. */
+/** `isEnabled`: the what-if panel is open and the round can be forked. */
 export function useBranches(
   round: Round,
   { player, playing, nowMs, toggle }: PageCursor,
@@ -48,10 +47,10 @@ export function useBranches(
   const [own, setOwn] = useState<readonly Alternative[]>([])
   const [composing, setComposing] = useState<SimMs | null>(null)
   const [wish, setWish] = useState<{ key: string } | null>(null)
-  // A cursor of its own: looking at a decision must not drag the others there.
+  // A separate cursor, so that inspecting a decision does not move the others.
   const asideCursor = useMemo(() => cursorOf(round.replayed), [round])
   const selfAt: SelfAt = (ms, seat) => asideCursor.at(ms).selves[seat] ?? null
-  // While it plays they stay as they were when it began to.
+  // The alternatives are frozen during playback.
   const weighed = useRef<readonly Alternative[]>([])
   const alternatives = useMemo(() => {
     if (!playing && isAsked) weighed.current = alternativesAt(round, Math.round(nowMs), picked, selfAt)
@@ -61,7 +60,7 @@ export function useBranches(
   const open = (alternative: Alternative): void => {
     const mine = new AbortController()
     setMaking(mine)
-    // Back from its history it is still the one that is chosen.
+    // Reselect this alternative when the panel is shown again.
     setWish({ key: alternative.key })
     inSlices(branchSteps(round, alternative, Math.round(nowMs)), mine.signal, () => undefined)
       .then(made => {

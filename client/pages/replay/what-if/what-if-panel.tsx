@@ -12,36 +12,31 @@ import { FutureCurve, FutureGrid } from './futures.tsx'
 import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
-/** The cursor is dragged: futures are asked for when it has stood still for so long. */
+/** Futures are simulated once the cursor has been still for this long. */
 const STILL_MS = 40
-/** Where two histories part is reckoned on the page itself: once the hand rests. */
+/** A longer delay, because the divergence is computed on the main thread. */
 const REST_MS = 400
-/** No claim is called so. */
 const ANY = ''
 
 export interface WhatIfProps {
   round: Round
   nowMs: SimMs
-  /** Whether the round runs: nothing is asked for meanwhile. */
+  /** The alternatives are not evaluated during playback. */
   playing: boolean
   alternatives: readonly Alternative[]
-  /** The claim that is walked through; null for none. */
+  /** The invariant of the selected violation, or null. */
   walked: string | null
-  /** An alternative that was asked for elsewhere on the page, each time anew. */
+  /** A request to select an alternative. Each request is a new object. */
   wish: { key: string } | null
   onSeek: (ms: SimMs) => void
-  /** Opens an alternative as a history of its own; null while one is being made. */
+  /** Opens an alternative beside the round; null while a fork is being simulated. */
   onOpen: ((alternative: Alternative) => void) | null
-  /** Is told what is chosen, so that a key of the page can open it. */
+  /** Receives the selected alternative, so that a page shortcut can open it. */
   choice: { current: Alternative | null }
-  /** Puts another one together. */
   onCompose: () => void
 }
 
-/**
- * What if, from the cursor on: a few things that could be otherwise, how often each of them breaks, and from when on it
- * was too late.
- */
+/** Shows alternatives at the cursor, how often each leads to a violation, and the point of no return. */
 export function WhatIfPanel({
   round,
   nowMs,
@@ -72,7 +67,7 @@ export function WhatIfPanel({
   useEffect(() => {
     if (chosen !== undefined) whatIf.draw(chosen)
   }, [whatIf, chosen?.key])
-  // It follows the walk until somebody asks about another claim.
+  // Follows the selected violation until the user picks another invariant.
   const [claim, setClaim] = useState(walked)
   useEffect(() => setClaim(walked), [walked])
   const shares = whatIf.shares.value
@@ -83,7 +78,7 @@ export function WhatIfPanel({
   const asPlayed = alternatives.find(one => one.key === AS_PLAYED)
   const before = shares.get(AS_PLAYED)
   const isOther = chosen !== undefined && asPlayed !== undefined && chosen !== asPlayed
-  // Few futures differ by luck alone.
+  // With too few futures, differences are noise.
   const [most] =
     isOther && own !== undefined && before !== undefined && Math.min(own.of, before.of) >= FIRST_FUTURES
       ? claimsDiffer(before, own)

@@ -47,7 +47,7 @@ export function refusedMission({ id, history: spec }: Scenario, options: ReadOpt
     : `the customers of the mission ${id} use an object of the model ${spec.model}, not ${options.model}.`
 }
 
-/** Builds the history of a round's client operations. The mission must have passed `refusedMission`. */
+/** Builds the history of a round's client operations. The mission must have passed `validateMission`. */
 export function customersOf(
   round: Pick<Replayed, 'facts' | 'divergedAtFact' | 'damage'>,
   { id, history: spec }: Scenario,

@@ -11,7 +11,7 @@ import type { Outcome } from '../search.ts'
 import { decideByZones } from '../zones.ts'
 
 /**
- * On a violation, `broken` holds operations that show it, already narrowed down if a specialised algorithm found it.
+ * On a violation, `violating` holds operations that show it, already narrowed down if a specialised algorithm found it.
  */
 interface Decided {
   outcome: Outcome

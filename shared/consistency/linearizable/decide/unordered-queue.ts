@@ -76,10 +76,10 @@ function firstCovered(operations: readonly Operation[], stays: readonly Stay[]):
  * queue was found empty and values repeat. Takes O(n log n).
  *
  * Correctness: items do not block each other, so a value that is never dequeued more often than enqueued can be
- * linearized on its own. A unique item can be linearized so that it is queued only during its `Stay` interval. The only
- * remaining constraint is that each dequeue that found the queue empty needs a point outside all those intervals. The
- * conflict may omit a dequeued item together with both its operations, because an order that explains the history stays
- * valid without them.
+ * linearized on its own. A unique item can be linearized so that it is queued only during its `Residence` interval. The
+ * only remaining constraint is that each dequeue that found the queue empty needs a point outside all those intervals.
+ * The conflict may omit a dequeued item together with both its operations, because an order that explains the history
+ * stays valid without them.
  */
 export function queueConflict(
   operations: readonly Operation[],

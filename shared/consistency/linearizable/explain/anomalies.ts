@@ -117,7 +117,7 @@ export const shapes: { readonly [type: string]: { readonly [name: string]: Shape
   },
 }
 
-/** Splits a scene by key, because every anomaly concerns a single object. */
+/** Splits a subhistory by key, because every anomaly concerns a single object. */
 function scenesOf(scene: Scene): readonly Scene[] {
   const objects = grouped(scene.operations, ({ key }) => key)
   return objects.size < 2 ? [scene] : [...objects.values()].map(operations => ({ ...scene, operations }))
@@ -126,7 +126,7 @@ function scenesOf(scene: Scene): readonly Scene[] {
 const shapesOf = (type: string): { readonly [name: string]: Shape } =>
   Object.hasOwn(shapes, type) ? shapes[type]! : {}
 
-/** Returns the explanation of the named anomaly, or null if the scene does not show it. */
+/** Returns the explanation of the named anomaly, or null if the subhistory does not show it. */
 export function find(shape: string, type: string, scene: Scene): Telling | null {
   const known = shapesOf(type)
   return Object.hasOwn(known, shape) ? firstOf(scenesOf(scene), part => known[shape]!.find(part)) : null
@@ -144,7 +144,9 @@ function namesOf(type: string, scene: Scene): readonly string[] {
   return length <= (NAMED_MAX_OF[type] ?? NAMED_MAX) ? Object.keys(shapesOf(type)) : []
 }
 
-/** Returns whether the scene shows the named anomaly. For `no-order`, returns whether no named anomaly is found. */
+/**
+ * Returns whether the subhistory shows the named anomaly. For `no-order`, returns whether no named anomaly is found.
+ */
 export function holds(shape: string, type: string, scene: Scene): boolean {
   return shape === 'no-order'
     ? namesOf(type, scene).every(other => find(other, type, scene) === null)
@@ -170,7 +172,7 @@ function startWords({ from }: Scene): string {
 
 /**
  * Classifies a violation and returns an explanation that follows from the witness alone. The operations must violate
- * the check. `type` is the model's registry name, and `words` names the clients. A large witness is classified as
+ * the check. `type` is the model's registry name, and `naming` names the clients. A large witness is classified as
  * `no-order` without a search, because detection takes cubic time.
  */
 export function explain(type: string, scene: Scene, words: Words = plainWords): Explained {

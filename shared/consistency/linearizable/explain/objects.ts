@@ -67,8 +67,9 @@ export const heldFromStart: Shape = {
 }
 
 /**
- * Too many acquires, or releases, in some interval (`many`), and all opposite operations that can lie between them
- * (`back`). If the violation depends on the initial state (`fromStart`), `back` has all that can precede the last one.
+ * Too many acquires, or releases, in some interval (`excess`), and all opposite operations that can lie between them
+ * (`opposites`). If the violation depends on the initial state (`fromStart`), `opposites` has all that can precede the
+ * last one.
  */
 interface Crowd {
   many: readonly Operation[]
@@ -203,8 +204,8 @@ const waiting = ({ from }: Scene, value: Json): number =>
   )
 
 /**
- * Enqueues (`left`) that outnumber the dequeues that may have removed their items (`takers`), so that at least one item
- * was certainly still queued.
+ * Enqueues (`remaining`) that outnumber the dequeues that may have removed their items (`removers`), so that at least
+ * one item was certainly still queued.
  */
 interface LeftOver {
   left: readonly Operation[]
@@ -212,8 +213,8 @@ interface LeftOver {
 }
 
 /**
- * Returns evidence that an item enqueued by `put` was still queued when `one` took effect, or null if all of them may
- * have been dequeued by then.
+ * Returns evidence that an item enqueued by `enqueued` was still queued when `op` took effect, or null if all of them
+ * may have been dequeued by then.
  */
 function leftOver(scene: Scene, one: Operation, put: readonly Operation[]): LeftOver | null {
   const others = scene.operations.filter(other => other !== one && other.f === 'dequeue' && !scene.before(one, other))

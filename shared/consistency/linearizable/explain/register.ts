@@ -55,9 +55,9 @@ function heldAfter(one: Operation): Json | undefined {
 
 /**
  * Returns whether the register can hold `value` when `until` takes effect, given that it held one of `start` at some
- * point after all the operations that `over` selects. Either `value` is in `start`, or a chain of updates leads to it.
- * No update in the chain may be selected by `over` or follow `until`. A compare-and-set in the chain needs its expected
- * value to be reachable in the same way, through an update that does not follow it.
+ * point after all the operations that `isPast` selects. Either `value` is in `start`, or a chain of updates leads to
+ * it. No update in the chain may be selected by `isPast` or follow `until`. A compare-and-set in the chain needs its
+ * expected value to be reachable in the same way, through an update that does not follow it.
  */
 function canCome(
   scene: Scene,
@@ -258,8 +258,8 @@ export const refusedThenMet: Shape = {
 }
 
 /**
- * A chain of successive operations at which the register alternately did and did not hold a value. `came` is the number
- * of writes of that value that the chain requires.
+ * A chain of successive operations at which the register alternately did and did not hold a value. `writeCount` is the
+ * number of writes of that value that the chain requires.
  */
 interface Turns {
   came: number
@@ -272,7 +272,7 @@ function mostTurns(scene: Scene, value: Json): Turns | null {
   const gone = new Map<Operation, Turns>()
   let most: Turns | null = null
   const better = (a: Turns | undefined, b: Turns): Turns => (a === undefined || b.came > a.came ? b : a)
-  /** Returns the best extension to `one` of a preceding chain in `others`, or `start` if none is better. */
+  /** Returns the best extension to `op` of a preceding chain in `others`, or `start` if none is better. */
   const onTo = (one: Operation, others: ReadonlyMap<Operation, Turns>, start: Turns, comes: number): Turns => {
     let best = start
     for (const [other, { came, chain }] of others) {

@@ -11,15 +11,15 @@ export interface Scene {
   before: Before
 }
 
-/** The explanation of an anomaly. `cast` lists the operations that the sentence mentions. */
+/** The explanation of an anomaly. `mentioned` lists the operations that the sentence mentions. */
 export interface Telling {
   cast: readonly Operation[]
   sentence(words: Words): string
 }
 
 /**
- * A detector for one kind of anomaly. A match must follow from the scene's operations, results and ordering alone, and
- * must imply that no order explains the scene.
+ * A detector for one kind of anomaly. A match must follow from the subhistory's operations, results and ordering alone,
+ * and must imply that no order explains the subhistory.
  */
 export interface Shape {
   find(scene: Scene): Telling | null
@@ -28,7 +28,7 @@ export interface Shape {
 export const answered = ({ operations }: Scene): readonly Operation[] =>
   operations.filter(({ status }) => status === 'ok')
 
-/** Returns the first non-null result of `look`, or null. */
+/** Returns the first non-null result of `attempt`, or null. */
 export function firstOf<A, B>(list: readonly A[], look: (one: A) => B | null): B | null {
   for (const one of list) {
     const seen = look(one)

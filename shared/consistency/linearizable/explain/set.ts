@@ -18,7 +18,7 @@ const reads = (scene: Scene): readonly Operation[] =>
 const missedBy = (scene: Scene, read: Operation): readonly Operation[] =>
   answered(scene).filter(({ f, arg }) => f === 'add' && !has(read.result, arg))
 
-/** Returns an element that the read `one` contains and `other` lacks, if any. */
+/** Returns an element that the read `op` contains and `other` lacks, if any. */
 const onlyIn = (one: Operation, other: Operation): Json | undefined =>
   elementsOf(one.result).find(element => !has(other.result, element))
 
@@ -29,8 +29,8 @@ function readWords(read: Operation, words: Words, ...elements: readonly Json[]):
 }
 
 /**
- * Applies `lookAt` to each element of each read, with that element's adds in call order, and returns the first match.
- * Skips elements that may have been in the initial set.
+ * Applies `detectorFor` to each element of each read, with that element's adds in call order, and returns the first
+ * match. Skips elements that may have been in the initial set.
  */
 function firstOfAdded(
   scene: Scene,

@@ -26,7 +26,7 @@ export interface Subject {
   operations: readonly Operation[]
   /** The possible initial states of each partition. */
   from: readonly Json[]
-  /** The order that the check enforces: `inTime` or `ofOneClient`. */
+  /** The order that the check enforces: `realTimeOrder` or `programOrder`. */
   before: Before
   /**
    * Tests whether a subset of the operations violates the check from all the given initial states. The results
@@ -44,8 +44,8 @@ export interface Subject {
  */
 const RELAXED_MAX = 200
 /**
- * A witness of up to `PLAIN_MAX` operations from the history's initial state is preferred to one from a later state. It
- * is searched for only in histories of up to `PLAIN_HISTORY_MAX` operations.
+ * A witness of up to `SHORT_WITNESS_MAX` operations from the history's initial state is preferred to one from a later
+ * state. It is searched for only in histories of up to `SHORT_HISTORY_MAX` operations.
  */
 const PLAIN_MAX = 4
 const PLAIN_HISTORY_MAX = 100
@@ -53,11 +53,11 @@ const PLAIN_HISTORY_MAX = 100
 /**
  * Returns a small witness of a violation, with its explanation. If the history up to its first violation shows a named
  * anomaly with few operations, that is the witness. Otherwise the history is minimised: from its initial state if few
- * operations suffice, or else from the possible states at a later point. See `relax` and `cutOff` for why both are
- * sound.
+ * operations suffice, or else from the possible states at a later point. See `relax` and `findViolatingSuffix` for why
+ * both are sound.
  *
  * If the witness is a thin-air read of a value that was written later, that write is added as an indeterminate
- * operation. It is informative, and comes too late to explain the read. Makes O(n) calls to `breaks`, mostly on few
+ * operation. It is informative, and comes too late to explain the read. Makes O(n) calls to `violates`, mostly on few
  * operations, or O(log n) for a named anomaly.
  */
 export function witnessOf(subject: Subject): Witness {
@@ -149,12 +149,12 @@ function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Sce
 }
 
 /**
- * Builds the witness and its explanation from `scene`, which must violate the check. `as` is the result of `explain`
- * for it.
+ * Builds the witness and its explanation from `history`, which must violate the check. `classification` is the result
+ * of `explainViolation` for it.
  *
  * A named anomaly is reduced to what its explanation needs: operations are relaxed for as long as the sentence stays
  * the same, starting with all those that it does not mention. Only the steps of `relax` are used, so any order that
- * explains the scene would also explain the witness.
+ * explains the subhistory would also explain the witness.
  */
 export function tell(
   { type, model, partition, words = plainWords }: Pick<Subject, 'type' | 'model' | 'partition' | 'words'>,

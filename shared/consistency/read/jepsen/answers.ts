@@ -9,7 +9,7 @@ export const isAcknowledgement = (answer: Edn): boolean =>
   /^(?:ok|done|success|stored)$/i.test(typeof answer === 'string' ? answer : (keywordOf(answer) ?? ''))
 
 /**
- * The effective argument of an update. `refused` marks a compare-and-set that found another value. `assumes` is the
+ * The effective argument of an update. `rejected` marks a compare-and-set that found another value. `assumption` is the
  * text of a note about the interpretation.
  */
 interface Change {

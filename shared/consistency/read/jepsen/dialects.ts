@@ -25,7 +25,7 @@ export interface Reading {
   result?: Json
 }
 
-/** One set of Jepsen operation names for a model. `assumes` is the note to show if this model was inferred. */
+/** One set of Jepsen operation names for a model. `assumption` is the note to show if this model was inferred. */
 export interface Dialect {
   model: string
   readings: { readonly [f: string]: Reading }
@@ -85,8 +85,8 @@ export const readingOf = ({ readings }: Dialect, f: string): Reading =>
 
 /**
  * Returns the dialects that support all the invoked operations, most likely first. If `model` is given, only its
- * dialects are considered, and unsupported operations are left for the model to reject. Otherwise throws `Unreadable`
- * at the first operation that rules out every dialect.
+ * dialects are considered, and unsupported operations are left for the model to reject. Otherwise throws
+ * `HistoryParseError` at the first operation that rules out every dialect.
  */
 export function dialectsOf(
   invocations: readonly { f: string; at: number }[],

@@ -46,8 +46,8 @@ function renumbered(pairs: readonly Pair[]): Pair[] {
 
 /**
  * Replaces each `:drain` of a queue with one dequeue per item, as `jepsen.checker/expand-queue-drain-ops` does. Adds a
- * final dequeue that finds the queue empty, so that a lost item is detected. Throws `Unreadable` if a drain's items are
- * unknown.
+ * final dequeue that finds the queue empty, so that a lost item is detected. Throws `HistoryParseError` if a drain's
+ * items are unknown.
  */
 export function withoutDrains(pairs: readonly Pair[], { readings }: Dialect): Rewritten {
   if (!Object.hasOwn(readings, 'drain') || !pairs.some(isDrain)) return { pairs, notes: [] }

@@ -35,7 +35,7 @@ function mapsOf(text: string): { value: Edn; at: number }[] {
   }))
 }
 
-/** Parses `history.edn`. Throws `Unreadable`. */
+/** Parses `history.edn`. Throws `HistoryParseError`. */
 export function entriesOfEdn(text: string): Entries {
   const entries = mapsOf(text).map(({ value, at }): Entry => {
     const map = untagged(value)
@@ -64,7 +64,7 @@ function fieldOfJson(name: string, value: Json | undefined, at: number): Edn {
 
 /**
  * Extracts Jepsen events from JSON, either one array or a sequence of objects, as elle-cli does. Returns null if the
- * JSON is not a Jepsen history. Throws `Unreadable`.
+ * JSON is not a Jepsen history. Throws `HistoryParseError`.
  */
 export function entriesOfJson({ value, more, placeOf }: JsonText): Entries | null {
   const all: readonly Json[] = Array.isArray(value) ? value : [value, ...more]
@@ -98,7 +98,7 @@ function entryOfLine(line: string, at: number): Entry {
 /**
  * Parses `history.txt` or `jepsen.log`, even if pasting has turned the tabs into spaces. Other lines are skipped with a
  * note. In a log, only events with a logger prefix count, because the analysis may print some events again. Returns
- * null if there are no event lines. Throws `Unreadable` if a client's event is malformed.
+ * null if there are no event lines. Throws `HistoryParseError` if a client's event is malformed.
  */
 export function entriesOfLines(text: string): Entries | null {
   const lead = LOGGED.test(text) ? LOGGED : PLAIN

@@ -54,8 +54,8 @@ function eventOf({ fields, at }: Entry): JepsenEvent | null {
 }
 
 /**
- * Pairs each invocation with its completion, in invocation order. Throws `Unreadable` if a process overlaps its own
- * operations, is reused after `:info`, or completes an operation that it did not invoke.
+ * Pairs each invocation with its completion, in invocation order. Throws `HistoryParseError` if a process overlaps its
+ * own operations, is reused after `:info`, or completes an operation that it did not invoke.
  */
 function pairsOf(events: readonly JepsenEvent[]): Pair[] {
   const pairs: Pair[] = []
@@ -155,7 +155,7 @@ function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation,
 /**
  * Builds a history from Jepsen events, using the first model that matches their names and values. For example, `:add`
  * belongs to a counter if reads return numbers, and to a set if they return collections. If no model matches, throws
- * the `Unreadable` error that occurred furthest into the file.
+ * the `HistoryParseError` error that occurred furthest into the file.
  */
 export function historyOfJepsen({ entries, notation, notes }: Entries, options: ReadOptions): Parsed {
   const pairs = pairsOf(entries.flatMap(entry => eventOf(entry) ?? []))

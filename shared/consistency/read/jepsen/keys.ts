@@ -53,8 +53,8 @@ function keyHints(pairs: readonly Pair[], dialect: Dialect): Note[] {
 }
 
 /**
- * Splits an event's `[key value]` into its `key` and `value` fields. If the value is not a pair, returns `otherwise`,
- * or throws `Unreadable` if that is null.
+ * Splits an event's `[key value]` into its `key` and `value` fields. If the value is not a pair, returns `fallback`, or
+ * throws `HistoryParseError` if that is null.
  */
 function split(event: JepsenEvent, otherwise: JepsenEvent | null): JepsenEvent {
   if (event.key !== undefined) return event
@@ -95,8 +95,8 @@ function splitPair(pair: Pair, kind: Reading['kind']): Pair | null {
 
 /**
  * Moves keys from the values into `key`, if `keyed` is set or keys are detected. A read may name its key only in the
- * response, and an operation without an argument may have the bare key as its value. Throws `Unreadable` if a key is
- * missing.
+ * response, and an operation without an argument may have the bare key as its value. Throws `HistoryParseError` if a
+ * key is missing.
  */
 export function withKeys(pairs: readonly Pair[], dialect: Dialect, keyed: boolean): Rewritten {
   if (!keyed && !showsKeys(pairs, dialect)) return { pairs, notes: keyHints(pairs, dialect) }

@@ -13,7 +13,7 @@ type Call = Pick<Operation, 'f' | 'key' | 'arg' | 'result' | 'status'>
 
 /**
  * Translates each pair of events into an operation of the model, with notes on how responses were interpreted. Throws
- * `Unreadable`.
+ * `HistoryParseError`.
  */
 export function callsOf(
   pairs: readonly Pair[],
@@ -69,7 +69,7 @@ export function callsOf(
 }
 
 /**
- * Returns the name of a key: a string's content, or the EDN text of any other value. Throws `Unreadable` if two
+ * Returns the name of a key: a string's content, or the EDN text of any other value. Throws `HistoryParseError` if two
  * different keys get the same name, because they would be checked as one object.
  */
 function keyName(key: Edn, names: Map<string, string>, event: JepsenEvent): string {

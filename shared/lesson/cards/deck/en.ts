@@ -8,7 +8,7 @@ import { english as compared } from './compared/en.ts'
 import { english as observability } from './observability/en.ts'
 import { english as further } from './further/en.ts'
 
-/** The words of all cards in English. */
+/** The English text of all cards. */
 export const english = {
   ...basics,
   ...failure,

@@ -8,7 +8,7 @@ import { spanish as compared } from './compared/es.ts'
 import { spanish as observability } from './observability/es.ts'
 import { spanish as further } from './further/es.ts'
 
-/** The words of all cards in Spanish. */
+/** The Spanish text of all cards. */
 export const spanish = {
   ...basics,
   ...failure,

@@ -12,7 +12,7 @@ import { pictures as observability } from './observability/pictures.ts'
 import { pictures as replication } from './replication/pictures.ts'
 import { pictures as time } from './time/pictures.ts'
 
-/** The words of all cards in one language. */
+/** The text of all cards in one language. */
 export type Deck = typeof english
 
 const pictures: Pictures<Deck> = {
@@ -27,9 +27,9 @@ const pictures: Pictures<Deck> = {
   ...further,
 }
 
-/** The picture of a card, with the labels of a deck. Later marks lie on earlier ones. */
+/** Returns the shapes of a card's picture in drawing order, with the labels of `deck`. */
 export function pictureOf(id: CardId, deck: Deck): CardMark[] {
-  // Picture and labels are of the same card, which the compiler cannot see through a union of ids.
+  // The picture and the labels belong to the same card, which the compiler cannot infer from a union of ids.
   const draw = pictures[id] as (say: Deck[CardId]['labels']) => CardMark[]
   return draw(deck[id].labels)
 }

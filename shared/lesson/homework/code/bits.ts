@@ -1,27 +1,28 @@
 import { assert } from '../../../sim/model/assert.ts'
 
 /**
- * Numbers and texts as bits, the highest first. Small numbers take few: they are written in the exponential Golomb code
- * (Teuhola 1978; ITU-T H.264, 9.1). Of order k, it gives the first 2^k numbers k + 1 bits, the next 2^(k+1) two more.
+ * Encodes numbers and text as bits, most significant first. Numbers use the exponential Golomb code (Teuhola 1978;
+ * ITU-T H.264, 9.1), so small ones are short. With order k, the first 2^k numbers take k + 1 bits, the next 2^(k+1)
+ * take two more, and so on.
  */
 
 export type Bit = 0 | 1
 
-/** No number has more bits than this: all of them are exact. */
+/** Maximum width of a number in bits, well within exact floating-point integers. */
 const WIDTH_MAX = 40
-/** Characters by how often they stand in English and Spanish answers, and in JSON. Others follow by their code unit. */
+/** Characters by frequency in English and Spanish answers and in JSON. Others are ranked after these, by code unit. */
 const COMMON = ' eatonirs"ldchum,pfg.yb:wvk0-1q2[]{}3458679xjzAIBCDETSóíáéñúLNP\'?\n'
 const CHARACTER_ORDER = 3
 const LENGTH_ORDER = 3
 
-/** Thrown where bits are no such value, or have run out. */
+/** Thrown if the bits encode no valid value or end too early. */
 export class Unreadable extends Error {}
 
-/** Writes values one behind the other. Throws `AssertionFailed` for a number that does not fit. */
+/** Appends values to a bit sequence. Throws `AssertionFailed` if a number does not fit. */
 export class BitWriter {
   readonly bits: Bit[] = []
 
-  /** A whole number from 0 that has at most `width` bits. */
+  /** Writes a non-negative integer in exactly `width` bits. */
   fixed(value: number, width: number): void {
     assert(Number.isInteger(value) && value >= 0 && value < 2 ** width, `${value} does not fit into ${width} bits`)
     for (let place = width - 1; place >= 0; place--) this.bits.push(Math.floor(value / 2 ** place) % 2 === 0 ? 0 : 1)
@@ -31,12 +32,12 @@ export class BitWriter {
     this.bits.push(isSet ? 1 : 0)
   }
 
-  /** One of `count` things, by its place. */
+  /** Writes the index of one of `count` options. */
   oneOf(place: number, count: number): void {
     this.fixed(place, widthOf(count - 1))
   }
 
-  /** A whole number from 0, which is usually below 2 ** `order`. */
+  /** Writes a non-negative integer that is usually below 2 ** `order`. */
   natural(value: number, order = 0): void {
     const shifted = value + 2 ** order
     const width = widthOf(shifted)
@@ -45,12 +46,12 @@ export class BitWriter {
     this.fixed(shifted, width)
   }
 
-  /** A whole number that is usually near 0: they take turns, as 0, -1, 1, -2. */
+  /** Writes an integer that is usually near 0, in zigzag order: 0, -1, 1, -2. */
   signed(value: number, order = 0): void {
     this.natural(value < 0 ? -2 * value - 1 : 2 * value, order)
   }
 
-  /** Plain sentences take about 5.5 bits a character. */
+  /** Writes a string. Ordinary prose takes about 5.5 bits per character. */
   text(text: string): void {
     this.natural(text.length, LENGTH_ORDER)
     for (let at = 0; at < text.length; at++) {
@@ -60,7 +61,7 @@ export class BitWriter {
   }
 }
 
-/** Reads what a `BitWriter` wrote, by the methods of the same names. Each throws `Unreadable`. */
+/** Reads the output of a `BitWriter`, with methods of the same names. Each may throw `DecodeError`. */
 export class BitReader {
   readonly #bits: readonly Bit[]
   #at = 0
@@ -69,7 +70,7 @@ export class BitReader {
     this.#bits = bits
   }
 
-  /** How many bits have not been read. */
+  /** The number of unread bits. */
   get left(): number {
     return this.#bits.length - this.#at
   }
@@ -97,7 +98,7 @@ export class BitReader {
     return 2 ** width + this.fixed(width) - 2 ** order
   }
 
-  /** A `natural` that says how many things follow. */
+  /** Reads a `natural`, such as a length, and rejects it if it exceeds `max`. */
   count(most: number, order = 0): number {
     const count = this.natural(order)
     if (count > most) throw new Unreadable(`${count} are more than ${most}`)
@@ -117,7 +118,7 @@ export class BitReader {
   }
 }
 
-/** How many bits a whole number from 0 has; none for 0. */
+/** Returns the number of bits in a non-negative integer, which is 0 for 0. */
 function widthOf(value: number): number {
   let width = 0
   while (2 ** width <= value) width++

@@ -1,29 +1,30 @@
 import type { Bit } from './bits.ts'
 
 /**
- * Bits as a text that survives chats, mail and being read aloud: Crockford's Base32 (crockford.com/base32.html) between
- * two words, with a checksum. Only letters and digits count, in either case: a mail may wrap the text and quote it.
+ * Encodes bits as text that survives chat, e-mail and dictation: Crockford's Base32 (crockford.com/base32.html) with a
+ * checksum, between two markers. Only letters and digits are significant, in either case, so the text may be wrapped or
+ * quoted.
  */
 
-/** Without I, L and O, which are read as 1, 1 and 0, and without U. */
+/** Omits U, and also I, L and O, which are read as 1, 1 and 0. */
 export const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const BITS_PER_LETTER = 5
-/** Both have letters that the alphabet lacks, and neither is a word that a mail around them would have. */
+/** Both markers contain letters outside the alphabet, and are unlikely to occur in the surrounding text. */
 const OPENING = 'NSPLIT'
 const CLOSING = 'TILPSN'
-/** Letters between two spaces, where a line may break. */
+/** Characters between spaces, which allow line breaks. */
 const GROUP = 10
-/** Letters of the longest code: a long round and several worksheets that are filled to their limits. */
+/** Maximum length of a code: enough for a long round and several full worksheets. */
 export const LETTERS_MAX = 60_000
 
 /**
- * CRC-30/CDMA. Like every CRC it finds all damage within as many bits as it has: one changed letter, and two neighbours
- * that changed places, always. Other damage slips through once in 2^30 times. It stops no forger.
+ * CRC-30/CDMA. It detects every burst error of up to 30 bits, including one changed character or two swapped
+ * neighbours. Other errors go undetected with probability 2^-30. It does not prevent forgery.
  */
 const CRC = { width: 30, polynomial: 0x2030_b9c7, mask: 0x3fff_ffff }
 const CRC_LETTERS = CRC.width / BITS_PER_LETTER
 
-/** What happened to a text on its way. */
+/** How a code was damaged in transit. */
 export type Damage = { code: 'cut-off'; at: 'beginning' | 'end' } | { code: 'changed' } | { code: 'too-long' }
 export type Unwrapped = { ok: true; bits: readonly Bit[] } | { ok: false; refusal: Damage }
 
@@ -36,7 +37,7 @@ function bitsOf(letters: string): Bit[] {
   return bits
 }
 
-/** The last letter is filled up with zeros. */
+/** Pads the last character with zero bits. */
 function lettersOf(bits: readonly Bit[]): string {
   let letters = ''
   for (let from = 0; from < bits.length; from += BITS_PER_LETTER) {
@@ -54,7 +55,7 @@ function checksumOf(bits: readonly Bit[]): string {
   return lettersOf(Array.from({ length: CRC.width }, (_, at) => (((rest >>> (CRC.width - 1 - at)) & 1) === 0 ? 0 : 1)))
 }
 
-/** The text of some bits. Up to four zeros are added at their end. */
+/** Encodes bits as a code. Up to four zero bits are appended as padding. */
 export function wrap(bits: readonly Bit[]): string {
   const content = lettersOf(bits)
   const letters = content + checksumOf(bitsOf(content))
@@ -67,8 +68,8 @@ export function wrap(bits: readonly Bit[]): string {
 const bare = (text: string): string => text.replaceAll(/[^0-9a-z]/gi, '').toUpperCase()
 
 /**
- * The codes in a text, in order, without what stands between them. One that lacks its beginning or its end is among
- * them, so that it is refused and not overlooked.
+ * Extracts all codes from a text, in order. A code without its start or end marker is included, so that it is rejected
+ * and not silently ignored.
  */
 export function codesIn(text: string): string[] {
   const [before = '', ...opened] = bare(text).split(OPENING)
@@ -83,7 +84,7 @@ export function codesIn(text: string): string[] {
   ]
 }
 
-/** The bits of one code, as `wrap` or `codesIn` gives it, or what is wrong with it. Never throws. */
+/** Decodes a code from `wrapCode` or `findCodes`, or reports its damage. Never throws. */
 export function unwrap(code: string): Unwrapped {
   const text = bare(code)
   if (!text.startsWith(OPENING)) return { ok: false, refusal: { code: 'cut-off', at: 'beginning' } }

@@ -8,18 +8,19 @@ import type { Move } from '../play.ts'
 import type { BitReader, BitWriter } from './bits.ts'
 
 /**
- * A student's moves as bits. The mission's own fields say what follows an action, so no name is written, and a new
- * mission needs nothing here. There are no bits for a fault, a seat or another node: a code cannot speak of them.
+ * Encodes a student's moves as bits. The mission's field definitions determine the layout of each action, so no names
+ * are written and a new mission needs no change here. The format cannot express faults, seat changes or other nodes'
+ * actions.
  */
 
-/** Moves lie some seconds apart: 2^11 ms. */
+/** Moves are typically seconds apart, about 2^11 ms. */
 const GAP_ORDER = 11
 const COUNT_ORDER = 4
-/** A number that is set lies somewhere in its range, mostly a few steps from the usual one. */
+/** A parameter is typically set a few steps from its default. */
 const STEPS_ORDER = 2
 const STAMP_ORDER = 3
 
-/** The letter and the request that were answered last: the next ones are written as their distance from these. */
+/** The message and request that were answered last. The next ones are encoded as deltas from these. */
 type Latest = { letter: number; request: number }
 
 function numberOf(value: Json): number {
@@ -77,7 +78,7 @@ function readField(from: BitReader, field: Field, nodes: readonly NodeId[], late
   }
 }
 
-/** Writes moves that were played in this mission among these nodes. Throws `AssertionFailed` for others. */
+/** Writes moves. Throws `AssertionFailed` if they do not fit the mission or the nodes. */
 export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Scenario, nodes: readonly NodeId[]): void {
   const kinds = Object.keys(mission.actions)
   const latest = { letter: 0, request: 0 }
@@ -89,7 +90,7 @@ export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Scen
     out.oneOf(kinds.indexOf(action.kind), kinds.length)
     for (const [name, field] of Object.entries(spec.fields)) {
       const value = action[name]
-      // Only where the machine fills in may a field be left open.
+      // A field is optional only if the action can fill it in automatically.
       if (spec.fill === undefined) assert(value !== undefined, `${action.kind} needs its ${name}`)
       else out.flag(value !== undefined)
       if (value !== undefined) writeField(out, field, value, nodes, latest)
@@ -97,7 +98,7 @@ export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Scen
   }
 }
 
-/** Reads them, in the order of their times. Whether they can be played is not asked here. Throws `Unreadable`. */
+/** Reads moves in chronological order, without checking that they are playable. Throws `DecodeError`. */
 export function readMoves(from: BitReader, mission: Scenario, nodes: readonly NodeId[]): Move[] {
   const specs = Object.entries(mission.actions)
   const latest = { letter: 0, request: 0 }

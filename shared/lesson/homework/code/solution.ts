@@ -11,12 +11,15 @@ import { LETTERS_MAX, unwrap, wrap } from './letters.ts'
 import type { Damage } from './letters.ts'
 import { readMoves, writeMoves } from './moves.ts'
 
-/** A solved exercise as a code, and back. Reading believes nothing and checks nothing: `check.ts` plays it again. */
+/**
+ * Converts between a solved exercise and its homework code. Decoding does not verify the solution; `check.ts` does that
+ * by replaying it.
+ */
 
-/** One higher whenever bits get another meaning. */
+/** Increment whenever the encoding changes. */
 const FORMAT = 1
 const PRINT_BITS = 32
-/** Minutes since 1970 fit into so many bits until the year 2097. */
+/** Enough for minutes since 1970 until the year 2097. */
 const MINUTE_BITS = 26
 const MINUTE_MS = 60_000
 const PASS_BITS = 32
@@ -29,32 +32,32 @@ export interface Task {
 
 export interface Solution {
   moves: readonly Move[]
-  /** As the student typed it, or as their seat has it. */
+  /** The name that the student typed, or their name on the roster. */
   name: string
-  /** Null without a seat. */
+  /** Null if the student is not on the roster. */
   pass: Pass | null
-  /** When the code was made, to the minute, by a clock that the student can set: in ms since 1970. */
+  /** When the code was created, in Unix ms rounded down to the minute. The student's clock is untrusted. */
   madeAtMs: number
-  /** What the student's page saw come of the moves; of the digest a hash. */
+  /** The result according to the student's page. `fingerprint` is a hash of the digest. */
   claimed: { earned: number; print: number }
-  /** The answers to each of the exercise's worksheets as text, in its order; '' for none. */
+  /** The answers to each of the exercise's worksheets, in order, or '' for none. */
   sheets: readonly string[]
 }
 
 export type Unread = Damage | { code: 'other-exercise' } | { code: 'other-version' } | { code: 'unreadable' }
 export type ReadSolution = { ok: true; task: Task; solution: Solution } | { ok: false; refusal: Unread }
 
-/** What a code says of an outcome. */
+/** Returns the part of an outcome that a code states. */
 export const claimOf = ({ earned, digest }: Pick<Outcome, 'earned' | 'digest'>): Solution['claimed'] => ({
   earned,
   print: hashOnce(digest),
 })
 
-/** All that makes an exercise the one that it is: its last day may be moved. */
+/** Hashes the fields that identify an exercise. The due date is excluded because it may change. */
 const printOf = ({ id, mission, level, nodes, minutes, seed, role, sheets }: Exercise): number =>
   hashOnce(JSON.stringify([id, mission, level, nodes, minutes, seed, role ?? null, sheets]))
 
-/** The code of a solution. Throws `AssertionFailed` for moves that are not of this mission. */
+/** Encodes a solution. Throws `AssertionFailed` if the moves do not fit the mission. */
 export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, sheets }: Solution): string {
   const { exercise, mission } = task
   const out = new BitWriter()
@@ -73,7 +76,7 @@ export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, sheet
   return wrap(out.bits)
 }
 
-/** The code of a try alone, as it is kept: it names nobody and has no worksheets. Equal tries have equal codes. */
+/** Encodes an attempt for storage, without a name or worksheets. Equal attempts have equal codes. */
 export const roundCodeOf = (task: Task, tried: Pick<Solution, 'moves' | 'claimed'>, madeAtMs = 0): string =>
   codeOf(task, { ...tried, name: '', pass: null, madeAtMs, sheets: [] })
 
@@ -97,7 +100,7 @@ function solutionIn(from: BitReader, tasks: readonly Task[]): ReadSolution {
   return { ok: true, task, solution }
 }
 
-/** Reads one code, which is for one of `tasks`. Its work grows with its length, which is bounded. Never throws. */
+/** Decodes a code for one of `tasks`, in time linear in its bounded length. Never throws. */
 export function readSolution(code: string, tasks: readonly Task[]): ReadSolution {
   const unwrapped = unwrap(code)
   if (!unwrapped.ok) return unwrapped

@@ -7,12 +7,12 @@ import type { OwnRound } from '../worksheet.ts'
 import { BEATS_MAX, CHANGES_MAX } from './shape.ts'
 import type { Given, Line, LinkState, PeerState } from './shape.ts'
 
-/** So much of a round is shown: more, and heartbeats could not be told apart. */
+/** Length of the excerpt. In a longer one, heartbeats would be drawn too close together. */
 const SHOWN_MS = 150_000
-/** What is shown begins so long before something changes. */
+/** The excerpt starts this long before a state change. */
 const LEAD_MS = 20_000
 
-/** Notes a state, if it is news. One that lasted no time is forgotten. */
+/** Appends a state if it differs from the last one. Drops a state that lasted no time. */
 function turn<State>(line: Line<State>, atMs: SimMs, state: State): void {
   if (line.at(-1)?.atMs === atMs) line.pop()
   if (line.at(-1)?.state !== state) line.push({ atMs, state })
@@ -27,7 +27,7 @@ function linkStateOf(effects: readonly LinkEffect[]): LinkState {
     : 'open'
 }
 
-/** The whole round, for one peer. */
+/** Builds the timelines of the whole round for one peer. */
 function follow({ facts, node, header }: OwnRound, peer: NodeId): Given {
   const watch = newWatch()
   const links = watchLinks(header.nodes)
@@ -54,7 +54,7 @@ function follow({ facts, node, header }: OwnRound, peer: NodeId): Given {
   return whole
 }
 
-/** The part that begins at `fromMs`; it ends early where it would have too many changes or heartbeats. */
+/** Returns the window that starts at `fromMs`. It ends early if it would hold too many changes or heartbeats. */
 function partOf(whole: Given, fromMs: SimMs): Given {
   const after = (times: readonly SimMs[], count: number): SimMs => times.filter(ms => ms > fromMs)[count] ?? Infinity
   const lines = [whole.belief, whole.truth, whole.link].map(line => line.map(({ atMs }) => atMs))
@@ -79,7 +79,7 @@ function partOf(whole: Given, fromMs: SimMs): Given {
   }
 }
 
-/** How much a part has to show: different reasons for a silence count most, then changes of mind. */
+/** Rates how instructive a window is: distinct causes of silence count most, then changes of belief. */
 function worthOf({ belief, truth, link }: Given): number {
   const reasons = new Set([...truth, ...link].map(({ state }) => state))
   const silences = (['crashed', 'paused', 'cut', 'held'] as const).filter(reason => reasons.has(reason)).length
@@ -90,8 +90,8 @@ function worthOf({ belief, truth, link }: Given): number {
 }
 
 /**
- * Of a round of heartbeats, the peer and the two and a half minutes that have most to show. Null if no peer was ever
- * suspected or silenced.
+ * Selects the most instructive peer and window in a round of `heartbeat`. Returns null if no peer was ever suspected or
+ * silent.
  */
 export function beliefAndTruth(round: OwnRound): Given | null {
   const parts = round.header.nodes

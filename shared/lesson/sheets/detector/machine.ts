@@ -1,21 +1,21 @@
 import { isWritten } from '../prose.ts'
 import type { Answers as Machine, Arrow } from './shape.ts'
 
-/** An arrow with both its ends. */
+/** An arrow with both ends chosen. */
 export type WholeArrow = Arrow & { from: number; to: number }
 
-/** The places of the states that have a name. */
+/** Returns the indices of the states that have a name. */
 export const namedIn = ({ states }: Machine): number[] =>
   states.flatMap((name, place) => (isWritten(name) ? [place] : []))
 
-/** Whether an arrow leads from a named state to a named state. */
+/** Returns true if an arrow connects two named states. */
 export const isWhole = ({ states }: Machine, arrow: Arrow): arrow is WholeArrow =>
   [arrow.from, arrow.to].every(end => end !== null && isWritten(states[end] ?? ''))
 
-/** The arrows that are drawn and counted. */
+/** Returns the arrows that are drawn and counted. */
 export const wholeArrows = (machine: Machine): WholeArrow[] => machine.arrows.filter(arrow => isWhole(machine, arrow))
 
-/** The named states that no arrow from another state reaches, or that none leaves for another. */
+/** Returns the named states that lack an incoming or an outgoing arrow, ignoring self-loops. */
 export function looseStates(machine: Machine): number[] {
   const arrows = wholeArrows(machine).filter(({ from, to }) => from !== to)
   return namedIn(machine).filter(
@@ -23,7 +23,7 @@ export function looseStates(machine: Machine): number[] {
   )
 }
 
-/** Whether arrows lead from one state to another, over any others. */
+/** Returns true if there is a path from `start` to `goal`. */
 export function leadsTo(machine: Machine, start: number, goal: number): boolean {
   const arrows = wholeArrows(machine)
   const reached = new Set([start])
@@ -34,8 +34,8 @@ export function leadsTo(machine: Machine, start: number, goal: number): boolean 
 const SUSPICION = /suspe|suspi|sospech/i
 
 /**
- * Which states mean trust and suspicion. Names are the student's own, so suspicion is the first that is called so,
- * else the second; trust is the first of the others. Null with fewer than two states.
+ * Guesses which of the student's states mean trust and suspicion. Suspicion is the first with such a name, or else the
+ * second state. Trust is the first of the others. Returns null if there are fewer than two states.
  */
 export function trustAndSuspicion(machine: Machine): { trust: number; suspicion: number } | null {
   const named = namedIn(machine)
@@ -46,5 +46,5 @@ export function trustAndSuspicion(machine: Machine): { trust: number; suspicion:
 
 const TIME = /\d\s*(ms|s|secs?|segs?|mins?|h|(mill?i)?se(cond|gundo)s?|minut[eo]s?|hours?|horas?)(?![a-záéíóúñ])/i
 
-/** Whether words name a time with its unit, in English or Spanish: `18 s`, `2 minutos`. */
+/** Returns true if the text has a duration with a unit, in English or Spanish, e.g. `18 s` or `2 minutos`. */
 export const namesATime = (words: string): boolean => TIME.test(words)

@@ -8,27 +8,27 @@ export const WHEN_CHARS_MAX = 80
 export const CHANGES_MAX = 40
 export const BEATS_MAX = 100
 
-/** `away`: the student's own node is crashed or stands still, and is not asked. */
+/** `away` means that the student's own node is crashed or paused, and so has no belief. */
 const BELIEFS = ['trusted', 'suspected', 'away'] as const
 const PEER_STATES = ['runs', 'crashed', 'paused'] as const
-/** Of the direction from the peer to the student. `loses`, `delays`: some messages, or all. */
+/** States of the link from the peer to the student. `loses` and `delays` may affect some messages or all. */
 const LINK_STATES = ['open', 'cut', 'held', 'loses', 'delays'] as const
 export type Belief = (typeof BELIEFS)[number]
 export type PeerState = (typeof PEER_STATES)[number]
 export type LinkState = (typeof LINK_STATES)[number]
 
-/** States in the order of time: each holds from `atMs` until the next. */
+/** States in chronological order. Each lasts from `atMs` until the next. */
 export type Line<State> = { atMs: number; state: State }[]
 const lineShape = <State extends string>(states: readonly State[]): z.ZodType<Line<State>> =>
   z.array(z.strictObject({ atMs: timeMs, state: z.enum(states) })).max(CHANGES_MAX)
 
-/** What `node` believed of `peer` for a while, and what was true. Each line begins at `fromMs`. */
+/** What `node` believed about `peer` during a window, and what was true. Each timeline starts at `fromMs`. */
 export const givenShape = z.strictObject({
   node: nodeId,
   peer: nodeId,
   fromMs: timeMs,
   toMs: timeMs,
-  /** When heartbeats of the peer arrived. */
+  /** Arrival times of the peer's heartbeats. */
   beatsAtMs: z.array(timeMs).max(BEATS_MAX),
   belief: lineShape(BELIEFS),
   truth: lineShape(PEER_STATES),
@@ -36,7 +36,7 @@ export const givenShape = z.strictObject({
 })
 export type Given = z.infer<typeof givenShape>
 
-/** Its ends are places in `states`; null for one that was not chosen. */
+/** `from` and `to` are indices into `states`, or null if not chosen. */
 const arrowShape = z.strictObject({
   from: whole(STATES.most - 1).nullable(),
   to: whole(STATES.most - 1).nullable(),
@@ -46,7 +46,7 @@ export type Arrow = z.infer<typeof arrowShape>
 export const EMPTY_ARROW: Arrow = { from: null, to: null, when: '' }
 
 export const answersShape = z.strictObject({
-  /** A state without a name is not there. */
+  /** A state with an empty name is unused. */
   states: z.array(typed(STATE_CHARS_MAX)).length(STATES.most),
   arrows: z.array(arrowShape).max(ARROWS_MAX),
 })

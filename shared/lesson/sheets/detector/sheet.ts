@@ -7,14 +7,14 @@ import { leadsTo, looseStates, namedIn, namesATime, trustAndSuspicion, wholeArro
 import { EMPTY_ARROW, STATES, answersShape, givenShape } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
 
-/** 0 without a way into suspicion, 1 with one, 2 with a way back too. */
+/** Returns 0 if there is no path from trust to suspicion, 1 if there is one, and 2 if there is also a path back. */
 function waysOf(machine: Answers): number {
   const ends = trustAndSuspicion(machine)
   if (ends === null || !leadsTo(machine, ends.trust, ends.suspicion)) return 0
   return leadsTo(machine, ends.suspicion, ends.trust) ? 2 : 1
 }
 
-/** The states of a failure detector, and what makes it change its mind. */
+/** Worksheet: draw the state machine of a failure detector. */
 export const detector: Worksheet<Given, Answers, DetectorWords> = {
   id: 'detector',
   givenShape,

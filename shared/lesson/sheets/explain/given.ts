@@ -6,7 +6,7 @@ import { cutsOf } from '../cuts.ts'
 import type { OwnRound } from '../worksheet.ts'
 import type { Given } from './shape.ts'
 
-/** The median time until an answer of this kind, in ms. */
+/** Returns the median latency of replies of this kind, or null if there are none. */
 function usualMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {
   const times = newSteps()
   for (const fact of facts) if (fact.kind === 'replied' && fact.reply.kind === kind) addTime(times, fact.tookMs)
@@ -35,6 +35,6 @@ function shardsOf({ header, facts }: OwnRound): Given | null {
   return { kind: 'shards', nodes: header.nodes.length, ranges: RANGES.length, unserved }
 }
 
-/** What copies or shards gave and cost in a round; null where no customer came. */
+/** Summarises the benefits and costs of replication or sharding in a round. Returns null if there were no clients. */
 export const givenOf = (round: OwnRound): Given | null =>
   round.header.scenario === 'sharding' ? shardsOf(round) : copiesOf(round)

@@ -4,7 +4,7 @@ import { timeMs, typed, whole } from '../shapes.ts'
 
 export const PRODUCT_CHARS_MAX = 60
 export const WORDS_MAX = 200
-/** Room for half as many words again: who wrote too much is told so, and cuts it by themselves. */
+/** Allows about 50% more than the word limit, so that students can write too much and then shorten it themselves. */
 export const TEXT_CHARS_MAX = 2_400
 
 const nodeCount = whole(NODE_IDS.length)
@@ -13,17 +13,17 @@ export const givenShape = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('copies'),
     nodes: nodeCount,
-    /** Medians over the customers who were served; null where none was. */
+    /** Median latencies of the served requests. Null if there were none. */
     readMs: timeMs.nullable(),
     writeMs: timeMs.nullable(),
-    /** The cut that took most copies out of the reach of the student's node; null without one. */
+    /** The partition that made the most replicas unreachable from the student's node, if any. */
     cut: z.strictObject({ atMs: timeMs, outOfReach: nodeCount }).nullable(),
   }),
   z.strictObject({
     kind: z.literal('shards'),
     nodes: nodeCount,
     ranges: whole(100),
-    /** The ranges for which a customer asked in vain, and when first. */
+    /** The key ranges with an unserved request, and the time of the first. */
     unserved: z.array(z.strictObject({ range: whole(100), atMs: timeMs })).max(100),
   }),
 ])

@@ -6,10 +6,10 @@ import { givenOf } from './given.ts'
 import { answersShape, givenShape, WORDS_MAX } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
 
-/** The two terms by their stems, in both languages: a student may write in another one than the page speaks. */
+/** Stems of the two terms in both languages, because a student may not write in the page's language. */
 const TERMS = [/r[eé]plic/i, /shard|partition|partici[oó]n|fragment/i]
 
-/** Replication against sharding, in 200 words. */
+/** Worksheet: explain replication versus sharding in 200 words. */
 export const explain: Worksheet<Given, Answers, ExplainWords> = {
   id: 'explain',
   givenShape,

@@ -8,8 +8,9 @@ import { ROWS } from './shape.ts'
 import type { Moment, Reign } from './shape.ts'
 
 /**
- * The first moment of each kind in a round of the election, and while rows are left, of each further claim that broke:
- * at most five, in the order of time. A node leads from its first heartbeat until it lays the role down or crashes.
+ * Finds the first moment of each kind in a round of `election`, and fills any remaining rows with other violated
+ * invariants. Returns at most five, in chronological order. A node counts as leader from its first heartbeat until it
+ * steps down or crashes.
  */
 export function leaderMoments({ facts, header }: OwnRound): Moment[] {
   const ids = header.nodes

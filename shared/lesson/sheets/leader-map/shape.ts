@@ -13,7 +13,10 @@ const reignShape = z.strictObject({ node: nodeId, term: whole(COUNT_MAX) })
 export type Reign = z.infer<typeof reignShape>
 
 const momentShape = z.discriminatedUnion('kind', [
-  /** Both ran, and each held itself to be the leader. `isCut`: the old one could not hear the next one. */
+  /**
+   * Two running nodes both considered themselves leader. `isPartitioned` means that the new one's messages could not
+   * reach the old one.
+   */
   z.strictObject({
     kind: z.literal('two-leaders'),
     atMs: timeMs,
@@ -22,11 +25,11 @@ const momentShape = z.discriminatedUnion('kind', [
     isCut: z.boolean(),
   }),
   z.strictObject({ kind: z.enum(['paused', 'crashed']), atMs: timeMs, leader: reignShape }),
-  /** A customer gave up after the first leader was elected. `times`: so many did from then on. */
+  /** The first client timeout after a leader was elected. `times` counts all timeouts from then on. */
   z.strictObject({ kind: z.literal('expired'), atMs: timeMs, times: whole(COUNT_MAX) }),
   z.strictObject({ kind: z.literal('breached'), atMs: timeMs, claim: typed(64) }),
 ])
-/** A moment at which something went wrong with the leader. */
+/** A moment at which leadership failed in some way. */
 export type Moment = z.infer<typeof momentShape>
 
 /** One moment for each of the first rows. */
@@ -35,7 +38,7 @@ export type Given = z.infer<typeof givenShape>
 
 const rowShape = z.strictObject({
   what: z.enum(WAYS).nullable(),
-  /** The way in the student's words. It counts only while `what` is `other`. */
+  /** The student's own failure mode. Used only if `failureMode` is `other`. */
   other: typed(OTHER_CHARS_MAX),
   sign: typed(SIGN_CHARS_MAX),
   seenBy: z.enum(WATCHERS).nullable(),

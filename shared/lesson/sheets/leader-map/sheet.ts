@@ -6,13 +6,13 @@ import { leaderMoments } from './moments.ts'
 import { ROWS, answersShape, givenShape } from './shape.ts'
 import type { Answers, Given, Row } from './shape.ts'
 
-/** What tells a row's way from the others; none for a row that names no way. */
+/** Returns the key that identifies a row's failure mode, or an empty list if it names none. */
 function wayOf({ what, other }: Row): string[] {
   if (what !== 'other') return what === null ? [] : [what]
   return isWritten(other) ? [`other ${other.trim().toLowerCase()}`] : []
 }
 
-/** Five ways in which a cluster with a leader goes wrong, each with a sign that a machine could see. */
+/** Worksheet: name five failure modes of a leader-based cluster, each with a measurable symptom. */
 export const leaderMap: Worksheet<Given, Answers, LeaderMapWords> = {
   id: 'leader-map',
   givenShape,

@@ -41,7 +41,7 @@ const common: SheetWords<Answers, Code> = {
   },
 }
 
-/** What a row shows, in a sentence or two. What stands between stars is stressed. `own`: the reader's node. */
+/** Describes a row's state in a sentence or two, with emphasis between asterisks. `own` is the reader's node. */
 function tell(state: State, own: string | null): string {
   const name = (node = ''): string => (node === own ? 'you' : node)
   const names = (nodes: readonly string[]): string => and(nodes.map(name))
@@ -68,7 +68,7 @@ function tell(state: State, own: string | null): string {
   return sentences[state.kind].map(capital).join(' ')
 }
 
-/** For who marks: what a good answer says of a state of each kind. */
+/** Model answers for graders, by kind of state. */
 const model: { [kind in Kind]: string } = {
   behind:
     'Safe if R + W > N: every read meets the new value. Read repair or anti-entropy updates the rest after the cut.',

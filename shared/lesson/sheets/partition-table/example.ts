@@ -1,6 +1,9 @@
 import type { State } from './shape.ts'
 
-/** A, B and D beyond the cut, C and E before it. `values` are theirs, in that order. */
+/**
+ * Builds a state with A, B and D on the far side of the partition and C and E on the near side. `values` are in that
+ * order.
+ */
 function example(state: Pick<State, 'kind' | 'atMs' | 'key' | 'about'> & Partial<State>, values: number[]): State {
   const copies = ['A', 'B', 'D', 'C', 'E'].map((node, at) => ({ node, value: String(values[at]) }))
   const sides = { far: copies.slice(0, 3), near: copies.slice(3) }
@@ -8,7 +11,7 @@ function example(state: Pick<State, 'kind' | 'atMs' | 'key' | 'about'> & Partial
   return { read: 3, write: 3, ...sides, newest, other: null, isRefused: false, isExample: true, ...state }
 }
 
-/** Four states of four kinds, from a round that nobody played: for whoever has too few of their own. */
+/** Four invented states of different kinds, for students whose round has too few. */
 export const PRACTICE_STATES: readonly State[] = [
   example({ kind: 'behind', atMs: 68_000, key: 'x', about: { by: 'A', value: '4' } }, [4, 4, 4, 3, 3]),
   example(
@@ -22,7 +25,7 @@ export const PRACTICE_STATES: readonly State[] = [
   example({ kind: 'too-few', atMs: 91_000, key: 'x', about: { by: 'E', value: '6' } }, [4, 4, 4, 3, 6]),
 ]
 
-/** The states of the worked example. They are others, so that it answers nobody's rows. */
+/** The states of the worked example. They differ from the practice states, so that its answers cannot be copied. */
 export const EXAMPLE_STATES: readonly State[] = [
   example({ kind: 'under-way', atMs: 62_000, key: 'y', about: { by: 'B', value: '2' } }, [1, 2, 1, 1, 1]),
   example({ kind: 'too-few', atMs: 71_000, key: 'x', about: { by: 'C', value: '7' } }, [4, 4, 4, 7, 7]),

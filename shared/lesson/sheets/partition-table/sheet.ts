@@ -8,7 +8,9 @@ import { answersShape, EMPTY_ROW, givenShape, KINDS, ROWS_GIVEN } from './shape.
 import type { Answers, Given, State } from './shape.ts'
 import { statesOf } from './states.ts'
 
-/** Of states of one kind, a row goes to one that the student brought about, then to one whose copies differ most. */
+/**
+ * Ranks states of one kind: first those that the student's node coordinated, then those with the most distinct values.
+ */
 function interestOf({ about, other, far, near }: State, own: NodeId): number {
   const values = new Set([...far, ...near].map(({ value }) => value))
   return (about.by === own || other?.by === own ? 100 : 0) + values.size
@@ -17,8 +19,8 @@ function interestOf({ about, other, far, near }: State, own: NodeId): number {
 const copiesOf = ({ key, far, near }: State): string => JSON.stringify([key, far, near])
 
 /**
- * One state of each kind that happened, then a second of each, and so on: no two with the same copies, and each about
- * another write where that can be. Where the round has too few, examples of other kinds fill up.
+ * Picks one state of each kind that occurred, then a second of each, and so on. No two have the same replica values,
+ * and they concern different writes where possible. Pads with examples of other kinds.
  */
 function givenOf(round: OwnRound): Given | null {
   const all = statesOf(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node))
@@ -33,7 +35,10 @@ function givenOf(round: OwnRound): Given | null {
   return { states: [...own.toSorted((a, b) => a.atMs - b.atMs), ...examples].slice(0, ROWS_GIVEN) }
 }
 
-/** States that copies pass in a cut: safe to leave, or to be repaired. A good reason can defend either mark. */
+/**
+ * Worksheet: classify replica states during a partition as safe or in need of repair. A good reason can justify either
+ * verdict.
+ */
 export const partitionTable: Worksheet<Given, Answers, PartitionWords> = {
   id: 'partition-table',
   givenShape,
@@ -43,7 +48,7 @@ export const partitionTable: Worksheet<Given, Answers, PartitionWords> = {
   given: givenOf,
   blank: ({ states }) => ({ rows: states.map(() => EMPTY_ROW) }),
   count({ states }, answers) {
-    // Given states all differ; added ones by their words.
+    // Prefilled states are all distinct. Added ones are compared by their text.
     const rows = answers.rows.flatMap((row, at) => {
       const state = at < states.length ? at : isWritten(row.state) ? row.state.trim().toLowerCase() : null
       return state === null ? [] : [{ ...row, state }]

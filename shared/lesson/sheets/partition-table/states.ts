@@ -8,22 +8,22 @@ import type { Cut } from '../cuts.ts'
 import type { OwnRound } from '../worksheet.ts'
 import type { Kind, State } from './shape.ts'
 
-/** A customer's write. No two of a round have the same value. */
+/** A client's write. Values are unique within a round. */
 interface Write extends Extract<Operation, { kind: 'write' }> {
   by: NodeId
   isWaiting: boolean
-  /** When a disk first had it, and as which version; null before. */
+  /** When and with which version a disk first stored it. Null until then. */
   first: { atMs: SimMs; version: Version } | null
   everOn: Set<NodeId>
 }
 
-/** A write of which a customer heard "stored". */
+/** A write that was acknowledged to its client. */
 interface Promised {
   write: Write
   version: Version
 }
 
-/** Follows disks and customers through a round of `quorum-store`, and notes the states that it passes in a cut. */
+/** Tracks disks and clients through a round of `quorum-store`, and records the states that occur during partitions. */
 class Watch {
   readonly found: State[] = []
   private readonly nodes: readonly NodeId[]
@@ -31,7 +31,7 @@ class Watch {
   private readonly disks = new Map<NodeId, QuorumStore['disk']>()
   private readonly writes = new Map<RequestId, Write>()
   private readonly byValue = new Map<string | null, Write>()
-  /** By key: the newest promise. By request: the one that a read must not fall behind. */
+  /** The latest acknowledged write for each key, and for each read the write that it must reflect. */
   private readonly promised = new Map<string, Promised>()
   private readonly owed = new Map<RequestId, Promised | undefined>()
   private nowMs: SimMs = 0
@@ -80,7 +80,7 @@ class Watch {
   }
 
   private asked(request: RequestId, operation: Operation, by: NodeId): void {
-    // A request that waited for a slow node comes twice. For its customer it began with the first.
+    // A request to a slow node appears in two facts. For its client it began with the first.
     if (this.writes.has(request) || this.owed.has(request)) return
     if (operation.kind === 'read') this.owed.set(request, this.promised.get(operation.key))
     else {
@@ -106,7 +106,7 @@ class Watch {
     }
   }
 
-  /** A write counts on from the newest that it knows: two with one counter did not know of each other. */
+  /** A write increments the highest counter that it knows, so two writes with the same counter are concurrent. */
   private areRivals(one: Write, other: Write): boolean {
     const cut = this.cutNow()
     if (cut === undefined || one.by === other.by || one.first === null || other.first === null) return false
@@ -162,7 +162,10 @@ class Watch {
   }
 }
 
-/** Every state of the known kinds that a round of `quorum-store` passed while it was cut, in the order of time. */
+/**
+ * Returns all states of the known kinds that occurred during partitions in a round of `quorum-store`, in chronological
+ * order.
+ */
 export function statesOf(round: OwnRound): State[] {
   const watch = new Watch(round)
   for (const fact of round.facts) watch.take(fact)

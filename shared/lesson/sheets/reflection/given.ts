@@ -4,8 +4,8 @@ import type { OwnRound } from '../worksheet.ts'
 import type { Given } from './shape.ts'
 
 /**
- * How much a fact cost, as a rank; 0 for nothing. A severe breach weighs more than a customer who left, and that more
- * than any other breach. Whatever the student's node had a part in comes before all that it had none in.
+ * Ranks how bad a fact is, with 0 for harmless. A severe violation outranks a client timeout, which outranks other
+ * violations. Anything that involves the student's node outranks everything that does not.
  */
 function costOf(fact: Fact, { facts, node }: OwnRound): number {
   const own = 10
@@ -15,7 +15,7 @@ function costOf(fact: Fact, { facts, node }: OwnRound): number {
   return (fact.severity === 'severe' ? 3 : 1) + (isOwn ? own : 0)
 }
 
-/** How a node was just before a fact, and how long ago it had heard from each peer. */
+/** Returns the node's state just before a fact, and how long ago it last heard from each peer. */
 function knownAt({ header, facts, node }: OwnRound, moment: Fact): Pick<Given, 'was' | 'heard'> {
   const heardAtMs = new Map<NodeId, SimMs>()
   let was: Given['was'] = 'running'
@@ -34,7 +34,9 @@ function knownAt({ header, facts, node }: OwnRound, moment: Fact): Pick<Given, '
   return { was, heard }
 }
 
-/** The student's most expensive moment, of equals the first; null where no promise broke and no customer left. */
+/**
+ * Selects the student's worst moment, the earliest in a tie. Returns null if there was no violation or client timeout.
+ */
 export function givenOf(round: OwnRound): Given | null {
   let worst: { fact: Fact; cost: number } | null = null
   for (const fact of round.facts) {

@@ -7,20 +7,20 @@ export type Question = (typeof QUESTIONS)[number]
 
 export const WORDS_MIN = 50
 export const WORDS_MAX = 150
-/** Room for half as many words again: who wrote too much is told so, and cuts it by themselves. */
+/** Allows about 50% more than the word limit, so that students can write too much and then shorten it themselves. */
 export const TEXT_CHARS_MAX = 1_800
 
 export const givenShape = z.strictObject({
   atMs: timeMs,
   what: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('breach'), mission: typed(64), claim: typed(64) }),
-    /** A customer gave up. `at`: the node at which they waited. */
+    /** A client timed out at node `at`. */
     z.strictObject({ kind: z.literal('left'), at: nodeId }),
   ]),
-  /** The student's node, and how it was. */
+  /** The student's node and its state. */
   node: nodeId,
   was: z.enum(['running', 'paused', 'crashed']),
-  /** How long before that moment a message of each peer had last arrived; null for never. */
+  /** The time since the last message from each peer, or null if there was none. */
   heard: z.array(z.strictObject({ peer: nodeId, agoMs: timeMs.nullable() })).max(NODE_IDS.length),
 })
 export type Given = z.infer<typeof givenShape>

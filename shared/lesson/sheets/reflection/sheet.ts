@@ -6,7 +6,7 @@ import { givenOf } from './given.ts'
 import { answersShape, givenShape, QUESTIONS, WORDS_MAX, WORDS_MIN } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
 
-/** One of five questions, answered with an example. */
+/** Worksheet: answer one of five questions with an example. */
 export const reflection: Worksheet<Given, Answers, ReflectionWords> = {
   id: 'reflection',
   givenShape,

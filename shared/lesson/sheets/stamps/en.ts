@@ -27,7 +27,7 @@ const common: SheetWords<Answers, Code> = {
 export const words = {
   ...common,
   verbs: { create: 'create', pay: 'pay', ship: 'ship', cancel: 'cancel' },
-  /** The name of a request whose verb has come before: `nth` is 2, 3 or 4. */
+  /** Names a request whose verb is repeated. `nth` is 2, 3 or 4. */
   again: (verb: string, nth: number) => `${['2nd', '3rd', '4th'][nth - 2]} ${verb}`,
   about: (order: number) =>
     `A shop gets four requests, all about one purchase (order no. ${order}). Time runs to the right.`,

@@ -8,9 +8,9 @@ import { LANES, PAIRS, REQUESTS, concurrencyOf, stampsOf } from './history.ts'
 import type { History } from './history.ts'
 import type { Given } from './shape.ts'
 
-/** The four are chosen among so many requests of one order that follow each other. */
+/** The four requests are chosen from this many consecutive requests about one order. */
 const NEIGHBOURS = 8
-/** With more concurrent pairs than this, too little is left to count along. */
+/** With more concurrent pairs, there would be too few causal links to follow. */
 const CONCURRENT_MAX = 3
 
 interface Made {
@@ -20,7 +20,9 @@ interface Made {
   applied: (Fact & { node: NodeId })[]
 }
 
-/** All operations of a round in the order of their stamping, each with where it was applied. */
+/**
+ * Returns all operations of a round in the order in which they were timestamped, each with the facts that applied it.
+ */
 function madeIn(facts: readonly Fact[]): Made[] {
   const asked = new Map<string | null, Operation>()
   const carried = new Map<string | null, string>()
@@ -46,11 +48,14 @@ function madeIn(facts: readonly Fact[]): Made[] {
   return [...made.values()]
 }
 
-/** All ways to take `count` of a list, each in the list's order. */
+/** Returns all subsets of size `count`, each in list order. */
 const choices = <T>(list: readonly T[], count: number): T[][] =>
   count === 0 ? [[]] : list.flatMap((one, at) => choices(list.slice(at + 1), count - 1).map(rest => [one].concat(rest)))
 
-/** These operations alone, at the nodes that made them. What a node applies after its last stamp is left out. */
+/**
+ * Builds the history of just these operations, at the nodes that created them. Omits whatever a node applies after its
+ * last creation.
+ */
 function historyOf(four: readonly Made[]): History {
   const nodes = [...new Set(four.map(({ stamped }) => stamped.node))].toSorted()
   const isBeforeAStamp = ({ n, node }: Fact): boolean =>
@@ -68,8 +73,8 @@ function historyOf(four: readonly Made[]): History {
 }
 
 /**
- * How good an exercise a history is. What counts most comes first: the student's node is there; stamps build on others;
- * the order is not created late (customers draw their verbs by chance); verbs differ; there are few events.
+ * Rates a history as an exercise. In order of importance: it includes the student's node, timestamps depend on each
+ * other, `create` does not come late (clients pick verbs at random), verbs differ, and there are few events.
  */
 function worthOf(history: History, own: NodeId): number {
   const { nodes, verbs, events } = history
@@ -85,9 +90,9 @@ function worthOf(history: History, own: NodeId): number {
 }
 
 /**
- * Four requests on one order, made at three nodes, with one to three concurrent pairs; null if the round has none. The
- * diagram leaves the rest of the round out, so four are taken only where that changes nothing: a pair is concurrent in
- * the diagram exactly if it is so among all facts, acknowledgements and customers included. Of those the best is taken.
+ * Selects the best four requests about one order, created at three nodes, with one to three concurrent pairs. Returns
+ * null if there are none. The diagram omits the rest of the round, so a pair must be concurrent in it exactly if it is
+ * concurrent among all facts, including acknowledgements and clients.
  */
 export function fourRequests({ facts, node, header }: OwnRound): Given | null {
   const made = madeIn(facts)

@@ -13,45 +13,51 @@ export const PAIRS: readonly (readonly [first: number, second: number])[] = [
   [2, 3],
 ]
 
-/** The node of a lane stamps or applies a request, by its place in `verbs`. A request's first event stamps it. */
+/**
+ * The node in `lane` timestamps or applies a request, which is an index into `verbs`. A request's first event
+ * timestamps it.
+ */
 interface HistoryEvent {
   lane: number
   request: number
 }
 
-/** Four requests at three nodes in the order of their stamping, and their events in the order of time. */
+/**
+ * Four requests at three nodes, in the order in which they were timestamped, and their events in chronological order.
+ */
 export interface History {
   nodes: NodeId[]
   verbs: Verb[]
   events: HistoryEvent[]
 }
 
-/** A Lamport clock and a vector, by lane. */
+/** A Lamport clock and a vector clock indexed by lane. */
 export interface Stamp {
   clock: number
   vector: number[]
 }
 
-/** A stamp as far as it is written. */
+/** A timestamp as the student entered it, with null for an empty box. */
 export interface WrittenStamp {
   clock: number | null
   vector: (number | null)[]
 }
 
-/** Whether any box of a vector is filled in. */
+/** Returns true if any box of the vector is filled in. */
 export const hasVector = ({ vector }: WrittenStamp): boolean => vector.some(count => count !== null)
 
-/** A stamp as it is meant: in a vector that is begun, an empty box is 0. */
+/** Treats the empty boxes of a partly filled vector as 0. */
 export const withZeros = (stamp: WrittenStamp): WrittenStamp =>
   hasVector(stamp) ? { ...stamp, vector: stamp.vector.map(count => count ?? 0) } : stamp
 
-/** The place in `events` at which a request is stamped. */
+/** Returns the index of the event that timestamps a request. */
 export const stampedAt = ({ events }: History, request: number): number =>
   events.findIndex(event => event.request === request)
 
 /**
- * The stamp of each request (Lamport, 1978; Fidge, 1988; Mattern, 1989). All counters begin at 0; stamping and applying
- * are the events. Numbers in `instead` replace those that the rules give a request, and later stamps build on them.
+ * Computes each request's timestamp (Lamport, 1978; Fidge, 1988; Mattern, 1989). Counters start at 0, and both
+ * timestamping and applying are events. Values in `overrides` replace the computed ones, and later timestamps build on
+ * them.
  */
 export function stampsOf({ nodes, events }: History, instead: readonly (WrittenStamp | null)[] = []): Stamp[] {
   const zero: Stamp = { clock: 0, vector: nodes.map(() => 0) }
@@ -76,7 +82,7 @@ export function stampsOf({ nodes, events }: History, instead: readonly (WrittenS
 const isBelow = (low: readonly number[], high: readonly number[]): boolean =>
   low.every((count, at) => count <= (high[at] ?? 0))
 
-/** For each of `PAIRS`: whether neither vector is below the other. */
+/** Returns, for each of `PAIRS`, whether neither vector dominates the other. */
 export const concurrencyOf = (stamps: readonly Stamp[]): boolean[] =>
   PAIRS.map(pair => {
     const [first = [], second = []] = pair.map(request => stamps[request]?.vector)

@@ -1,25 +1,25 @@
 import { PAIRS, concurrencyOf, stampsOf, withZeros } from './history.ts'
 import type { History, WrittenStamp } from './history.ts'
 
-/** What is right: by request its clock and its vector, and each of `PAIRS`. Each is one point. */
+/** Which answers are correct: each request's clock and vector, and each of `PAIRS`. Each is worth one point. */
 export interface Judged {
   clocks: boolean[]
   vectors: boolean[]
   pairs: boolean[]
-  /** All four clocks are there, and that of a cause is below that of its effect: Lamport's clock condition. */
+  /** All four clocks are filled in, and each cause has a lower one than its effect (Lamport's clock condition). */
   doClocksGrow: boolean
 }
 
-/** Every way to go on from the first `count` stamps: with each as it was written, or as it should have been. */
+/** Returns every combination of taking each of the first `count` timestamps as entered or as computed (null). */
 const readingsOf = (written: readonly WrittenStamp[], count: number): (WrittenStamp | null)[][] =>
   Array.from({ length: 2 ** count }, (_, bits) =>
     written.map((stamp, request) => ((bits >> request) % 2 === 1 ? stamp : null)),
   )
 
 /**
- * Judges stamps and pairs so that one slip costs one point: an answer is right if it follows from the student's own
- * stamps before it, or from the right ones. Pairs earn nothing until one is marked, for an empty sheet has most of
- * them right. `marked`: for each of `PAIRS`.
+ * Checks timestamps and pairs so that one mistake costs one point: an answer is correct if it follows from the
+ * student's own earlier timestamps or from the correct ones. Pairs score nothing until one is selected, because a blank
+ * worksheet would get most of them right. `selected` has an entry for each of `PAIRS`.
  */
 export function judge(history: History, typed: readonly WrittenStamp[], marked: readonly boolean[]): Judged {
   const written = typed.map(withZeros)
@@ -45,7 +45,7 @@ export function judge(history: History, typed: readonly WrittenStamp[], marked: 
   }
 }
 
-/** The points earned, and how many there are. */
+/** Returns the points scored and the maximum. */
 export function pointsOf({ clocks, vectors, pairs }: Judged): { earned: number; of: number } {
   const all = [...clocks, ...vectors, ...pairs]
   return { earned: all.filter(isRight => isRight).length, of: all.length }

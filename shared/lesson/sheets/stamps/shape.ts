@@ -6,7 +6,7 @@ import { LANES, PAIRS, REQUESTS } from './history.ts'
 export const COUNTER_MAX = 99
 export const NOTE_CHARS_MAX = 160
 
-/** A `History`, with the order that it is about, and when each request was stamped. */
+/** A `History`, with the number of the shop order and the time at which each request was timestamped. */
 export const givenShape = z
   .strictObject({
     nodes: z.array(nodeId).length(LANES),
@@ -25,16 +25,16 @@ const counter = whole(COUNTER_MAX).nullable()
 
 export const answersShape = z.strictObject({
   stamps: z.array(z.strictObject({ clock: counter, vector: z.array(counter).length(LANES) })).length(REQUESTS),
-  /** For each of `PAIRS`: whether it is marked. */
+  /** For each of `PAIRS`, whether the student selected it. */
   concurrent: z.array(z.boolean()).length(PAIRS.length),
   note: typed(NOTE_CHARS_MAX),
 })
 export type Answers = z.infer<typeof answersShape>
 
-/** The last two are for who marks. */
+/** The last two are shown only to graders. */
 export type Code = 'clocks' | 'vectors' | 'pairs' | 'note' | 'grow' | 'points'
 
-/** The right answers to the example's data, without the note. */
+/** The correct answers for the example data, without the note. */
 export const EXAMPLE_SOLVED: Omit<Answers, 'note'> = {
   stamps: [
     { clock: 1, vector: [1, 0, 0] },

@@ -11,7 +11,10 @@ import type { Answers, Given } from './shape.ts'
 const events = (...all: (readonly [lane: number, request: number])[]): Given['events'] =>
   all.map(([lane, request]) => ({ lane, request }))
 
-/** Lamport clocks and vectors for four requests. What is right, a student is told only with their mark. */
+/**
+ * Worksheet: compute Lamport and vector clocks for four requests. Students see the correct answers only with their
+ * grade.
+ */
 export const stamps: Worksheet<Given, Answers, StampsWords> = {
   id: 'stamps',
   givenShape,

@@ -1,30 +1,29 @@
 import { isWritten } from '../prose.ts'
 import type { BudgetStep } from './shape.ts'
 
-/** The objective is about 99 of 100 requests: one in so many may be late. */
+/** The objective is a p99: one request in this many may be late. */
 export const LATE_ONE_IN = 100
-/** Shares are sums of fractions such as 1/300, which floating point cannot hold. */
+/** Tolerance for sums of fractions such as 1/300, which are inexact in floating point. */
 const ROUNDING = 1e-12
 
-/** What a budget adds up to. */
 export interface Sums {
-  /** Null while a step has no limit. */
+  /** Null if any step has no limit. */
   limitMs: number | null
-  /** At most this share of requests has a late call. Null while a step does not say how often it is late. */
+  /** An upper bound on the share of requests with a late call. Null if any step has no late rate. */
   lateShare: number | null
-  /** Places of the steps that are late most often; none while `lateShare` is null. */
+  /** Indices of the steps that are late most often. Empty if `lateShare` is null. */
   worst: number[]
 }
 
-/** Whether a row counts as a step: empty ones do not. */
+/** Returns true unless the row is empty. */
 export const isBegun = ({ name, limitMs, lateOneIn }: BudgetStep): boolean =>
   isWritten(name) || limitMs !== null || lateOneIn !== null
 
 const lateShareOf = ({ lateOneIn, calls }: BudgetStep): number => (lateOneIn === null ? 0 : (calls ?? 1) / lateOneIn)
 
 /**
- * Both sums of a budget. A request in which no call is late takes at most the sum of the limits, and by the union bound
- * (Boole's inequality) at most the sum of the shares has a late call, whether late calls come together or not.
+ * Sums a budget. A request without late calls takes at most the sum of the limits. By the union bound (Boole's
+ * inequality), the share with a late call is at most the sum of the shares, even if late calls are correlated.
  */
 export function sumsOf(steps: readonly BudgetStep[]): Sums {
   const begun = steps.filter(isBegun)
@@ -41,13 +40,16 @@ export function sumsOf(steps: readonly BudgetStep[]): Sums {
   }
 }
 
-/** Whether a share of late requests keeps the objective. */
+/** Returns true if a share of late requests meets the objective. */
 export const isRareEnough = (lateShare: number): boolean => lateShare <= 1 / LATE_ONE_IN + ROUNDING
 
-/** A share as "so many in 1,000", to a tenth and rounded up: what does not fit is never told as 10. */
+/** Converts a share to per mille, rounded up to a tenth so that a share above the objective never shows as 10. */
 export const inThousand = (share: number): number => Math.ceil((share - ROUNDING) * 10_000) / 10
 
-/** For a budget that is late too often: it would fit if each of its calls were late once in so many. Else null. */
+/**
+ * If a budget is late too often, returns n such that it would fit with each call late once in n. Otherwise returns
+ * null.
+ */
 export function oneInThatFits(steps: readonly BudgetStep[]): number | null {
   const { lateShare } = sumsOf(steps)
   if (lateShare === null || isRareEnough(lateShare)) return null

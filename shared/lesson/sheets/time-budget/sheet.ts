@@ -7,7 +7,7 @@ import { EMPTY_STEP, STEPS, answersShape, givenShape } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
 import { slowestRequest } from './slowest.ts'
 
-/** A latency budget: limits for the steps of one request, and one change to the worst of them. */
+/** Worksheet: set a latency budget for the steps of one request, and improve the worst step. */
 export const timeBudget: Worksheet<Given, Answers, TimeBudgetWords> = {
   id: 'time-budget',
   givenShape,

@@ -9,19 +9,19 @@ interface Question {
   heard: FactOf<'delivered'>
 }
 
-/** A question to a peer and its answer. */
+/** A request to a peer and its reply. */
 interface Exchange extends Question {
   answered: FactOf<'sent'>
   back: FactOf<'delivered'>
 }
 
-/** What a message is about, which a question and its answer have in common. */
+/** Returns a message's subject, which a request shares with its reply. */
 const subjectOf = ({ scenario }: OwnRound, { body }: FactOf<'sent'>): string =>
   scenario.messages[body.kind]?.about(body) ?? ''
 const isAnswer = ({ scenario }: OwnRound, { body }: FactOf<'sent'>): boolean =>
   scenario.messages[body.kind]?.family === 'answer'
 
-/** The fact of its node that let a message or a reply leave: a decision, or the end of a write. */
+/** Returns the local fact that released a message or reply: an action, or the completion of a disk write. */
 function releaseOf(facts: readonly Fact[], leaving: Fact): Fact | undefined {
   let fact: Fact | undefined = leaving
   while (fact?.kind === 'sent' || fact?.kind === 'replied' || fact?.kind === 'redirected')
@@ -29,7 +29,7 @@ function releaseOf(facts: readonly Fact[], leaving: Fact): Fact | undefined {
   return fact
 }
 
-/** What the node asked because of these decisions, and what it asked again of that. */
+/** Returns the peer requests that the given decisions caused, including retransmissions. */
 function questionsOf(
   round: OwnRound,
   span: readonly Fact[],
@@ -51,14 +51,17 @@ function questionsOf(
   return questions
 }
 
-/** The exchanges about a request whose answers came before the node's last decision about it, by their arrival. */
+/**
+ * Returns the exchanges for a client request whose replies arrived before the node's last decision on it, in arrival
+ * order.
+ */
 function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): Exchange[] {
   const { node } = round
   const decisions = span.filter(fact => fact.kind === 'acted' && fact.node === node && fact.request === request)
   const lastNo = decisions.at(-1)?.n ?? -1
   const questions = questionsOf(round, span, decisions)
   const arrived = new Map<MessageId | null, Question>()
-  // By peer and subject: the question that the peer got or took up last.
+  // By peer and subject: the request that the peer last received or handled.
   const inHand = new Map<string, Question>()
   const answers = new Map<MessageId, Omit<Exchange, 'back'>>()
   const exchanges: Exchange[] = []
@@ -78,7 +81,7 @@ function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): E
   return exchanges
 }
 
-/** The time at one node from an arrival to what leaves: a wait, and the disk if that had to be waited for. */
+/** Splits the time between an arrival and a departure at one node into waiting and any disk write. */
 function stay({ facts, header }: OwnRound, arrived: Fact, left: FactOf<'sent' | 'replied'>): Step[] {
   const ms = left.atMs - arrived.atMs
   const diskMs = releaseOf(facts, left)?.kind === 'stored' ? Math.min(ms, header.settings.syncMs) : 0
@@ -97,8 +100,8 @@ function flight(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): Step {
 }
 
 /**
- * The steps of a reply, found backwards as in a critical path: the last answer that came before the node decided, the
- * question that it answers, the last answer before that question left, and so on. Other traffic is no step.
+ * Traces the critical path backwards from a reply: the last peer reply before the node decided, the request that it
+ * answers, the last reply before that request was sent, and so on. Other traffic is ignored.
  */
 function stepsOf(round: OwnRound, replied: FactOf<'replied'>, requested: Fact): Step[] {
   const exchanges = exchangesOf(round, round.facts.slice(requested.n, replied.n), replied.request)
@@ -121,7 +124,10 @@ function stepsOf(round: OwnRound, replied: FactOf<'replied'>, requested: Fact): 
   return [way, ...stay(round, requested, left), ...steps].filter(({ ms }) => ms > 0)
 }
 
-/** The slowest reply of the student's node, in steps. Null if it replied to nobody, or all that time was one step. */
+/**
+ * Returns the phases of the slowest reply of the student's node. Returns null if there is no reply, or it has only one
+ * phase.
+ */
 export function slowestRequest(round: OwnRound): Given | null {
   const { facts, node } = round
   let replied: FactOf<'replied'> | null = null

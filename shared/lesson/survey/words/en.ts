@@ -1,6 +1,6 @@
 import type { SurveyWords } from '../questions.ts'
 
-/** Each option stands at its place in the key. Students get them in a new order each time. */
+/** Options are in the order of the answer key. They are shuffled for students. */
 export const words: SurveyWords = {
   silence: {
     ask: 'A has heard nothing from B for a minute. What does A know?',

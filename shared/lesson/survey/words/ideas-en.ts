@@ -1,6 +1,6 @@
 import type { Misconception } from '../key.ts'
 
-/** Each wrong idea in one sentence, for instructors. */
+/** Each misconception in one sentence, for instructors. */
 export const ideas: { readonly [Id in Misconception]: string } = {
   'silence-is-death': 'Silence means death.',
   'network-delivers': 'The network always delivers.',

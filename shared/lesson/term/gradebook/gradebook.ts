@@ -13,21 +13,22 @@ import type { GradeColumn } from './platform.ts'
 import { platforms } from './roster.ts'
 import type { Roster } from './roster.ts'
 
-/** What goes into a gradebook. */
 export interface Wanted {
   points: Points
-  /** The heading of an item. A platform finds its column by it the next time, so it should not change. */
+  /**
+   * Returns an item's column heading. It must be stable, because platforms match columns by heading on later imports.
+   */
   titleOf: (item: Item) => string
-  /** The heading of a column with a point for each round taken part in; null for none. */
+  /** The heading of a column that gives one point per round played. Null omits the column. */
   roundsTitle: string | null
 }
 
 interface Column extends GradeColumn {
-  /** Of one person, who may be several students of the class. */
+  /** Returns the points of one person, who may have joined the class under several names. */
   pointsOf: (rows: readonly StudentRow[]) => number | null
 }
 
-/** Brightspace refuses most of these signs in an item's name, and Canvas reads `(12)` at the end as an id. */
+/** Removes punctuation: Brightspace rejects most of it in item names, and Canvas reads a trailing `(12)` as an id. */
 const harmless = (title: string): string =>
   title
     .replace(/[/"*<>+=|,;%()]/g, ' ')
@@ -42,14 +43,14 @@ function columnsOf({ items, rounds, rows: all }: Term, { points, titleOf, rounds
     }
     return pointsOf(all) === null ? [] : [{ title: titleOf(item), possible: pointsPossible(points), pointsOf }]
   })
-  // A recording that cannot be read costs nobody a point.
+  // An unreadable recording counts as participation.
   const tookPart: Column['pointsOf'] = rows =>
     rounds.filter((_, at) => rows.some(({ parts }) => parts[at]?.is !== 'absent')).length
   const columns = [
     ...marked,
     ...(roundsTitle === null ? [] : [{ title: roundsTitle, possible: rounds.length, pointsOf: tookPart }]),
   ]
-  // Of two columns with one heading Canvas reads the first twice.
+  // Make headings unique: given two equal ones, Canvas reads the first column twice.
   const titles = columns.map(({ title }) => harmless(title))
   return columns.map((column, at) => {
     const title = harmless(column.title)
@@ -59,9 +60,9 @@ function columnsOf({ items, rounds, rows: all }: Term, { points, titleOf, rounds
 }
 
 /**
- * The file for the platform of a roster: a row for each person who is matched, a column for each item that has a mark.
- * Who joined twice gets the better mark. It is for a program, so it is the same in every language: UTF-8 without a byte
- * order mark, commas and decimal points.
+ * Returns the import file for a roster's platform, with a row for each matched person and a column for each graded
+ * item. A person who joined twice gets the better grade. The format is independent of the locale: UTF-8 without a byte
+ * order mark, with commas and decimal points.
  */
 export function gradebookCsv(term: Term, roster: Roster, matches: ReadonlyMap<string, Match>, wanted: Wanted): string {
   const columns = columnsOf(term, wanted)

@@ -1,23 +1,30 @@
 import type { Person } from './roster.ts'
 
-/** Who of a platform's list is who in the class. A wrong match gives somebody another's grades, so a guess waits. */
+/**
+ * Matches the students of a class to the people on a platform's roster. A wrong match would give someone another
+ * student's grades, so guesses need confirmation.
+ */
 
 /**
- * `same`: the only person of this whole name. `chosen`: by the lecturer; `person` null: nobody, on purpose. `guess`:
- * the only one whom the name fits, and in no file until it is chosen. `open`: it fits nobody, or several (`fitting`).
+ * `same`: the only person with this full name. `chosen`: picked by the instructor, where a null `person` deliberately
+ * means nobody. `guess`: the only plausible person, not exported until confirmed. `open`: there are no `candidates`, or
+ * several.
  */
 export type Match =
   | { is: 'same' | 'guess'; person: Person }
   | { is: 'chosen'; person: Person | null }
   | { is: 'open'; fitting: readonly Person[] }
 
-/** The lecturer's choices: a person's key by a student's id; '' for nobody. */
+/** The instructor's choices: a person's key by student id, or '' for nobody. */
 export type Choices = { readonly [student: string]: string }
 
-/** Letters that no accent makes, as a keyboard without them writes them. */
+/** ASCII spellings of letters that Unicode does not decompose. */
 const SPELLED: { readonly [letter: string]: string } = { ß: 'ss', ø: 'o', æ: 'a', ł: 'l', đ: 'd', ı: 'i' }
 
-/** The words of a name without capitals, accents and signs. `Müller`, `Mueller` and `muller` are one word. */
+/**
+ * Splits a name into lower-case tokens without accents or punctuation. `Müller`, `Mueller` and `muller` give the same
+ * token.
+ */
 function wordsOf(name: string): string[] {
   const plain = name
     .normalize('NFKD')
@@ -28,7 +35,10 @@ function wordsOf(name: string): string[] {
   return plain.match(/[\p{L}\p{N}]+/gu) ?? []
 }
 
-/** Whether each typed word begins another word of the name, and one of them is a whole word: `Ana G` for Ana García. */
+/**
+ * Returns true if each typed token is a prefix of a different token of the name, and at least one is complete, as in
+ * `Ana G` for Ana García.
+ */
 function fits(typed: readonly string[], name: readonly string[]): boolean {
   const left = [...name]
   for (const word of typed.toSorted((a, b) => b.length - a.length)) {
@@ -39,7 +49,7 @@ function fits(typed: readonly string[], name: readonly string[]): boolean {
   return typed.some(word => name.includes(word))
 }
 
-/** A match for each student, by id. Two students may be one person, who joined twice. */
+/** Returns a match for each student id. Two students may match one person who joined twice. */
 export function matchAll(
   students: readonly { id: string; name: string }[],
   people: readonly Person[],
@@ -50,7 +60,7 @@ export function matchAll(
     const chosen = choices[id] === '' ? null : people.find(({ key }) => key === choices[id])
     if (chosen !== undefined) return { is: 'chosen', person: chosen }
     const words = wordsOf(name)
-    // The class numbers a name that it has already: `Ana 2`.
+    // Ignore the suffix that distinguishes duplicate names, as in `Ana 2`.
     const typed = words.filter(word => !/^\d+$/.test(word))
     const fitting = listed.filter(one => fits(typed, one.words) || (one.words.length > 1 && fits(one.words, typed)))
     const [only] = fitting
@@ -61,6 +71,6 @@ export function matchAll(
   return new Map(students.map(({ id, name }) => [id, matchOf(id, name)]))
 }
 
-/** Who gets a student's grades; null while nobody does. */
+/** Returns the person who receives a student's grades, or null if there is no confirmed match. */
 export const personOf = (match: Match | undefined): Person | null =>
   match?.is === 'same' || match?.is === 'chosen' ? match.person : null

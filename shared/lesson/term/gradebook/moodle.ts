@@ -1,14 +1,14 @@
 import { columnsLike, nameColumns } from './platform.ts'
 import type { Platform } from './platform.ts'
 
-/** Moodle's own sign. In a new grade item nothing else means "no grade": an empty cell is taken as a value. */
+/** Moodle's marker for "no grade". In a new grade item, an empty cell would be read as a value. */
 const NO_GRADE = { verbatim: '-' }
 
 /**
  * Moodle's CSV grade import (docs.moodle.org/311/en/Grade_import, `grade/import/csv/classes/load_data.php`): one row of
- * headings, which the lecturer maps by hand, and a user by e-mail address, ID number or username. Its exports are in
- * the lecturer's language and begin with the name, so addresses are found by what they look like. Any other list of
- * names and addresses is read so too.
+ * headings, which the instructor maps by hand, and users identified by e-mail address, ID number or username. Exports
+ * are localised and begin with the name, so address columns are detected by their content. Any other list of names and
+ * addresses is parsed the same way.
  */
 export const moodle: Platform = {
   layoutOf(head, rows) {

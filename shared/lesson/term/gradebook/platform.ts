@@ -1,16 +1,16 @@
 import type { Cell } from '../../../export/csv-dialect.ts'
 
-/** Where a platform's list says who a row is, as numbers of columns. */
+/** Indices of the columns that identify a person in a platform's export. */
 interface Layout {
-  /** What goes back into the file for the platform, in this order, heading included. */
+  /** The columns that are copied into the import file, in order and with their headings. */
   identity: readonly number[]
-  /** What the platform knows a person by. A row in which all of these are empty is nobody's. */
+  /** The platform's identifiers. A row in which all are empty is skipped. */
   keys: readonly number[]
-  /** The parts of the name, as they are shown. */
+  /** The parts of the name, in display order. */
   name: readonly number[]
 }
 
-/** One person's row of a gradebook. `points`: for each column; null where there is no grade. */
+/** One person's row in a gradebook. `points` has an entry for each column, null if there is no grade. */
 interface Graded {
   identity: readonly string[]
   points: readonly (number | null)[]
@@ -21,19 +21,19 @@ export interface GradeColumn {
   possible: number
 }
 
-/** A learning platform: one file, and one line in `roster.ts`. */
+/** A learning platform. Each has its own file and is registered in `roster.ts`. */
 export interface Platform {
-  /** Null for a list that is not this platform's. */
+  /** Returns null if the table is not this platform's export. */
   layoutOf(head: readonly string[], rows: readonly (readonly string[])[]): Layout | null
-  /** The file that its gradebook imports. `head`: the headings of the identity. */
+  /** Returns the rows of the import file. `headings` belongs to the identity columns. */
   rows(head: readonly string[], columns: readonly GradeColumn[], people: readonly Graded[]): Cell[][]
 }
 
-/** The first column that has such a heading, for each pattern that finds one. */
+/** Returns the index of the first matching heading for each pattern that has one. */
 export const columnsLike = (head: readonly string[], ...patterns: RegExp[]): number[] =>
   patterns.map(pattern => head.findIndex(heading => pattern.test(heading))).filter(at => at >= 0)
 
-/** The columns of first and last name, or of a whole name, by their headings in English, Spanish and German. */
+/** Finds the columns for first and last name, or full name, by their English, Spanish or German headings. */
 export const nameColumns = (head: readonly string[]): number[] =>
   columnsLike(
     head,

@@ -1,8 +1,11 @@
-/** Reads the table that a platform exported, also after a spreadsheet has saved it again. */
+/** Parses a table that a platform exported, even if a spreadsheet has since re-saved it. */
 
 const SEPARATORS = [',', ';', '\t']
 
-/** UTF-8; UTF-16 where a byte order mark says so; else Windows-1252, in which Excel saves a plain "CSV". */
+/**
+ * Decodes UTF-16 if there is a byte order mark, else UTF-8 if valid, else Windows-1252, which Excel uses for plain
+ * "CSV".
+ */
 function textOf(bytes: Uint8Array): string {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes)
   try {
@@ -12,7 +15,10 @@ function textOf(bytes: Uint8Array): string {
   }
 }
 
-/** RFC 4180, with any end of line. A quote within a cell is a character, and one that never closes ends the file. */
+/**
+ * Parses RFC 4180 with any line ending. A quote inside an unquoted cell is literal, and an unclosed quote extends to
+ * the end of the file.
+ */
 function rowsOf(text: string, separator: string): string[][] {
   const rows: string[][] = []
   let row: string[] = []
@@ -34,7 +40,7 @@ function rowsOf(text: string, separator: string): string[][] {
   return rows
 }
 
-/** The rows that are not empty, their cells trimmed. The separator is the one that the first line has most often. */
+/** Returns the non-empty rows, with trimmed cells. The separator is the most frequent candidate in the first line. */
 export function readTable(bytes: Uint8Array): string[][] {
   const text = textOf(bytes)
   const [head = ''] = text

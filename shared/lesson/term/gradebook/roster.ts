@@ -5,41 +5,41 @@ import { moodle } from './moodle.ts'
 import type { Platform } from './platform.ts'
 import { readTable } from './read-table.ts'
 
-/** A list is taken for that of the first platform that knows it; Moodle takes nearly any. */
+/** Platforms in detection order. Moodle is last because it accepts almost any table. */
 export const platforms = { canvas, brightspace, moodle } as const satisfies Record<string, Platform>
 export type PlatformId = keyof typeof platforms
 
-/** A whole gradebook of a course of a thousand is smaller. */
+/** Larger than the full gradebook of a course with a thousand students. */
 export const ROSTER_BYTES_MAX = 5_000_000
 export const PEOPLE_MAX = 2_000
 
 export interface Person {
-  /** A hash of what the platform knows them by: a choice can be remembered by it, without a name or an address. */
+  /** A hash of the platform's identifier, so that a match can be stored without a name or an address. */
   key: string
   name: string
-  /** The address or the id, which tells two of one name apart. */
+  /** The e-mail address or id, which distinguishes people with the same name. */
   id: string
-  /** The cells that go back to the platform. */
+  /** The cells that are copied into the file for the platform. */
   identity: readonly string[]
 }
 
-/** The people of a course, as its platform exported them. `head`: the headings of their identities. */
+/** The people of a course, as exported by its learning platform. `headings` belongs to the identity columns. */
 export interface Roster {
   platform: PlatformId
   head: readonly string[]
   people: readonly Person[]
 }
 
-/** `not-text`: a workbook, say. `unknown`: no column says who somebody is. */
+/** `not-text`: e.g. an Excel workbook. `unknown`: no column identifies people. */
 export type RosterRefusal = 'too-large' | 'not-text' | 'unknown' | 'empty'
 
-/** How a ZIP file begins (.xlsx, .ods), and an old workbook (.xls). */
+/** Magic numbers of ZIP files (.xlsx, .ods) and of legacy workbooks (.xls). */
 const WORKBOOKS = [
   [0x50, 0x4b, 0x03, 0x04],
   [0xd0, 0xcf, 0x11, 0xe0],
 ]
 
-/** Reads a platform's export. Grades in it are not looked at. Who stands in it twice is one person. */
+/** Parses a platform's export. Ignores grades and merges duplicate rows. */
 export function readRoster(bytes: Uint8Array): { ok: true; roster: Roster } | { ok: false; why: RosterRefusal } {
   if (bytes.length > ROSTER_BYTES_MAX) return { ok: false, why: 'too-large' }
   if (WORKBOOKS.some(start => start.every((byte, at) => bytes[at] === byte))) return { ok: false, why: 'not-text' }
@@ -53,7 +53,7 @@ export function readRoster(bytes: Uint8Array): { ok: true; roster: Roster } | { 
     for (const row of rows) {
       const id = cellsAt(row, layout.keys).find(cell => cell !== '')
       if (id === undefined) continue
-      // Two hashes: with one, two of a thousand people would be the same in one course of 8,000.
+      // With a single hash, one in 8,000 courses of a thousand people would have a collision.
       const key = [id, `${platform} ${id}`].map(text => hashOnce(text).toString(36)).join('-')
       const name = cellsAt(row, layout.name).join(' ').trim()
       people.set(key, { key, name, id, identity: cellsAt(row, layout.identity) })

@@ -1,5 +1,5 @@
 // Diagrams of a node's beliefs, shown in the centre of the student's stage. A diagram is plain data, so a mission needs
-// no code in the pages. `shared/missions/marks.ts` has a helper for each kind of mark.
+// no code in the pages. It consists of marks (graphical primitives), for which `shared/missions` has helpers.
 
 import type { Fact } from '../facts.ts'
 import type { Json, NodeId } from '../types.ts'

@@ -45,7 +45,7 @@ export interface Position<S extends Shape = Shape> {
   minutes: number
   /** The most interesting nodes for students, best first. Solo practice uses the first. */
   seats: readonly NodeId[]
-  /** Returns a node's state at time 0. `fresh` is the mission's normal initial state. */
+  /** Returns a node's state at time 0. `initial` is the mission's normal initial state. */
   state(id: NodeId, fresh: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>): Pick<Self<S>, 'disk' | 'memory'>
   /** The first request of each client, by client number. Later requests and further clients follow the workload. */
   firstRequests?: readonly { atMs: SimMs; node: NodeId; operation: S['operation'] }[]

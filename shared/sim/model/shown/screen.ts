@@ -23,14 +23,14 @@ export interface PlateValue {
   where: 'disk' | 'memory' | null
 }
 
-/** A node's belief about one peer. `fill` and `pennant` style the peer's icon; the pennant marks a leader. */
+/** A node's belief about one peer. `fill` and `isLeader` style the peer's icon. */
 export interface PeerView {
   /** `silent` means no belief: the node has never heard from the peer, or expects no messages from it. */
   belief: 'alive' | 'suspected' | 'silent'
   heardAtMs: ClockMs | null
   /** The period of silence after which the node would suspect the peer. */
   patienceMs: number
-  /** How long after a message the screen shows the peer as alive. Default: `patienceMs`. */
+  /** How long after a message the screen shows the peer as alive. Default: `suspectAfterMs`. */
   aliveMs?: number
   fill: 'empty' | 'third' | 'full'
   pennant: boolean
@@ -40,7 +40,7 @@ export interface PeerView {
 
 /** A panel beside the stage that shows part of a node's state. */
 export type Panel =
-  /** `mark` highlights a row. One of the row's cells should say why. */
+  /** One of the cells of a highlighted row should give the reason. */
   | {
       kind: 'table'
       title: string
@@ -50,8 +50,7 @@ export type Panel =
     }
   | { kind: 'vector'; title: string; of: readonly { node: NodeId; value: number; own: boolean }[] }
   /**
-   * Waiting times on an axis from 0 to `mostMs`: a tick for each earlier wait, a bar for the current one, and its
-   * limit.
+   * Waiting times on an axis from 0 to `maxMs`: a tick for each earlier wait, a bar for the current one, and its limit.
    */
   | {
       kind: 'waits'
@@ -87,13 +86,13 @@ export interface StudentView {
   ring: { label: string; fromMs: ClockMs; dueMs: ClockMs } | null
   /** A prompt about what needs attention now, other than messages and requests, or null. */
   now: string | null
-  /** The action that `now` suggests, if any. Its button is highlighted. */
+  /** The action that `prompt` suggests, if any. Its button is highlighted. */
   nowAbout?: string
-  /** The actions that `now` asks the student to choose from. All are highlighted, so that none looks correct. */
+  /** The actions that `prompt` asks the student to choose from. All are highlighted, so that none looks correct. */
   nowBetween?: readonly string[]
   /** A hint that replaces the rules' sentences where those would be unhelpful or misleading. */
   hint?: string
-  /** This node's replies, as formatted by `tellReply`, that it now knows to be wrong. They are struck through. */
+  /** This node's replies, as formatted by `describeReply`, that it now knows to be wrong. They are struck through. */
   untrue?: readonly string[]
   /** The default target of an action. If absent, it is the peer that was last known as leader. */
   aim?: NodeId | null
@@ -101,7 +100,7 @@ export interface StudentView {
   panels?: readonly Panel[]
 }
 
-/** The text of a pending request: the operation (`command`) and the reason why it is waiting (`hold`). */
+/** The text of a pending request: the operation (`command`) and the reason why it is waiting. */
 export interface ToldRequest {
   command: string
   hold: string
@@ -120,15 +119,15 @@ export interface Badge {
   tab: string
   words: string
   /**
-   * The node's last few items, such as log entries, for comparison with other nodes. `place` is the column, in
-   * ascending order. `isFinal` means that the node considers the item permanent.
+   * The node's last few items, such as log entries, for comparison with other nodes, in ascending order of `column`.
+   * `isFinal` means that the node considers the item permanent.
    */
   held?: readonly (readonly [place: number, shown: string | number, isFinal: boolean])[]
 }
 
 /**
  * Text that may mention durations that depend on the help level. `time` formats a duration, given its name in the
- * mission's `timings`. Resolve the text with `saidAt` in `shared/missions/said-at.ts`.
+ * mission's `timings`.
  */
 export type Timed = string | ((time: Time) => string)
 export type Time = (name: string) => string
@@ -145,7 +144,7 @@ interface RuleCard {
   rules: readonly { strong: Timed; rest: Timed }[]
 }
 
-/** A role as introduced to its player. `name` is a word or two; `youAre` describes the role in one sentence. */
+/** A role as introduced to its player. `name` is a word or two; `description` is one sentence. */
 interface RoleWords {
   name: string
   youAre: string
@@ -160,7 +159,7 @@ export interface Lesson {
   /** The roles that `cast` assigns, the most common first. */
   roles?: { readonly [role: string]: RoleWords }
   /**
-   * The instructor's timed cues. `does` is the type of fault that `say` calls for, if the default plan has one at about
+   * The instructor's timed cues. `faultType` is the fault that `cue` calls for, if the default plan has one at about
    * that time. `answers` has two to five options for a question to the whole class. `table` holds a few numbers that
    * support the cue.
    */
@@ -224,7 +223,7 @@ export interface Surprise {
   weight: number
   /**
    * Set for a surprise about a past action, which remains true as the cluster moves on. The debrief shows the first
-   * instant at which it was reported. `caption` describes the true state then, and `peers` replaces `Hindsight.peer`.
+   * instant at which it was reported. `caption` describes the true state then, and `peers` replaces `DebriefSpec.peer`.
    */
   scene?: { caption: string; peers: { readonly [node: NodeId]: { was: string; differs: boolean } } }
 }
@@ -240,7 +239,7 @@ export interface Hindsight<S extends Shape = Shape> {
   temptation?(self: Self<S>, truth: Truth<S>): { action: S['action']['kind']; review: Review } | null
   /**
    * Returns a mission-specific wrong belief, or null if the node was right. Partitions and crashes are covered for all
-   * missions. `breaches` lists the violations so far.
+   * missions. `violations` lists the violations so far.
    */
   surprise(self: Self<S>, truth: Truth<S>, breaches?: readonly FactOf<'breached'>[]): Surprise | null
   /** Describes the true state of a peer that had not crashed, and whether `self` believed otherwise. */

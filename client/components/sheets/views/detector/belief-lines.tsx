@@ -6,7 +6,7 @@ import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 
 const TICKS = 5
 
-/** What a node heard and believed of a peer along one line of time, and below it what was true. */
+/** Draws a timeline of the heartbeats that a node received and what it believed about a peer, above the true state. */
 export function BeliefLines({ given, words }: { given: Given; words: DetectorWords }) {
   const { node, peer, fromMs, toMs, beatsAtMs } = given
   const own = useOwnNode()

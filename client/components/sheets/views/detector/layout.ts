@@ -3,20 +3,20 @@ import type { WholeArrow } from '#shared/lesson/sheets/detector/machine.ts'
 import type { Answers } from '#shared/lesson/sheets/detector/shape.ts'
 
 /**
- * Where a student's states and arrows are drawn, in px, with x = 0 in the middle. States stand in one column, in the
- * order in which they were written, so that nothing jumps while one types. Arrows that go down pass on the right and
- * those that go up on the left, each in a lane of its own. Their words stand beyond the lanes, where no arrow passes.
+ * Lays out a student's state machine, in px, with x = 0 at the centre. States form one column in the order they were
+ * entered, so that nothing jumps while typing. Downward arrows pass on the right and upward arrows on the left, each in
+ * its own lane. Labels go outside the lanes.
  */
 
 export const STATE_WIDTH = 150
 export const STATE_HEIGHT = 32
 export const LINE_HEIGHT = 16
-/** How far from the middle the lanes lie, and words begin. */
+/** Distance of the lanes from the centre. Labels start beyond them. */
 const LANES_X = { least: STATE_WIDTH / 2 + 22, most: STATE_WIDTH / 2 + 64 } as const
 const LANES_APART_MAX = 16
 export const WORDS_X = LANES_X.most + 12
 export const HALF_WIDTH = WORDS_X + 150
-/** Letters of a usual width that fit between there and the edge. */
+/** Characters of average width that fit between `LABEL_X` and the edge. */
 const LINE_CHARS_MAX = 22
 const WORDS_APART = 10
 const GAP_LEAST = 26
@@ -26,9 +26,9 @@ export interface PlacedArrow extends WholeArrow {
   lines: string[]
   fromY: number
   toY: number
-  /** How far from the middle it passes. */
+  /** Distance of the arrow's lane from the centre. */
   laneX: number
-  /** The middle of its words. */
+  /** Vertical centre of the label. */
   wordsY: number
 }
 
@@ -40,11 +40,11 @@ export interface Layout {
 
 const LINE = new RegExp(`[^ ].{0,${LINE_CHARS_MAX - 1}}(?= |$)|[^ ]{${LINE_CHARS_MAX}}`, 'gu')
 
-/** Words in lines. A number stays with what follows it; a word that is longer than a line is broken. */
+/** Wraps text into lines. Keeps a number with the next word, and breaks words that are longer than a line. */
 const linesOf = (words: string): string[] =>
   words.trim().replaceAll(/\s+/g, ' ').replaceAll(/(\d) /g, '$1\u00a0').match(LINE) ?? []
 
-/** Gives each arrow of one side the innermost lane that is free all its way. Short arrows choose first. */
+/** Assigns each arrow on one side the innermost lane that is free along its whole length, shortest arrows first. */
 function chooseLanes(arrows: readonly PlacedArrow[]): void {
   const lanes: PlacedArrow[][] = []
   const ends = ({ fromY, toY }: PlacedArrow) => ({ top: Math.min(fromY, toY), bottom: Math.max(fromY, toY) })
@@ -64,9 +64,9 @@ const heightOf = (arrows: readonly PlacedArrow[]): number =>
   arrows.reduce((sum, { lines }) => sum + Math.max(1, lines.length) * LINE_HEIGHT + WORDS_APART, 0)
 
 /**
- * Lays a machine out so that no words cover others. The column is a pile of bands: state 0, the gap below it, state 1,
- * and so on. An arrow's words go to the emptiest gap that it passes, those of a loop to its state; a band is as high as
- * its words need.
+ * Lays out a state machine without overlapping labels. The column is a stack of bands: state 0, the gap below it, state
+ * 1, and so on. An arrow's label goes in the emptiest gap that it passes, and a loop's label beside its state. Each
+ * band is as tall as its labels need.
  */
 export function layOut(machine: Answers): Layout {
   const named = namedIn(machine)
@@ -98,7 +98,7 @@ export function layOut(machine: Answers): Layout {
   const yOf = (state: number): number => middles[bandOf(state)] ?? 0
   const arrows = bands.flat()
   for (const arrow of arrows) {
-    // An arrow leaves and ends on the halves of its states that face each other, so that tails and tips never meet.
+    // Arrows start and end on the facing halves of their states, so that tails and heads never meet.
     arrow.fromY = yOf(arrow.from) + (arrow.side * STATE_HEIGHT) / 4
     arrow.toY = yOf(arrow.to) - (arrow.side * STATE_HEIGHT) / 4
   }

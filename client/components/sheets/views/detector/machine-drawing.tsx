@@ -6,13 +6,13 @@ import type { PlacedArrow } from './layout.ts'
 const EDGE_X = STATE_WIDTH / 2
 const TIP_LENGTH = 10
 const CORNER = 8
-/** A longer name is set narrower, to stay in its box. */
+/** Longer names are compressed horizontally to fit their box. */
 const NAME_CHARS_WIDE = 17
 
 function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, wordsY } }: { arrow: PlacedArrow }) {
   const [edgeX, tipX, x, cornerX] = [EDGE_X, EDGE_X + TIP_LENGTH, laneX, laneX - CORNER].map(far => side * far)
   const cornerY = Math.sign(toY - fromY) * CORNER
-  // The words of several loops at one state reach beyond them.
+  // With several loops on one state, a label can lie beyond its arrow's ends.
   const knotY = Math.max(Math.min(fromY, toY) + CORNER, Math.min(Math.max(fromY, toY) - CORNER, wordsY))
   return (
     <g>
@@ -41,7 +41,7 @@ function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, wordsY } }: { arr
   )
 }
 
-/** The student's states and arrows. While there is no state, an empty field with `hint` in it. */
+/** Draws the student's state machine. Shows `hint` in an empty box while there are no states. */
 export function MachineDrawing({ machine, words, hint }: { machine: Answers; words: DetectorWords; hint: string }) {
   const { height, states, arrows } = layOut(machine)
   const nameOf = (state: number): string => machine.states[state]?.trim() ?? ''

@@ -43,7 +43,7 @@ function shown(moment: Moment, words: LeaderMapWords) {
   }
 }
 
-/** The left half of a row: what happened, in glyphs and in one sentence. Without a moment, what to do instead. */
+/** The left half of a row: what happened, as glyphs and one sentence. Shows instructions if there is no moment. */
 export function MomentShown({ moment, words }: { moment: Moment | undefined; words: LeaderMapWords }) {
   if (moment === undefined) return <p class="leaders-moment quiet">{words.noMoment}</p>
   const { picture, sentence } = shown(moment, words)

@@ -5,14 +5,17 @@ import type { Given } from '#shared/lesson/sheets/stamps/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 
-/** Lengths in px. Each event has a column of its own, in the order of time: columns by causes would tell the clocks. */
+/**
+ * Lengths in px. Each event has its own column, in time order. Columns by causal depth would give away the clock
+ * values.
+ */
 const LANES_LEFT = 44
 const LANES_TOP = 44
 const LANE_HEIGHT = 76
 const STAMP_WIDTH = 72
 const APPLY_WIDTH = 38
 
-/** What the four requests are called: by their verbs, and where one comes again, by the how manyth it is. */
+/** Names the four requests by their verbs, and numbers repeated verbs. */
 export const namesOf = ({ verbs }: Given, words: StampsWords): string[] =>
   verbs.map((verb, request) => {
     const nth = verbs.slice(0, request + 1).filter(one => one === verb).length
@@ -38,7 +41,7 @@ function spotsOf(given: Given): Spot[] {
   })
 }
 
-/** The way of a message. One that crosses the middle lane does so between two columns, where no event can be. */
+/** Returns a message's SVG path. It crosses the middle lane between two columns, where there is no event. */
 function wayOf(from: Spot, to: Spot, spots: readonly Spot[]): string {
   const middleX = (from.x + to.x) / 2
   const [gapX = middleX] = spots
@@ -50,7 +53,7 @@ function wayOf(from: Spot, to: Spot, spots: readonly Spot[]): string {
 
 const Stamped = () => <PacketGlyph family="order" letter="P" sizePx={20} />
 
-/** The four requests as a space-time diagram without numbers, and how to read it. */
+/** Draws the four requests as a space-time diagram without clock values, with a legend. */
 export function Diagram({ given, words }: { given: Given; words: StampsWords }) {
   const own = useOwnNode()
   const tip = useId()

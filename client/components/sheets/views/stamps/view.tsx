@@ -15,7 +15,7 @@ import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { Diagram, namesOf } from './diagram.tsx'
 
 type Props = PaperProps<Given, Answers, StampsWords>
-/** The four cells of a request's stamp. */
+/** Renders the four cells of a request's timestamp. */
 type Cells = (stamp: WrittenStamp, request: number, name: string) => ComponentChildren
 
 function Table({ given, answers, words, cells }: Props & { cells: Cells }) {
@@ -117,7 +117,7 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
   )
 }
 
-/** With a mark: what should stand in the place of an answer, and whether it has its point all the same. */
+/** Shows the correct value beside a wrong answer, and whether the answer still gets its point. */
 function Correction({ hasPoint, right, words }: { hasPoint: boolean; right: string | number; words: StampsWords }) {
   return (
     <small class={hasPoint ? 'stamps-correction' : 'stamps-correction is-wrong'}>

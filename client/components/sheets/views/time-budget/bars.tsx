@@ -7,7 +7,7 @@ import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
 const percent = (part: number, all: number): string => `${(100 * part) / Math.max(1, all)}%`
 
-/** A request as a trace shows it: one bar of all its time, and below it each step where it lay. */
+/** Draws a request as a trace: one bar for the total time, and below it a span for each step. */
 export function RequestBar({ given: { node, atMs, steps }, words }: { given: Given; words: TimeBudgetWords }) {
   const own = useOwnNode()
   const times = steps.map(({ ms }) => ms)
@@ -46,7 +46,7 @@ export function RequestBar({ given: { node, atMs, steps }, words }: { given: Giv
   )
 }
 
-/** The student's limits end to end, against the objective. What sticks out beyond it is hatched. */
+/** Draws the student's timeouts end to end against the objective. The part that exceeds the objective is hatched. */
 export function BudgetBar({ answers: { objectiveMs, steps }, words }: { answers: Answers; words: TimeBudgetWords }) {
   const limits = steps.map(step => (isBegun(step) ? (step.limitMs ?? 0) : 0))
   const sumMs = sum(limits)

@@ -21,7 +21,7 @@ import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { BudgetBar, RequestBar } from './bars.tsx'
 
 const NUMBERS = ['limitMs', 'lateOneIn', 'calls'] as const
-/** Rows of a table that is filled in by hand. */
+/** Rows in a blank table that is filled in by hand. */
 const BLANK_ROWS = 5
 
 function Steps({ words: { columns }, children }: { words: TimeBudgetWords; children: ComponentChildren }) {

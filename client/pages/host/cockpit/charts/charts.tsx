@@ -10,9 +10,8 @@ import { Skew } from './skew.tsx'
 const texts = all.figures
 
 /**
- * The chosen cluster over the last five minutes: how quick, what failed and why, who is behind, what waits, who is not
- * heard, whose clock is off. Drawn anew twice a second. Where they are too narrow for legends of their own, one line
- * below has them all.
+ * Charts the selected cluster's last five minutes: latency, errors by cause, replication lag, queue length, missed
+ * heartbeats and clock skew. Redrawn twice a second. On narrow screens, one shared legend replaces the individual ones.
  */
 export function Charts({ session, cluster }: { session: Session; cluster: ClusterSeen }) {
   followTime(session)

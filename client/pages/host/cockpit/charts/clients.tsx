@@ -7,17 +7,17 @@ import { texts as all } from '../../../../texts/cockpit.ts'
 import { theme } from '../../state/theme.ts'
 
 const texts = all.figures
-/** Percentiles of the latency, and how their lines are dashed. */
+/** Dash pattern of each latency percentile's line. */
 const dashes = { '50': undefined, '95': [2, 2], '99': undefined, '99.9': [5, 3] } as const
 export const percents = ['99.9', '99', '95', '50'] as const
-/** Of a column's height, in the picture's own units. */
+/** Height of the error chart, in SVG user units. */
 const barsHeight = 40
 const barsWidth = 120
 
 const seconds = (ms: number | null | undefined): string =>
   ms === null || ms === undefined ? all.none : inSeconds(ms, 'tenths')
 
-/** How the line of a percentile looks. */
+/** Draws a sample of a percentile's line for the legend. */
 export function Line({ percent }: { percent: keyof typeof dashes }) {
   return (
     <svg width="14" height="6" aria-hidden="true">
@@ -31,7 +31,7 @@ export function Line({ percent }: { percent: keyof typeof dashes }) {
   )
 }
 
-/** How soon clients were answered. */
+/** Charts the percentiles of client latency over time. */
 export function Latency({ figures: { latencyMs, timesMs }, marks }: { figures: Metrics; marks: readonly number[] }) {
   const last = (percent: string): number | null => latencyMs[percent]?.findLast(ms => ms !== null) ?? null
   const answered = last('99') !== null
@@ -70,7 +70,7 @@ export function Latency({ figures: { latencyMs, timesMs }, marks }: { figures: M
   )
 }
 
-/** Columns of the last minutes, a bucket each: plain, hatched and full say the cause. */
+/** Charts failed requests as stacked bars, one per time bucket. The fill shows the cause. */
 export function Errors({ figures: { errors, timesMs } }: { figures: Metrics }) {
   const totals = Object.fromEntries(
     ERROR_CAUSES.map(cause => [cause, errors[cause].reduce((sum, count) => sum + count, 0)]),

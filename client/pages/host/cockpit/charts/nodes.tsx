@@ -4,16 +4,16 @@ import { texts as all } from '../../../../texts/cockpit.ts'
 import { theme } from '../../state/theme.ts'
 
 const texts = all.figures
-/** Missed heartbeats drawn for a node; more are a figure. */
+/** Number of boxes drawn per node. Higher counts appear only as a number. */
 const missedMost = 4
 
-/** The worst of the nodes: the first with the most. */
+/** Returns the first node with the highest value. */
 const worstOf = (nodes: readonly string[], values: { readonly [node: string]: number }): string =>
   nodes.reduce((worst, node) => ((values[node] ?? 0) > (values[worst] ?? 0) ? node : worst), nodes[0] ?? '')
 const listed = (nodes: readonly string[], values: { readonly [node: string]: number }): string =>
   nodes.map(node => `${node} ${values[node] ?? 0}`).join(', ')
 
-/** What waits at the node where most does. */
+/** Charts the queue length of the node whose queue is currently the longest. */
 export function Queue({
   figures: { queue, queueNow, timesMs },
   nodes,
@@ -41,7 +41,7 @@ export function Queue({
   )
 }
 
-/** How far each node is behind, as columns of its own height. */
+/** Charts each node's replication lag as a bar. */
 export function Behind({
   title,
   nodes,
@@ -73,7 +73,7 @@ export function Behind({
   )
 }
 
-/** Heartbeats that each node has not heard of late. */
+/** Charts how many recent heartbeats each node has missed. */
 export function Missed({ nodes, values }: { nodes: readonly string[]; values: { readonly [node: string]: number } }) {
   return (
     <div class="chart-cell">

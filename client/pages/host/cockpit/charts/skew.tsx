@@ -2,9 +2,9 @@ import { inSeconds } from '#shared/i18n/format.ts'
 import { texts as all } from '../../../../texts/cockpit.ts'
 
 const texts = all.figures
-/** The line on which clocks lie reaches so far to either side, in s. */
+/** Extent of the axis on each side of zero. */
 const skewReachS = 5
-/** Clocks nearer to each other than this share of the line have one label. */
+/** Clocks closer than this fraction of the axis share one label. */
 const skewNearShare = 0.09
 
 interface SkewGroup {
@@ -12,7 +12,7 @@ interface SkewGroup {
   shares: number[]
 }
 
-/** All clocks on one line, true time in the middle. Those that lie together share their label. */
+/** Plots all clock offsets on one axis, with true time in the middle. */
 export function Skew({ nodes, offsetsMs }: { nodes: readonly string[]; offsetsMs: readonly number[] }) {
   const spreadMs = Math.max(...offsetsMs) - Math.min(...offsetsMs)
   const places = nodes

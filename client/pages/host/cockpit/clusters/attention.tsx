@@ -10,10 +10,9 @@ import { followTime } from '../../state/session.ts'
 import type { InRound } from '../../state/session.ts'
 
 const texts = all.attention
-/** One asks, two more may wait. */
 const SHOWN_MAX = 3
 
-/** The clusters that need their instructor now, the most urgent first. */
+/** Returns the alerts for clusters that need the instructor's attention, most urgent first. */
 export function needsNow({ session, lobby }: InRound): Need[] {
   const scenario = session.scenario()
   const clusters = session.cockpit.value?.clusters ?? []
@@ -34,11 +33,11 @@ export function needsNow({ session, lobby }: InRound): Need[] {
       )
 }
 
-/** What waits at a node whose student does nothing, and for how long. */
+/** Describes what is waiting at an idle student's node, and for how long. */
 export const idleWords = ({ forMs, letters, requests }: IdleSeat): string =>
   texts.idleFor(Math.round(forMs / 1_000), letters, requests)
 
-/** Which cluster needs the instructor now, why, and what to say. Silent while all is well. */
+/** Shows which clusters need the instructor's attention, why, and what to say to them. */
 export function Attention({ session, lobby, onSelect }: InRound & { onSelect: (index: number) => void }) {
   followTime(session)
   const seen = session.cockpit.value?.clusters ?? []
@@ -61,7 +60,7 @@ export function Attention({ session, lobby, onSelect }: InRound & { onSelect: (i
   )
 }
 
-/** The cluster and why, in five words. */
+/** Returns a short headline with the cluster name and the reason for the alert. */
 function reasonOf(need: Need): string {
   switch (need.kind) {
     case 'stuck':
@@ -81,11 +80,11 @@ function reasonOf(need: Need): string {
   }
 }
 
-/** What to say aloud, or to do. */
+/** Returns what the instructor should say or do. */
 function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['lobby']): string {
   const { name, idle } = need
   const sum = (of: 'letters' | 'requests'): number => idle.reduce((total, one) => total + one[of], 0)
-  // An instructor looks for people, not for letters; but more than two names have no room.
+  // Prefer student names, but use node ids when there are more than two, to save space.
   const who = and(
     idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
   )
@@ -104,7 +103,7 @@ function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['
   const sentence = rule === undefined ? null : saidAt(rule.sentence, scenario, level)
   if (sum('letters') > 0) return texts.say(texts.lookLeft(name, sum('letters')))
   if (sum('requests') > 0) return texts.say(texts.lookRight(name, sum('requests')))
-  // Its first sentence is enough to say aloud.
+  // The rule's first sentence is enough to read aloud.
   return texts.say(
     sentence === null ? texts.whoStands(name) : `${name}: ${/^.*?[.!?](?=\s|$)/.exec(sentence)?.[0] ?? sentence}`,
   )

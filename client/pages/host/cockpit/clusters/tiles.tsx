@@ -8,10 +8,10 @@ import { needsNow } from './attention.tsx'
 import { followTime } from '../../state/session.ts'
 import type { Session } from '../../state/session.ts'
 
-/** More clusters than this stand in two rows. */
+/** Maximum number of clusters in a single row. More are laid out in two rows. */
 const rowMost = 6
 
-/** All clusters at a glance, twice a second; a click or its digit puts one on the stage. */
+/** Shows a summary tile per cluster, updated twice a second. A click, or the tile's digit key, selects the cluster. */
 export function Tiles({
   session,
   lobby,
@@ -65,7 +65,7 @@ export function Tiles({
   )
 }
 
-/** A cross where a cluster misses an objective; which one is said on demand, for want of room. */
+/** Shows a cross if the cluster misses an objective. The tooltip names the objective. */
 function Missed({ figures }: { figures: readonly FigureSeen[] }) {
   const missed = figures.find(figure => meets(figure, figure.value) === false)
   return missed === undefined ? null : (
@@ -75,12 +75,12 @@ function Missed({ figures }: { figures: readonly FigureSeen[] }) {
   )
 }
 
-/** The one thing to say of a cluster. */
+/** Returns the most important one-line status of a cluster. */
 function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { words: string; bad: boolean } {
   const { breaches } = cluster.score()
   if (breaches > 0) return { words: texts.tiles.breaches(breaches), bad: true }
   if (idle > 0 && cluster.leaders().length < 2) return { words: texts.tiles.idle(idle), bad: false }
-  // Who leads at a start position was elected before the first fact.
+  // The leader of a start position was elected before the first fact.
   const isUntold = cluster.leadersSinceMs === 0 && cluster.leaders().length === 0
   const leads = (isUntold ? cluster.nodes.filter((_, seat) => cluster.badges[seat]?.pennant) : cluster.leaders()).map(
     node => texts.tiles.leads(node, cluster.badges[cluster.nodes.indexOf(node)]?.tab ?? ''),
@@ -94,7 +94,10 @@ function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { words: st
   }
 }
 
-/** After which node the row tears: only where the cut parts neighbours and nothing else. */
+/**
+ * Returns the index of the first node after a full two-way partition, or null unless both sides are contiguous in the
+ * row.
+ */
 function cutAfter(cluster: ClusterSeen, nowMs: number): number | null {
   const cut = cluster.above
     .sceneAt(nowMs, cluster.badges, {})

@@ -15,7 +15,10 @@ type Sort = 'nodes' | 'yes-no' | 'free'
 
 const unmarked: Marked = { option: null, why: '' }
 
-/** One of the mission's questions, or the instructor's own. `ready`: the text of the one to begin with. */
+/**
+ * Form for polling the class with one of the mission's questions or a custom one. `initialText` selects the question to
+ * start with.
+ */
 export function AskForm({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
   const mission = session.scenario()
   const atHand = mission === null ? [] : questionsOf(mission, missionAnswers)
@@ -29,7 +32,7 @@ export function AskForm({ session, ready, inRound }: { session: Session; ready: 
     one => one.trim(),
   )
   const options = typed.filter(one => one !== '')
-  // Empty answers are left out, so the right one may move up.
+  // Empty options are dropped, which can shift the index of the correct one.
   const option = options.indexOf(typed[marked.option ?? -1] ?? '')
   const refusal =
     text.trim() === '' || options.length < 2 || new Set(options).size < options.length ? words.needs : null

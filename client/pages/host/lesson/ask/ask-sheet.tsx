@@ -12,8 +12,8 @@ const words = texts.ask
 const { kinds } = voteTexts
 
 /**
- * Asking the class: first the form, then the vote. `ready`: the text of the question that the form begins with.
- * Outside of a round nothing is there to freeze, and the questions before and after the course are offered too.
+ * Modal sheet for polling the class: first the form, then the vote. Between rounds it also offers the pre- and
+ * post-course surveys.
  */
 export function AskSheet({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
   const question = session.question.value

@@ -1,4 +1,4 @@
 import { signal } from '@preact/signals'
 
-/** The question that the form opens with, by its text; '' for the first at hand. */
+/** Text of the question that the poll form opens with, or '' for the first preset. */
 export const picked = signal('')

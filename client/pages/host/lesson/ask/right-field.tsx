@@ -1,21 +1,21 @@
 import { WHY_LENGTH_MAX } from '#shared/wire/question.ts'
 import { texts } from '../../../../texts/vote.ts'
 
-/** `option` null: no answer is right. */
+/** The index of the correct option (null if there is none) and its explanation. */
 export interface Marked {
   option: number | null
   why: string
 }
 
 interface RightFieldProps {
-  /** Empty ones cannot be chosen. */
+  /** Empty options cannot be selected. */
   options: readonly string[]
   marked: Marked
-  /** `isDone`: an answer was chosen, or the reason was left. */
+  /** `isCommitted` is false while the explanation is still being typed. */
   onChange: (marked: Marked, isDone: boolean) => void
 }
 
-/** Which answer is right, and why. */
+/** Edits which option is correct, and why. */
 export function RightField({ options, marked, onChange }: RightFieldProps) {
   return (
     <div class="ask-right">

@@ -9,7 +9,7 @@ import type { Session } from '../../state/session.ts'
 
 const texts = all.host
 
-/** Opens and closes the questions before and after the course, and says how many have answered. */
+/** Opens and closes the pre- and post-course surveys, and shows how many students have answered. */
 export function SurveyPanel({ session }: { session: Session }) {
   return (
     <div class="ask-sheet">

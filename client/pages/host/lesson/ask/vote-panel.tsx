@@ -17,7 +17,7 @@ interface VotePanelProps {
   inRound: boolean
 }
 
-/** A question that is asked: the votes as they come in, what to do next, and the keys that do it. */
+/** Shows a running poll: incoming votes, advice on the next step, and the controls. */
 export function VotePanel({ session, question, inRound }: VotePanelProps) {
   const { open, shows, right, first } = question
   const advice = adviceNow(question)
@@ -71,7 +71,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
   )
 }
 
-/** The right answer as the server has it, but for what is being typed. */
+/** Edits the correct answer stored on the server, keeping a local draft while the explanation is typed. */
 function MarkedOnServer({ session, question: { options, right } }: Omit<VotePanelProps, 'inRound'>) {
   const kept: Marked = right ?? { option: null, why: '' }
   const [marked, setMarked] = useState(kept)

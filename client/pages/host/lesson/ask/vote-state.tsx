@@ -6,14 +6,14 @@ import { texts as direct } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/vote.ts'
 import './ask.css'
 
-/** Advice on the first few answers would change with each of them: it waits for more than half. */
+/** Advice waits until voting closes or more than half have answered. Before that it would change with every vote. */
 const isAdviceDue = ({ open, shows, answered, asked }: AskedQuestion): boolean =>
   shows !== 'answer' && (!open || 2 * answered > asked)
 
-/** The advice that the instructor is given now, if any. */
+/** Returns the advice on the next step, or null if there is none yet. */
 export const adviceNow = (question: AskedQuestion): Advice | null => (isAdviceDue(question) ? adviceOn(question) : null)
 
-/** For the instructor alone: the votes as they come in, what the class sees of them, and what to do next. */
+/** Shows the instructor the incoming votes, what the class can see of them, and advice on the next step. */
 export function VoteState({ question }: { question: AskedQuestion }) {
   const advice = adviceNow(question)
   return (

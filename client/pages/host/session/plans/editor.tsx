@@ -28,17 +28,19 @@ interface PlanEditorProps {
   onBack(): void
 }
 
-/** What was being changed when the sheet was closed, with the plan that it began from: Escape loses nothing. */
+/** The plan being edited and the JSON of its original. Outlives the sheet, so that Escape loses nothing. */
 let unfinished: { first: string; plan: SessionPlan } | null = null
 
-/** Changes a plan. What is saved, shared or started has passed the same reader as a file from outside. */
+/**
+ * Edits a session plan. Before it is saved, shared or started, the plan passes the same validation as an imported file.
+ */
 export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
   const [plan, setPlan] = useState(() =>
     unfinished?.first === JSON.stringify(first) ? unfinished.plan : { ...first, title: planName(first) },
   )
   const [index, setIndex] = useState(0)
   const [told, setTold] = useState<{ text: string } | { link: string } | null>(null)
-  /** The plan before the latest change, where that removed something. */
+  /** State before the latest change, if that change removed something. Used for undo. */
   const [removedFrom, setRemovedFrom] = useState<{ plan: SessionPlan; index: number } | null>(null)
   const toldBox = useRef<HTMLDivElement>(null)
   const { steps } = plan
@@ -78,7 +80,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
         onChange={mission =>
           change({
             mission,
-            // A start position is one of its mission.
+            // Start positions belong to a mission, so clear them when the mission changes.
             steps:
               mission.scenario === plan.mission.scenario
                 ? steps

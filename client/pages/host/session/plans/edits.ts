@@ -1,11 +1,11 @@
 import { MINUTES_USUAL } from '#shared/classroom/round-length.ts'
 import type { Cue } from '#shared/classroom/session/plan.ts'
 
-/** Changes to the lists of a plan. */
+/** Immutable edits to the lists of a session plan. */
 
 export const SHEET_MINUTES_USUAL = 7
 
-/** The list with one entry a place earlier (`by` -1) or later (1). */
+/** Returns the list with one entry swapped with its predecessor (-1) or successor (1). */
 export function moved<T>(list: readonly T[], index: number, by: 1 | -1): readonly T[] {
   const [one, other] = [list[index], list[index + by]]
   if (one === undefined || other === undefined) return list
@@ -17,7 +17,7 @@ export const replaced = <T>(list: readonly T[], index: number, entry: T): readon
 
 export const without = <T>(list: readonly T[], index: number): readonly T[] => list.filter((_, at) => at !== index)
 
-/** A cue of this kind, as it is before anything is chosen for it. */
+/** Returns a cue of this kind with default values. */
 export function newCue(kind: Cue['kind']): Cue {
   switch (kind) {
     case 'card':
@@ -35,7 +35,7 @@ export function newCue(kind: Cue['kind']): Cue {
   }
 }
 
-/** A round from this start position, or with undefined from its mission's beginning. Other cues stay as they are. */
+/** Sets a round cue's start position, or clears it if undefined. Returns other cues unchanged. */
 export function begunAt(cue: Cue, position: string | undefined): Cue {
   if (cue.kind !== 'round') return cue
   const { position: _before, ...round } = cue

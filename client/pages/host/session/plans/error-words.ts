@@ -18,7 +18,7 @@ function expectedWords(expected: Expected): string {
   }
 }
 
-/** What is wrong with a session plan, where, and what was expected. */
+/** Describes a session plan's validation error: where it is and what was expected. */
 export function sessionErrorWords(error: SessionError): string {
   switch (error.code) {
     case 'not-json':

@@ -2,7 +2,7 @@ import { Button } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/session.ts'
 import { moved, without } from './edits.ts'
 
-/** The fields of the editor of plans. */
+/** Form fields of the session plan editor. */
 
 interface PickProps<T extends string> {
   label: string
@@ -31,7 +31,7 @@ export function Pick<T extends string>({ label, value, options, nameOf, onChange
   )
 }
 
-/** What is typed counts as it is: the reader of plans says what is wrong with it. */
+/** Number input that passes its value on unchecked. Plan validation reports any error. */
 export function Minutes({ value, most, onChange }: { value: number; most: number; onChange(minutes: number): void }) {
   return (
     <label class="plan-minutes">
@@ -66,11 +66,11 @@ interface OrderProps<T> {
   name: string
   list: readonly T[]
   index: number
-  /** `index`: where the entry is now, or for one that was removed its neighbour. */
+  /** `index` is the entry's new index, or that of its neighbour after a removal. */
   onChange(list: readonly T[], index: number): void
 }
 
-/** Moves an entry of a list, or removes it. No list of a plan may be empty. */
+/** Buttons that move or remove a list entry. The only remaining entry cannot be removed. */
 export function Order<T>({ name, list, index, onChange }: OrderProps<T>) {
   const move = (by: 1 | -1): void => {
     if (list[index + by] !== undefined) onChange(moved(list, index, by), index + by)

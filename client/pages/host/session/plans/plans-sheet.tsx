@@ -19,7 +19,7 @@ import './plans.css'
 
 const words = texts.choose
 
-/** Which session plan to follow, and the way to change one. Any card or sheet can be shown from here too. */
+/** Modal sheet for choosing, importing and editing session plans. It can also project any card or worksheet. */
 export function PlansSheet({ session, lobby }: InRound) {
   const [edited, setEdited] = useState<SessionPlan | null>(null)
   const [brought, setBrought] = useState<SessionPlan | null>(null)
@@ -31,7 +31,7 @@ export function PlansSheet({ session, lobby }: InRound) {
   }
   const command = async (...given: Parameters<typeof session.command>): Promise<void> => {
     await session.command(...given)
-    // A refusal is said on the page, which this sheet would cover.
+    // Close even on failure: the sheet would cover the error notice.
     close()
   }
   const start = (plan: SessionPlan | null): void => void command({ kind: 'session', plan })
@@ -138,7 +138,10 @@ function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
   )
 }
 
-/** A key shows what was chosen: the arrow keys of a list would else put every entry on the wall. */
+/**
+ * Projects a card or worksheet only when its button is pressed. Otherwise arrow keys in the list would project every
+ * entry.
+ */
 function AnySlide({ onShow }: { onShow(slide: Slide): void }) {
   const [card, setCard] = useState<string>(CARD_IDS[0])
   const [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')

@@ -29,7 +29,7 @@ interface StepProps {
   onChange(step: SessionStep): void
 }
 
-/** One step of a plan: its name, its minutes, its words, and what it shows. */
+/** Edits one step of a session plan: its kind, duration, guidance text and cues. */
 export function StepFields({ plan, step, onChange }: StepProps) {
   const { cues } = step
   const said = wordsOfStep(step)

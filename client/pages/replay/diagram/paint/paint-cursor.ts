@@ -12,8 +12,8 @@ const markPx = 17
 const ringPx = 9
 
 /**
- * What moves with the cursor: its line, the fact it is on, which step of the witness that is, and the way by which its
- * news came to a node.
+ * The parts of the diagram that move with the cursor: its line, the current fact, the witness markers and the causal
+ * path.
  */
 export interface CursorPicture {
   chart: Chart
@@ -21,12 +21,12 @@ export interface CursorPicture {
   way: readonly Hop[]
   walk: BreachWalk | null
   index: FactNo
-  /** Where the cursor stands on the axis. */
+  /** The cursor's axis position. */
   place: number
   seat: number | null
 }
 
-/** The upper layer. Returns how many marks of the witness are to be seen. */
+/** Paints the cursor layer. Returns the number of visible witness markers. */
 export function paintCursor(
   context: CanvasRenderingContext2D,
   { chart, lines, way, walk, index, place, seat }: CursorPicture,
@@ -64,7 +64,7 @@ export function paintCursor(
       : [{ step: step + 1, at, lane, current: fact.n === index }]
   })
   for (const mark of marks) {
-    // Numbers of one lane that would touch stand side by side, the earlier ones to the left.
+    // Markers that would overlap on a lane are placed side by side, earlier steps on the left.
     const after = marks.filter(
       other => other.lane === mark.lane && other.step > mark.step && Math.abs(other.at - mark.at) < markPx + 2,
     ).length

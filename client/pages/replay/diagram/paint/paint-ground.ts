@@ -8,21 +8,19 @@ import type { Picture } from '../picture.ts'
 import { dots, hatch } from './textures.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
-/** Px from one time to the next on the axis, at least. */
 const tickPxMin = 92
-/** The torn edges repeat after so many zigzags, so a tear may begin that much later and look the same. */
+/** A partition is drawn as a tear whose zigzag repeats every `TEAR_STEPS` steps, so whole periods can be skipped. */
 const tearStepPx = 17
 const tearSteps = 26
-/** Height of a tear as it is painted, in px. */
 const tearPx = 46
-/** How far it is open, as on the stage. */
+/** How far the tear is open, as on the stage. */
 const tearOpen = 0.5
-/** A cut narrower than this is hatched, not torn: there may be a hundred of them. */
+/** A narrower partition is hatched instead of torn, because there may be a hundred of them. */
 const tornPxMin = 40
 const downPx = 16
 const hatchedPx = 7
 
-/** The times above, and the lines below them. */
+/** Paints the time labels and their grid lines. */
 export function paintTicks(
   context: CanvasRenderingContext2D,
   { chart, view }: Picture,
@@ -50,7 +48,7 @@ export function paintTicks(
   }
 }
 
-/** What lies beyond the horizon: dots that close within a few px. */
+/** Paints the area beyond the knowledge horizon with dots that grow denser over a short distance. */
 export function paintFogBeyond(
   context: CanvasRenderingContext2D,
   picture: Picture,
@@ -74,7 +72,7 @@ export function paintFogBeyond(
   }
 }
 
-/** The broken line of the horizon, from lane to lane. */
+/** Paints the knowledge horizon as a dashed line across the lanes. */
 export function paintHorizon(
   context: CanvasRenderingContext2D,
   picture: Picture,
@@ -99,7 +97,7 @@ export function paintHorizon(
   context.setLineDash([])
 }
 
-/** The lanes: clear as far as the horizon reaches, or within the cones of what is lit, and quiet beyond. */
+/** Paints the lanes: bold up to the horizon or within the causal cones, and dim elsewhere. */
 export function paintLanes(
   context: CanvasRenderingContext2D,
   picture: Picture,
@@ -135,7 +133,7 @@ export function paintLanes(
   }
 }
 
-/** Cuts between lanes, torn, and nodes that were down, hatched, with the word for it. */
+/** Paints partitions between the lanes, and labelled downtimes on them. */
 export function paintBroken(
   context: CanvasRenderingContext2D,
   { chart, words }: Picture,
@@ -189,7 +187,7 @@ export function paintBroken(
   }
 }
 
-/** The nodes' letters, over all that runs out to the left. */
+/** Paints the node labels in the left margin, covering anything that overflows into it. */
 export function paintLetters(
   context: CanvasRenderingContext2D,
   { chart, students, horizon, filter }: Picture,

@@ -6,16 +6,16 @@ import type { Geometry } from '../geometry.ts'
 import { isClear, isLineClear } from '../picture.ts'
 import type { Picture } from '../picture.ts'
 
-/** With more lines than this they are thin, without arrow heads and letters. */
+/** With more lines than this, glyphs are omitted. Above `ARROWHEADS_MAX`, lines are thin and have no arrowheads. */
 const lettersMax = 110
 const headsMax = 400
-/** Letters are smaller where many stand together. */
+/** Glyph size. The small size is used above `LARGE_GLYPHS_MAX` lines. */
 const glyphPx = 15
 const smallGlyphPx = 12
 const roomyMax = 60
 const glyphLinePxMin = 54
 const waitPx = 6
-/** Beside the end of a second copy, as in the legend. */
+/** Shown at the end of a duplicate, as in the legend. */
 const twice = '×2'
 
 interface Ends {
@@ -25,7 +25,7 @@ interface Ends {
   y2: number
 }
 
-/** Where a line is drawn: a lost one ends on its way, and what waits stays beside the lane at which it does. */
+/** Returns a line's coordinates. A lost message ends partway, and a waiting one runs beside the lane where it waits. */
 export function endsOf(
   { line: { packet, fate }, from, to, fromSeat, toSeat }: PlacedLine,
   { x, y }: Geometry,
@@ -44,7 +44,7 @@ export function endsOf(
   return { x1, y1, x2: x1 + (x2 - x1) * share, y2: y1 + (y2 - y1) * share }
 }
 
-/** The messages; lines of one look in one stroke, since thousands are drawn. */
+/** Paints the messages. Lines of one style share a path, because there can be thousands. */
 export function paintMessages(
   context: CanvasRenderingContext2D,
   picture: Picture,
@@ -123,7 +123,7 @@ function paintLetter(
       context.fillText(twice, 6, dy > 0 ? 16 : -8)
     })
   if (long < glyphLinePxMin || !clear) return
-  // All tags point right, as time does: up and down are too steep for their letters.
+  // Glyphs are not rotated with their lines, which are too steep for legible text.
   put(0.45, () =>
     paintPacket(context, line.packet, 0, (lines?.length ?? 0) > roomyMax ? smallGlyphPx : glyphPx, palette),
   )
@@ -151,7 +151,7 @@ function cross(path: Path2D, x: number, y: number, r: number): void {
   path.lineTo(x - r, y + r)
 }
 
-/** An arrow head a little before the end, where the receiver's dot is. */
+/** Adds an arrowhead just short of the line's end, where the receiver's dot is. */
 function head(path: Path2D, { x1, y1, x2, y2 }: Ends): void {
   const long = Math.hypot(x2 - x1, y2 - y1)
   if (long < 12) return
@@ -165,7 +165,7 @@ function head(path: Path2D, { x1, y1, x2, y2 }: Ends): void {
   path.closePath()
 }
 
-/** What nodes lived through, a dot each: large for what came and went, small for the rest. */
+/** Paints a dot for each node event: large for sends and deliveries, small for the rest. */
 export function paintEvents(
   context: CanvasRenderingContext2D,
   picture: Picture,

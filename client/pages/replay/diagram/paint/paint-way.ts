@@ -6,13 +6,10 @@ import type { Picture } from '../picture.ts'
 
 const bandPx = 11
 const edgePx = 2
-/** What lies below it is still to be read. */
+/** Translucent, so that what lies beneath stays legible. */
 const lightAlpha = 0.4
 
-/**
- * The way by which news came to a node, lit from end to end: a band with an edge, so that it does not hang on its
- * colour.
- */
+/** Highlights a causal path as a band. It has an outline so that it does not rely on colour alone. */
 export function paintWay(
   context: CanvasRenderingContext2D,
   hops: readonly Hop[],
@@ -24,7 +21,7 @@ export function paintWay(
   const { left, right, top, bottom, x, y } = geometry
   const path = new Path2D()
   for (const { from, to } of hops) {
-    // A message that was kept back on its way lies there in legs.
+    // A message that was held back is drawn as several legs.
     const legs =
       from.seat === to.seat
         ? []
@@ -46,7 +43,7 @@ export function paintWay(
   context.strokeStyle = palette['lamp-ink']
   context.lineWidth = bandPx
   context.stroke(path)
-  // Of the dark band only its edge stays.
+  // Erase the inside of the band, leaving its outline.
   context.globalCompositeOperation = 'destination-out'
   context.lineWidth = bandPx - 2 * edgePx
   context.stroke(path)

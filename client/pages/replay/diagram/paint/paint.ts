@@ -13,7 +13,7 @@ const flagPx = 18
 const flagCharsMax = 20
 const matchesDrawnMax = 400
 
-/** The lower layer: all that does not move with the cursor. */
+/** Paints the base layer: everything that does not move with the cursor. */
 export function paintDiagram(
   context: CanvasRenderingContext2D,
   picture: Picture,
@@ -42,7 +42,7 @@ export function paintDiagram(
   paintLetters(context, picture, geometry, palette)
 }
 
-/** How much happened where single messages cannot be told apart. */
+/** Paints a histogram of events per lane, for views with too many messages to draw. */
 function paintDensity(
   context: CanvasRenderingContext2D,
   picture: Picture,
@@ -76,7 +76,7 @@ function paintDensity(
   }
 }
 
-/** What customers asked and were answered, as flags on the lanes; where there is no room, the later one is left out. */
+/** Paints client requests and replies as flags on the lanes. A flag that would overlap an earlier one is skipped. */
 function paintFlags(
   context: CanvasRenderingContext2D,
   { chart, round, view, filter, lit }: Picture,
@@ -115,7 +115,7 @@ function paintFlags(
     context.moveTo(x(at), y(seat))
     context.lineTo(x(at), upper + flagPx)
     context.stroke()
-    // A request is filled, an answer is framed, a wrong answer is red and filled.
+    // A request is filled, a reply is outlined, and a violating reply is filled red.
     context.fillStyle = broken ? palette.fault : asks ? palette.customer : palette.ground
     context.fillRect(from, upper, wide, flagPx - 2)
     context.strokeRect(from, upper, wide, flagPx - 2)
@@ -125,7 +125,7 @@ function paintFlags(
   context.globalAlpha = 1
 }
 
-/** Rings round what was searched for; where there are many, a tick each. */
+/** Paints a ring around each search match, or a tick if there are many. */
 function paintMatches(
   context: CanvasRenderingContext2D,
   { chart, round, view, matches }: Picture,
@@ -154,7 +154,9 @@ function paintMatches(
   context.stroke()
 }
 
-/** When claims broke, by the last fact that shows it: a breach itself has no logical time. */
+/**
+ * Paints the violations. A violation has no logical time, so on that axis it is placed at the last fact of its witness.
+ */
 function paintBreaches(
   context: CanvasRenderingContext2D,
   { chart, round, view }: Picture,

@@ -1,4 +1,4 @@
-/** Small tiles that fill areas, made once for each canvas and colour. */
+/** Fill patterns, cached per canvas and key. */
 const made = new WeakMap<CanvasRenderingContext2D, Map<string, CanvasPattern | string>>()
 
 function tile(
@@ -13,7 +13,7 @@ function tile(
   made.set(context, own)
   const before = own.get(key)
   if (before !== undefined) return before
-  // Painted finer than it is shown, for screens with more px than CSS knows.
+  // Paint at double resolution for high-density screens.
   const canvas = document.createElement('canvas')
   const fine = 2
   const inside = canvas.getContext('2d')
@@ -30,7 +30,7 @@ function tile(
   return pattern ?? colour
 }
 
-/** Diagonal strokes: broken. */
+/** Returns diagonal hatching, which marks faults. */
 export function hatch(context: CanvasRenderingContext2D, colour: string): CanvasPattern | string {
   return tile(context, `hatch ${colour}`, colour, 8, 8, inside => {
     inside.lineWidth = 1.6
@@ -43,7 +43,7 @@ export function hatch(context: CanvasRenderingContext2D, colour: string): Canvas
   })
 }
 
-/** Dots of a share of their full size: unknown. Closed dots touch. */
+/** Returns a dot pattern, which marks the unknown. At `size` 1 the dots touch. */
 export function dots(context: CanvasRenderingContext2D, colour: string, size: number): CanvasPattern | string {
   return tile(context, `dots ${colour} ${size}`, colour, 10, 10, inside => {
     for (const [x, y] of [

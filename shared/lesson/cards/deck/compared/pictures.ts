@@ -7,14 +7,17 @@ import type { english } from './en.ts'
 
 const HEAD_TOP = 62
 
-/** The head of a column: a mission, and what it is called outside the game. */
+/** Draws a column header: a mission's name, and the protocol's name in the literature. */
 const head = (column: number, name: string, known: string): CardMark[] => [
   box([columnX(column) - TABLE.column / 2 + 2, HEAD_TOP], TABLE.column - 4, TABLE.headHeight - HEAD_TOP, 'told'),
   text([columnX(column), HEAD_TOP + 13], name, { sizePx: 15, ink: 'on-told' }),
   text([columnX(column), HEAD_TOP + 31], known, { sizePx: 13, ink: 'on-told' }),
 ]
 
-/** An arrow from one head to another that runs along `y`. It begins and ends `inset` nearer than their middles. */
+/**
+ * Draws an arrow between two headers, running along `y`. Its ends are moved inwards from the headers' centres by
+ * `inset`.
+ */
 function hop(from: number, to: number, words: string, y = 42, inset = 24): CardMark[] {
   const side = Math.sign(to - from)
   const [fromX, toX] = [columnX(from) + side * inset, columnX(to) - side * inset]

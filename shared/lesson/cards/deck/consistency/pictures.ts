@@ -4,7 +4,7 @@ import type { CardMark } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
-/** A node on one side of the cut, with what a customer asks and what it answers. */
+/** Draws a node on one side of the partition, with a client's request and the node's reply. */
 function desk(letter: 'A' | 'B', y: number, asked: string, answer: string, look: { hollow?: true } = {}): CardMark[] {
   const side = letter === 'A' ? -1 : 1
   const x = 550 + side * 286

@@ -24,18 +24,17 @@ import type { CardMark, NodeLook } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
-/** Five nodes in a row. */
 const five = (x: number, y: number, step: number, radius: number): CardMark[] =>
   ['A', 'B', 'C', 'D', 'E'].map((letter, index) => node([x + index * step, y], letter, { radius }))
 
-/** What stands below a step of the ladder: its name, and how long one waits there. */
+/** Draws the caption below a step of the ladder: its name, and a bar for its waiting time. */
 const step = (x: number, top: number, name: string, wait: number): CardMark[] => [
   heading([x + 18, top + 28], name, { anchor: 'start', sizePx: 28 }),
   icon([x + 30, 310], 'clock'),
   box([x + 52, 303], wait, 14, 'quiet'),
 ]
 
-/** A link from A to B with a breaker in it, and the calls that are on it. */
+/** Draws a link from A to B with a circuit breaker. `calls` holds the x positions of the calls in flight. */
 const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: NodeLook): CardMark[] => [
   line([[352, y], [440, y], isOpen ? [512, y - 42] : [524, y]], { ink: 'strong' }),
   ...(isOpen

@@ -20,7 +20,7 @@ import type { CardMark, NodeLook } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
-/** A waits, and cannot see what became of B. */
+/** Draws A waiting for B, whose state is hidden by fog. */
 const silent = (y: number, look: NodeLook, cause: string): CardMark[] => [
   node([110, y], 'A', { radius: 30, ring: 0 }),
   fog([180, y - 36], 400, 72),

@@ -5,7 +5,7 @@ import type { CardMark } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
-/** An event whose time is known only to lie between two ends. */
+/** Draws an event whose time is known only as an interval. */
 const doubt = (at: Point, name: string): CardMark[] => labelled(at, 260, 36, 'told', name, { sizePx: 22 })
 
 const list = (x: number, title: string, items: readonly string[]): CardMark[] => [
@@ -14,7 +14,7 @@ const list = (x: number, title: string, items: readonly string[]): CardMark[] =>
   ...items.flatMap((item, row) => labelled([x + 24, 100 + row * 64], 202, 52, 'told', item, { sizePx: 28 })),
 ]
 
-/** What a node answers: a cart, and the vector of that version. */
+/** Draws a node's reply: a cart and its version vector. */
 const version = (y: number, letter: string, cart: string, vector: readonly number[]): CardMark[] => [
   slip([480, y], 250, 'answer', cart, { back: true, height: 56 }),
   ...vector.flatMap((count, place) =>

@@ -23,7 +23,7 @@ import type { english } from './en.ts'
 
 const TEN = Array.from({ length: 10 }, (_, index) => index)
 
-/** A measured curve along `y`, which is up between two places, and never quite still. */
+/** Draws a noisy metric curve along `y` that is raised between `upX` and `downX`. */
 function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): CardMark {
   const ramp = (x: number): number => Math.max(0, Math.min(1, x / 48))
   const points = Array.from({ length: 70 }, (_, index): Point => {

@@ -7,7 +7,7 @@ import type { english } from './en.ts'
 const PLACE = 48
 const STEP = 55
 
-/** Nodes one below the other, each with its places. A place holds a key, or null. */
+/** Draws a column of nodes, each with a row of slots. A slot holds a key or null. */
 const shelves = (x: number, letters: string, placesOf: (row: number) => readonly (number | null)[]): CardMark[] =>
   letters.split('').flatMap((letter, row) => {
     const y = 104 + row * 84

@@ -5,14 +5,14 @@ import type { CardMark } from '../../picture.ts'
 import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
-/** What a node's clock shows, and whose clock that is. */
+/** Draws a clock's reading and whose clock it is. */
 const reading = ([x, y]: Point, time: string, whose: string): CardMark[] => [
   icon([x - 50, y], 'clock', 30),
   heading([x - 28, y], time, { anchor: 'start', sizePx: 28 }),
   note([x + 60, y + 2], whose, { anchor: 'start' }),
 ]
 
-/** A square round a point, with a count in it or with room for one. */
+/** Draws a square centred on a point, either empty or with a counter value. */
 const count = ([x, y]: Point, size: number, shown = ''): CardMark[] =>
   labelled([x - size / 2, y - size / 2], size, size, 'empty', shown, { sizePx: size > 60 ? 40 : 28 })
 
