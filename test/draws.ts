@@ -1,23 +1,23 @@
 /**
- * How many random draws a test makes. `npm test` makes as many as still find every fault that is planted for it, with a
- * margin; `npm run soak` runs the same tests with all of them.
+ * Returns the number of random samples for a test. The `npm test` count is enough to catch every bug planted for the
+ * test, with a margin. `npm run soak` runs the same tests with the larger count.
  */
 export const draws = (count: { test: number; soak: number }): number =>
   import.meta.env.MODE === 'soak' ? count.soak : count.test
 
-/** Cases of one kind, the hardest first: `npm test` takes the first `count` of them, `npm run soak` all. */
+/** Returns the first `count` cases in `npm test` and all of them in `npm run soak`. List the hardest cases first. */
 export const firstOf = <T>(cases: readonly T[], count: number): T[] =>
   cases.slice(0, draws({ test: count, soak: cases.length }))
 
-/** Seeds 1 to `count`. Before them come those of `hard`, which showed a fault when few others did. */
+/** Returns seeds 1 to `count`, preceded by `regressionSeeds`, which exposed a bug that few other seeds did. */
 export const seedsTo = (count: number, hard: readonly number[] = []): number[] => [
   ...hard,
   ...Array.from({ length: count }, (_, at) => at + 1),
 ]
 
 /**
- * Settings of a property of fast-check: the same values each time in `npm test`, where a failure has to come again, and
- * new ones in `npm run soak`, which prints the seed of what fails.
+ * Returns fast-check parameters: a fixed seed in `npm test`, so that failures reproduce, and a random one in `npm run
+ * soak`, which prints the seed on failure.
  */
 export const runs = (count: { test: number; soak: number }): { numRuns: number; seed?: number } =>
   import.meta.env.MODE === 'soak' ? { numRuns: count.soak } : { numRuns: count.test, seed: 1 }

@@ -9,8 +9,8 @@ import { findPostgres } from './tools/postgres.ts'
 export type Program = keyof typeof browsers | 'bun' | 'postgres' | 'soffice' | 'ruby' | 'php' | 'python3' | 'histories'
 
 /**
- * Returns true when this machine lacks the program, for `test.skipIf(needs('firefox'))`. Only the integration tier and
- * the soak may skip tests: vitest.config.ts says which.
+ * Returns true when this machine lacks the program, for `test.skipIf(isMissing('firefox'))`. Only the integration tier
+ * and the soak may skip tests: see vitest.config.ts.
  */
 export function needs(program: Program): boolean {
   switch (program) {
@@ -29,7 +29,7 @@ export function needs(program: Program): boolean {
   }
 }
 
-/** The path of a browser. Throws when there is none: skip with `needs(...)` first. */
+/** Returns the path of a browser. Throws if there is none, so skip with `isMissing(...)` first. */
 export function browserPath(browser: keyof typeof browsers): string {
   const { title, variable } = browsers[browser]
   const path = findBrowser(browsers[browser])
@@ -37,14 +37,16 @@ export function browserPath(browser: keyof typeof browsers): string {
   return path
 }
 
-/** The path of Bun. Throws when there is none: skip with `needs('bun')` first. */
+/** Returns the path of Bun. Throws if there is none, so skip with `isMissing('bun')` first. */
 export function bunPath(): string {
   const path = findBun()
   if (path === null) throw new Error('no Bun for this platform')
   return path
 }
 
-/** The folder of PostgreSQL's programs. Throws when there is none: skip with `needs('postgres')` first. */
+/**
+ * Returns the directory of PostgreSQL's programs. Throws if there is none, so skip with `isMissing('postgres')` first.
+ */
 export function postgresFolder(): string {
   const folder = findPostgres()
   if (folder === null) throw new Error('no PostgreSQL')

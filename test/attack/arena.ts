@@ -3,21 +3,20 @@ import { Others } from './others.ts'
 import type { Told } from './others.ts'
 import { Victim } from './victim.ts'
 
-/** What became of an attack. */
+/** The result of an attack. */
 export interface Outcome {
   held: boolean
   happened: string
-  /** Of the class that played meanwhile. */
+  /** Statistics of the class that played during the attack. */
   others: Told
 }
 
 /**
- * An answer may take this long for the others, in ms: after a little more than twice as long a page takes its line for
- * broken.
+ * Longest acceptable response time for the bystanders. A page drops its connection after a little over twice as long.
  */
 const WAIT_MS_MAX = 2_500
 
-/** A server with a class that plays, for one attack after the other. */
+/** A server with a bystander class, against which attacks run one at a time. */
 export class Arena {
   #victim: Victim
   #others: Others
@@ -32,8 +31,8 @@ export class Arena {
   }
 
   /**
-   * Carries an attack out. It succeeds when anything got through, when the server stands still, and when the others
-   * suffered. Never rejects.
+   * Runs an attack. It counts as blocked only if it throws nothing, the server still responds, and the bystanders are
+   * unaffected. An error in the attack becomes the outcome's `summary`.
    */
   async face(attack: Attack, frames: number): Promise<Outcome> {
     const more: Victim[] = []
@@ -65,7 +64,7 @@ export class Arena {
     }
   }
 
-  /** After an attack that got through nobody knows what the server is worth. */
+  /** Replaces the server, whose state is unknown after a successful attack. */
   async #renew(): Promise<void> {
     await this.close()
     this.#victim = await Victim.start()

@@ -5,7 +5,7 @@ import { foiled } from './attack.ts'
 import type { Attack } from './attack.ts'
 import { attacks } from './index.ts'
 
-/** The rows of `npm run attack`, but for those that take long. */
+/** Runs the attacks of `npm run attack`, except the long ones. This is the number of fuzzed frames. */
 const FRAMES = 6_000
 
 let arena: Arena
@@ -14,7 +14,7 @@ beforeAll(async () => {
 })
 afterAll(() => arena.close())
 
-describe('no way in', () => {
+describe('the server blocks each attack', () => {
   for (const [name, attack] of Object.entries(attacks)) {
     if (attack.long !== true)
       test.skipIf(attack.browser === true && needs('chromium'))(`${name}: ${attack.tried}`, async () => {
@@ -24,7 +24,7 @@ describe('no way in', () => {
   }
 })
 
-test('an attack that gets through is told from one that does not', async () => {
+test('the harness distinguishes a successful attack from a blocked one', async () => {
   const planted = (run: Attack['run']): Attack => ({ tried: 'planted', run })
   const open = planted(async ({ victim: { url } }) => {
     foiled((await fetch(`${url}/healthz`)).status === 404, 'the door is open')

@@ -1,34 +1,30 @@
 import type { Victim } from './victim.ts'
 
-/** What an attack may use. */
+/** The resources that an attack can use. */
 interface Field {
-  /** The server under attack. A class plays there all the while. */
+  /** The server under attack. A bystander class plays on it throughout. */
   victim: Victim
   /**
-   * One more server, for what locks this machine out or may stop the program. It ends with the attack. `folder`: the
-   * data that it takes up; absent: none. `heapMb`: a heap that is smaller than usual.
+   * Starts a separate server, for attacks that lock this machine out or may crash the process. It stops when the attack
+   * ends. `folder` is an existing data directory, and `heapMb` a reduced heap limit.
    */
   another(folder?: string, heapMb?: number): Promise<Victim>
-  /** How many frames to make up. */
+  /** The number of frames to fuzz. */
   frames: number
 }
 
-/** One row of the table. */
+/** One attack on the server. */
 export interface Attack {
-  /** What is tried, in a few words. */
+  /** A short description of the attempt. */
   tried: string
-  /**
-   * Resolves to what happened, in words. Throws what got through; any other error counts as a success of the attack
-   * too.
-   */
+  /** Resolves to a summary if the attack was blocked. Any error means that the attack succeeded. */
   run(field: Field): Promise<string>
-  /** It takes too long for `npm test`. */
+  /** Too slow for `npm test`. */
   long?: true
-  /** It needs a browser. */
   browser?: true
 }
 
-/** Says what got through unless the defence held. */
+/** Throws `failureMessage` unless the attack was blocked. */
 export function foiled(held: boolean, gotThrough: string): asserts held {
   if (!held) throw new Error(gotThrough)
 }

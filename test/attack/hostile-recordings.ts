@@ -7,8 +7,8 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
 
 /**
- * Recordings that are right line by line, and made to keep whoever opens them busy or out of memory. Packed, each is a
- * small file.
+ * Recordings whose lines are all valid, but which are built to exhaust the reader's time or memory. Each compresses to
+ * a small file.
  */
 
 const mission = scenarios['election']
@@ -34,7 +34,7 @@ const header = encodeLine(
 const input = (one: Input): string => encodeLine({ t: 'input', input: one })
 const until = (toMs: number): string => encodeLine({ t: 'watermark', toMs } satisfies Entry)
 
-/** As many lines as a recording may be long. */
+/** Generates lines up to the size limit of a recording. */
 function full(line: (n: number) => string): string[] {
   const lines: string[] = []
   for (let n = 0, chars = header.length; ; n++) {
@@ -66,7 +66,7 @@ const made: { readonly [what: string]: () => string[] } = {
   ],
 }
 
-/** What it is, and the packed file. */
+/** Yields each hostile recording's description and gzip file. */
 export function* hostileRecordings(): Generator<[what: string, file: Buffer], void, void> {
   for (const [what, lines] of Object.entries(made))
     yield [what, gzipSync(`${[header, ...lines()].join('\n')}\n`, { level: 1 })]

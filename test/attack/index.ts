@@ -51,8 +51,8 @@ import { seatLink } from './rows/seats/seat-link.ts'
 import { secondWindow } from './rows/seats/second-window.ts'
 
 /**
- * Every attack: one file and one line each. `npm run attack` carries them out in this order, `npm test` those that take
- * no long.
+ * The registry of attacks, one per file. `npm run attack` runs them in this order, and `npm test` runs all but the slow
+ * ones.
  */
 export const attacks: { readonly [name: string]: Attack } = {
   commands,

@@ -2,14 +2,11 @@ import { scenarios } from '#shared/missions/index.ts'
 import { Raw } from './pack.ts'
 import { frameOf, messageOf, OPCODE } from './raw-line.ts'
 
-/**
- * Frames that a seed makes up: messages that are nearly right, so that they get far, and now and then bytes that are no
- * message.
- */
+/** Generates WebSocket frames from a seed: nearly valid messages, which get deep into the server, and raw noise. */
 
 type Dice = (most: number) => number
 
-/** Whole numbers below `most`; the same for the same seed. */
+/** Returns a seeded generator of integers below `bound`. */
 function diceOf(seed: number): Dice {
   let state = seed | 0
   return most => {
@@ -62,8 +59,8 @@ const ODD: readonly unknown[] = [
   JSON.parse('{"__proto__":{"polluted":1}}'),
 ]
 /**
- * A date, a big number, a set, an error, a pattern, and a list that holds itself: MessagePack has words for all of
- * them, and each ends the line.
+ * A date, a big integer, a set, an error, a regular expression and a cyclic array, in MessagePack. The server closes
+ * the connection for each.
  */
 const EXOTIC: readonly Raw[] = [
   [0xd6, 0xff, 1, 2, 3, 4],
@@ -128,18 +125,18 @@ const COMMANDS: readonly object[] = [
   { kind: 'start', chaos: true },
 ]
 
-/** Puts something odd anywhere into a value. */
+/** Replaces or deletes one property at a random depth. */
 function bend(dice: Dice, value: object): void {
   const names = Object.keys(value)
   const name = oneOf(dice, [...names, 'more'])
   const inner = (value as { [name: string]: unknown })[name]
   if (typeof inner === 'object' && inner !== null && dice(3) > 0) return bend(dice, inner)
   if (dice(6) === 0) delete (value as { [name: string]: unknown })[name]
-  // A copy, since it may be bent in its turn.
+  // Clone it, because it may be mutated later.
   else (value as { [name: string]: unknown })[name] = structuredClone(oneOf(dice, ODD))
 }
 
-/** A message that can be read, of the student's or the instructor's kind, most of them with something odd in it. */
+/** Returns a frame with a decodable student or instructor message, usually mutated. */
 export function madeUpMessage(seed: number, by: 'student' | 'host'): Buffer {
   const dice = diceOf(seed)
   const seq = 1 + dice(1_000_000)
@@ -159,7 +156,7 @@ export function madeUpMessage(seed: number, by: 'student' | 'host'): Buffer {
   return frameOf(OPCODE.bytes, messageOf(type, body))
 }
 
-/** Bytes that need not be a message, nor a frame. Whoever sends them may be closed for it. */
+/** Returns bytes that may be neither a message nor a frame. The server may close the connection in response. */
 export function madeUpNoise(seed: number): Buffer {
   const dice = diceOf(seed)
   const bytes = Buffer.from(madeUpMessage(seed, 'student'))
@@ -176,7 +173,7 @@ export function madeUpNoise(seed: number): Buffer {
     case 4:
       return frameOf(dice(16), payload.subarray(0, 125), dice(256))
     default:
-      // Behind the head of the frame.
+      // Corrupt bytes after the frame header.
       for (let times = 1 + dice(4); times > 0; times--) bytes[8 + dice(Math.max(1, bytes.length - 8))] = dice(256)
       return bytes
   }

@@ -1,6 +1,6 @@
 import { request } from 'node:http'
 
-/** Opens a class from an address of this machine; null when that is refused. */
+/** Creates a class from a given local address. Returns null if the server refuses. */
 export function openFrom(url: string, localAddress: string): Promise<{ code: string; secret: string } | null> {
   return new Promise((resolve, reject) => {
     const { hostname, port } = new URL(url)

@@ -6,15 +6,11 @@ import type { TestPage } from '../server/harness/classroom.ts'
 import { told } from '../bench/served.ts'
 
 /**
- * The others: a class that plays on the same server during every attack, in a process of its own, so that an attacker
- * who is busy does not make it late. Each of its pages asks the room for an answer several times a second, and notes
- * how long that took.
+ * A bystander class that plays on the same server during every attack. It runs in its own process, so that a busy
+ * attacker does not distort its timing. Each page pings the room several times a second and records the latency.
  */
 
-/**
- * What became of them since they were last asked. `waitedMs`: how long an answer took at most, one still to come
- * included.
- */
+/** Statistics since the last collection. The latencies include pings that are still unanswered. */
 export interface Told {
   asked: number
   waitedMs: number
@@ -54,7 +50,7 @@ async function play(url: string): Promise<void> {
   const host = await joinAt(url, code, { role: 'host', secret })
   const pages: TestPage[] = [host]
   for (let n = 1; n <= STUDENTS; n++) pages.push(await joinAt(url, code, { role: 'student', name: `Other ${n}` }))
-  // At its usual pace, for longer than any attack.
+  // Normal speed, and longer than any attack.
   await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }))
   await done(host.command({ kind: 'brief' }))
   await done(host.command({ kind: 'start', chaos: true }))

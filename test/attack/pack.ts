@@ -1,6 +1,6 @@
-/** MessagePack by hand: a library would leave out what an attack is about. */
+/** A minimal MessagePack encoder. A library would sanitise the values that the attacks need to send. */
 
-/** A value that stands there as these bytes. */
+/** Bytes that are inserted into the encoding verbatim. */
 export class Raw {
   readonly bytes: Uint8Array
   constructor(bytes: Uint8Array) {
@@ -8,7 +8,7 @@ export class Raw {
   }
 }
 
-/** Plain JSON and `Raw` as MessagePack. Texts and lists have up to 65,535 parts. */
+/** Encodes JSON values and `RawBytes`. Strings, arrays and maps are limited to a length of 65,535. */
 export function pack(value: unknown): Buffer {
   if (value instanceof Raw) return Buffer.from(value.bytes)
   if (value === null || value === undefined) return Buffer.from([0xc0])
@@ -16,7 +16,7 @@ export function pack(value: unknown): Buffer {
   if (typeof value === 'number') return numberOf(value)
   if (typeof value === 'string') return textOf(value)
   if (Array.isArray(value)) return Buffer.concat([headOf(0xdc, value.length), ...Array.from(value, pack)])
-  // Names of an object's own, `__proto__` among them.
+  // All own properties, including `__proto__`.
   const names = Object.getOwnPropertyNames(value)
   return Buffer.concat([
     headOf(0xde, names.length),

@@ -1,16 +1,13 @@
 import { TokenBucket } from '#server/infra/rate-limits.ts'
 
-/**
- * Loaded into the server before its own program (`node --import`): tells what is in use whenever it is asked, and ends
- * with whoever started it.
- */
+/** Preloaded into the server with `node --import`. Reports resource usage on request, and exits with its parent. */
 
 export interface Health {
   heapMb: number
   rssMb: number
-  /** Lines of TCP that it holds. */
+  /** Open TCP sockets. */
   lines: number
-  /** What every object has that no object should. */
+  /** Keys that have been added to `Object.prototype`. */
   polluted: string[]
 }
 
@@ -22,7 +19,7 @@ process.on('message', asked => {
     TokenBucket.prototype.take = () => true
     return
   }
-  // Twice: what the first round finalizes the second one frees.
+  // Collect twice: the second pass frees what the first one finalised.
   globalThis.gc?.()
   globalThis.gc?.()
   const { heapUsed, external, rss } = process.memoryUsage()

@@ -6,19 +6,16 @@ import type { JoinOptions } from '#shared/wire/messages.ts'
 import { until } from '../server/harness/classroom.ts'
 import { pack } from './pack.ts'
 
-/**
- * A page's line to its room without manners: any bytes, any frame, and nobody who reads or answers unless the attack
- * does.
- */
+/** A raw WebSocket client that can send any bytes or frames, and responds to nothing unless the attack does. */
 
-/** A student, with the seat that they had if they had one. */
+/** Returns a student's join options, with a seat token if given. */
 export const studentAs = (name: string, token: string | undefined): JoinOptions => ({
   role: 'student',
   name,
   ...(token === undefined ? {} : { token }),
 })
 
-/** Another address of this machine, as another laptop of the room has one. macOS knows one alone. */
+/** A second local address, to simulate another laptop. macOS has only one loopback address, so use an external one. */
 export const OTHER_LAPTOP =
   process.platform === 'darwin'
     ? Object.values(networkInterfaces())
@@ -26,14 +23,14 @@ export const OTHER_LAPTOP =
         .find(one => one?.family === 'IPv4' && !one.internal)?.address
     : '127.0.0.2'
 
-/** What the door gives whoever may come in. */
+/** The server's response to a successful matchmaking request. */
 export interface Place {
   processId: string
   roomId: string
   sessionId: string
 }
 
-/** Asks for a place in a class. Throws the status when it is refused. */
+/** Requests a seat reservation in a class. Throws with the HTTP status if refused. */
 export async function placeAt(url: string, code: string, options: JoinOptions): Promise<Place> {
   const answer = await fetch(`${url}/matchmake/joinById/${code}`, {
     method: 'POST',
@@ -45,11 +42,11 @@ export async function placeAt(url: string, code: string, options: JoinOptions): 
 }
 
 export const OPCODE = { more: 0, text: 1, bytes: 2, close: 8, ping: 9, pong: 10 } as const
-/** In the second byte of a frame: its payload is masked. The mask is zeros, so the payload stands as it is. */
+/** The mask bit in a frame's second byte. The mask key is all zeros, so the payload is unchanged. */
 const MASKED = 0x80
 const FINAL = 0x80
 
-/** A frame as a page sends it. `first`: its whole first byte, where it is to be wrong. */
+/** Encodes a client frame. `firstByte` overrides the FIN bit and opcode, to build invalid frames. */
 export function frameOf(opcode: number, payload: Uint8Array, first = FINAL | opcode): Buffer {
   const { length } = payload
   const head =
@@ -59,7 +56,7 @@ export function frameOf(opcode: number, payload: Uint8Array, first = FINAL | opc
   return Buffer.concat([head, Buffer.alloc(4), payload])
 }
 
-/** A message of the room's protocol: its type, and its body as MessagePack. */
+/** Encodes a Colyseus room message: its type, then its body, in MessagePack. */
 export function messageOf(type: string, body?: unknown): Buffer {
   return Buffer.concat([
     Buffer.from([Protocol.ROOM_DATA]),
@@ -70,12 +67,12 @@ export function messageOf(type: string, body?: unknown): Buffer {
 
 export class RawLine {
   readonly socket: Socket
-  /** Payloads of the frames that came, with their opcodes. */
+  /** The frames received so far. */
   readonly heard: { opcode: number; payload: Buffer }[] = []
-  /** The status that answered the request for a line; 0 before. */
+  /** The HTTP status of the upgrade response, or 0 until it arrives. */
   status = 0
   ended = false
-  /** A line that answers none is cut by the server after some seconds. */
+  /** The server drops a connection that ignores pings after a few seconds. */
   answersPings = false
   #unread: Buffer = Buffer.alloc(0)
 
@@ -90,10 +87,7 @@ export class RawLine {
     socket.on('data', (part: Buffer) => this.#read(part))
   }
 
-  /**
-   * Opens a line to a place. `origin`: the page that asks, as a browser would name it. `from`: the address of this
-   * machine that it comes from.
-   */
+  /** Opens a WebSocket for a reservation. `origin` is the Origin header, and `from` the local address to bind. */
   static async open(
     url: string,
     { processId, roomId, sessionId }: Place,
@@ -121,7 +115,7 @@ export class RawLine {
     return line
   }
 
-  /** Joins a class as a page does, up to the word that it is there. */
+  /** Joins a class as a page does, including the final acknowledgement. */
   static async join(url: string, code: string, options: JoinOptions, from?: string): Promise<RawLine> {
     const line = await RawLine.open(url, await placeAt(url, code, options), undefined, from)
     await until(
@@ -140,29 +134,29 @@ export class RawLine {
     this.write(frameOf(OPCODE.bytes, messageOf(type, body)))
   }
 
-  /** Everything that came, as text byte by byte: words in it can be looked for. */
+  /** All received payloads as Latin-1 text, for substring searches. */
   get text(): string {
     return this.heard.map(({ payload }) => payload.toString('latin1')).join('\n')
   }
 
-  /** The token of its seat, once the room has told it: who comes back with it takes no other seat. */
+  /** The seat token, once the room has sent it. Rejoining with it takes the same seat. */
   get token(): string | undefined {
     return /[0-9a-f]{12}\.[\w-]{24}/.exec(this.text)?.[0]
   }
 
-  /** How many messages of a type came. */
+  /** Counts the received messages of a type. */
   count(type: string): number {
     const start = messageOf(type)
     return this.heard.filter(({ payload }) => payload.subarray(0, start.length).equals(start)).length
   }
 
-  /** The code that the server closed it with; null while it stands, or when it was cut without a word. */
+  /** The server's close code. Null while the connection is open, or if it ended without a code. */
   get closeCode(): number | null {
     const last = this.heard.find(({ opcode }) => opcode === OPCODE.close)
     return last === undefined || last.payload.length < 2 ? null : last.payload.readUInt16BE(0)
   }
 
-  /** Whether the server has ended it, in either way. */
+  /** Whether the server has sent a close frame or the socket has ended. */
   get isOver(): boolean {
     return this.ended || this.heard.some(({ opcode }) => opcode === OPCODE.close)
   }

@@ -5,8 +5,8 @@ import { Arena } from './arena.ts'
 import { attacks } from './index.ts'
 
 /**
- * `npm run attack -- [NAME ...] [--frames N]`: attacks a server on this machine, and says what happened. Exit status 1
- * when any attack succeeds.
+ * `npm run attack -- [NAME ...] [--frames N]` attacks a local server and prints the results. Exits with status 1 if any
+ * attack succeeds.
  */
 
 const FRAMES = 20_000

@@ -11,14 +11,11 @@ import { top } from '../tools/top.ts'
 
 const MAIN = join(top, 'server/main.ts')
 const PROBE = new URL('./probe.ts', import.meta.url).href
-/** A server that has not answered for so long stands still, in ms. */
+/** A server that does not respond within this time counts as hung. */
 const ANSWER_MS_MAX = 10_000
 const START_MS_MAX = 60_000
 
-/**
- * The program that `npm start` runs, in a process of its own on a free port of this machine, with a folder that goes
- * with it.
- */
+/** The production server, in a child process on a free local port, with a temporary data directory. */
 export class Victim {
   readonly url: string
   readonly folder: string
@@ -34,7 +31,7 @@ export class Victim {
     this.#keepsFolder = keepsFolder
   }
 
-  /** `heapMb`: the most that its heap may hold; absent: as Node chooses. */
+  /** Starts a server. `heapMb` limits its heap, and defaults to Node's own limit. */
   static async start(given?: string, heapMb?: number): Promise<Victim> {
     const folder = given ?? mkdtempSync(join(tmpdir(), 'netsplit-attack-'))
     const heap = heapMb === undefined ? [] : [`--initial-old-space-size=${heapMb}`, `--max-old-space-size=${heapMb}`]
@@ -52,7 +49,7 @@ export class Victim {
     return new Victim(child, () => printed, `http://127.0.0.1:${port}`, folder, given !== undefined)
   }
 
-  /** All that it has printed, to either stream. */
+  /** Everything written to stdout and stderr so far. */
   get printed(): string {
     return this.#printed()
   }
@@ -60,7 +57,7 @@ export class Victim {
     return this.#child.exitCode === null && this.#child.signalCode === null
   }
 
-  /** What it uses, with the garbage swept up. Throws when it has ended or stands still. */
+  /** Returns resource usage after garbage collection. Throws if the server has exited or hangs. */
   async health(): Promise<Health> {
     if (!this.alive) throw new Error(`the server ended: ${this.printed.slice(-400)}`)
     let told: Health | null = null
@@ -76,13 +73,13 @@ export class Victim {
     }
   }
 
-  /** Lets an attack send in seconds what a patient one sends in an hour. Only for a server of its own. */
+  /** Disables rate limits, so that an attack can send an hour's traffic in seconds. Do not use on the shared server. */
   async liftRateLimits(): Promise<void> {
     this.#child.send('lift rate limits')
     await this.health()
   }
 
-  /** Ends the program, at once if it must be. Its data stays, for another to take up. */
+  /** Stops the process, with SIGKILL if necessary. Leaves the data for another server to use. */
   async end(): Promise<void> {
     if (!this.alive) return
     const ended = once(this.#child, 'exit')
@@ -92,7 +89,7 @@ export class Victim {
     clearTimeout(late)
   }
 
-  /** Ends it, and takes its data away unless they were given to it. */
+  /** Stops the process and deletes its data directory, unless the caller supplied it. */
   async stop(): Promise<void> {
     await this.end()
     if (!this.#keepsFolder) rmSync(this.folder, { recursive: true, force: true })

@@ -9,19 +9,18 @@ import { otherSide, pause, percentile, serve, SERVE, told, usage, watchLoop } fr
 import { jsonAsked, print } from './table.ts'
 
 /**
- * How exactly the server delays messages, with 500 students connected and playing.
+ * Measures how accurately the server delays messages, with 500 students connected and playing.
  *
- * Requested is the travel time that the simulation drew for a copy, by the `sent` fact, over the speed of its class.
- * Measured is the wall time between two frames at two students' sockets: the one that told the sender's page that its
- * node sent the message, and the one that told the receiver's page that it arrived. So two pages' lines, the server's
- * timers, its work and this process's event loop are all in it.
+ * The requested delay is the latency that the simulation drew, taken from the `sent` fact and divided by the class's
+ * speed. The measured delay is the wall-clock time between the frame that reports the send to the sender's socket and
+ * the frame that reports the delivery to the receiver's. It therefore includes both connections, the server's timers
+ * and processing, and this process's event loop.
  *
- * What is fair: only letters between two nodes that students play, since a bot has no page to be told; only copies that
- * the facts deliver at the planned time, since one that waited for a paused node is rightly late (the simulation says
- * which, never the error). An input is stamped a little ahead of now, and what it sends is shown at its stamp, so that
- * lead is no part of a delay. Every copy told to both in the time is counted, the slow ones that were still under way
- * at its end are not. Mean and 99% are judged by all of these; what seems early only by those that this process stamped
- * in time, since a sending that it saw late makes a delay seem short (`delay/awake.ts`).
+ * Only messages between two students count, because a bot has no socket. Messages that the facts show were deferred by
+ * a paused node are excluded, as are those still in flight at the end. An input is timestamped slightly ahead and its
+ * messages are shown at that time, so this lead is not part of the delay. The mean and p99 use all remaining samples.
+ * Earliness uses only samples with reliable timestamps, because a send that this process observed late makes the delay
+ * look short (see `isUnreliable`).
  */
 
 const OPENS_MS = 15_000
@@ -85,7 +84,7 @@ async function measure(): Promise<void> {
     const tookMs = performance.now() - beganMs
     const own = loop()
     const bare = referring.stop()
-    // Told to the last: what arrived after the time is not looked at.
+    // Frames that arrive after the measurement window are ignored.
     const endMs = beganMs + tookMs
     await Promise.all(schools.map(school => school.end()))
     const results = schools.map(school => {
@@ -152,7 +151,7 @@ async function measure(): Promise<void> {
   }
 }
 
-/** Whether this process looked in time, at both ends. */
+/** Returns true if this process timestamped both the send and the delivery promptly. */
 function isInTime({ doubtMs }: Delivery): boolean {
   return !isDoubtful(doubtMs)
 }
@@ -192,7 +191,7 @@ function loopText({ p50Ms, p99Ms, worstMs }: { p50Ms: number; p99Ms: number; wor
   return `${p50Ms.toFixed(1)} ms (99%: ${p99Ms.toFixed(1)}, worst ${worstMs.toFixed(1)})`
 }
 
-/** How many processes wanted a core in the last minute; not a number where the system does not say. */
+/** Returns the one-minute load average, or NaN if the system does not report it. */
 function loadAverage(): number {
   try {
     return Number(readFileSync('/proc/loadavg', 'utf8').split(' ')[0])

@@ -4,16 +4,16 @@ import { decideAll, fromOutside, judgeAll, largest, madeKeyValue, million } from
 import { hashLoop, inTurn, jsonAsked, median, print, rateOf, short, timed } from './table.ts'
 
 /**
- * How fast the judge is: whole histories that others recorded, large ones, and a round event by event. A plain hash
- * loop in the same process is the reference: the ratio says what each costs whatever the machine.
+ * Benchmarks the linearizability checker on externally recorded histories, on large generated ones, and incrementally,
+ * event by event. A plain hash loop in the same process serves as a machine-independent reference.
  */
 
 const WARM_UPS = 3
 const RUNS = 9
 const HASHED_WORDS = 5_000_000
-/** With less of a processor than this, the figures say more about the machine's other work than about ours. */
+/** Below this share of a CPU, the results mostly reflect other load on the machine. */
 const PROCESSOR_SHARE_MIN = 0.85
-/** What the project promises. */
+/** Performance targets. */
 const MILLION_MS_MAX = 1_500
 const FIXTURE_MS_MAX = 50
 const EVENT_P99_US_MAX = 100
@@ -22,7 +22,7 @@ const json = jsonAsked(process.argv.slice(2))
 const outside = fromOutside()
 const isOutside = outside.length > 0
 const known = isOutside ? outside : knownHistories()
-/** Each alone, once, in a row. */
+/** Time of the first check of each history, in sequence. */
 const first = known.map(one => timed(() => judgeAll([one])).ms)
 const etcd = isOutside ? known.filter(({ name }) => name.includes('etcd_')) : known
 const [kv] = largest(known, 'kv')

@@ -3,8 +3,8 @@ import { LESSON } from '#shared/lab/heartbeat.ts'
 import { hashLoop, inTurn, jsonAsked, median, print } from './table.ts'
 
 /**
- * How long the lab's page thinks before it draws: all charts of one move of a dial, beside a plain hash loop. The page
- * has 100 ms for thinking and drawing.
+ * Measures how long the lab takes to compute all charts after one slider change, relative to a plain hash loop. The
+ * page's budget for computing and drawing is 100 ms.
  */
 const MS_MAX = 100
 const HASHED_WORDS = 20_000_000

@@ -6,8 +6,9 @@ import { secondsText } from '#shared/i18n/format.ts'
 import { gapsOf, sit } from '../shared/reveal/students.ts'
 
 /**
- * How long a student waits for something to decide or to bet on: five students who play well and take 2 to 5 s, under
- * each mission's plan. It counts with the page's own `watchBets`. Hand work with one right key is not counted.
+ * Measures how long a student waits between decisions or bets. Five simulated students play correctly, taking 2 to 5 s
+ * each time, under each mission's fault plan. Bets are counted with the page's own `watchBets`. Routine steps with only
+ * one correct button are not counted.
  */
 
 const { json, missions, rounds: ROUNDS } = missionsAsked(200)
@@ -33,7 +34,7 @@ function paceOf(rounds: readonly Thing[][]) {
 
 const results = missions.flatMap(mission =>
   (['L1', 'L2'] as const).flatMap(level => {
-    // Where there are roles, a seat has another in each round: then a row is a role.
+    // In a mission with roles, a seat's role changes between rounds, so group the rows by role.
     const played = Array.from({ length: ROUNDS }, (_, n) => {
       const { recording, things } = sit(mission, { seed: n + 1, level, seats: SEATS })
       const { nodes, roles } = clusterOf(mission, recording.header)

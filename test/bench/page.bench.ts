@@ -8,9 +8,9 @@ import { otherSide, serve, SERVE, told } from './served.ts'
 import { print } from './table.ts'
 
 /**
- * What the pages cost: how soon one can type into the join page on a slow laptop, frames a second, and
- * memory over a long round. The server is a process of its own. `--memory 60` plays so many minutes at four times the
- * usual pace: an hour takes a quarter of one.
+ * Measures page performance: time until the join page accepts input on a slow laptop, frame rates, and memory over a
+ * long round. The server runs in a separate process. `--memory 60` plays 60 simulated minutes at four times normal
+ * speed.
  */
 
 const LIMITS = { interactiveMs: 1_500, frames: 30, growthMb: 5 }
@@ -115,7 +115,10 @@ function listed(values: readonly number[]): string {
   return values.map(value => value.toFixed(1)).join(', ')
 }
 
-/** The first ten minutes fill caches; after them nothing may pile up but, in the cockpit, the facts of the round. */
+/**
+ * Caches fill during the first ten minutes. After that nothing may grow, except the round's facts in the instructor
+ * view.
+ */
 function growthRows(kept: Memory): string[][] {
   const growth = (values: readonly number[]): number => (values.at(-1) ?? NaN) - (values[1] ?? NaN)
   return [

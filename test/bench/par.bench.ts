@@ -4,14 +4,17 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { print } from './table.ts'
 
 /**
- * What ways of playing earn, with the price that each mission sets on a wrong answer: waiting, refusing and gambling
- * must end below playing well. `breakEven`: the price from which on a gamble no longer pays. Where there are
- * roles, each also waits, refuses and agrees alone while the others play well.
+ * Compares the scores of strategies under each mission's cost for a wrong answer. Idling, refusing and every
+ * misconception must score no more than correct play. `breakEven` is the cost at which a strategy stops paying off. In
+ * missions with roles, each role also idles, refuses and agrees alone while the others play correctly.
  */
 
 const { json, missions, rounds: NIGHTS } = missionsAsked(300)
 
-/** Ways of playing, each with the role that plays so. A misconception is that of the role whose rules it replaces. */
+/**
+ * Lists the strategies, each with the role that follows it. A misconception belongs to the role whose rules it
+ * replaces.
+ */
 const waysOf = (mission: Scenario): { way: string; role?: string | undefined }[] => [
   { way: 'good' },
   ...playersOf(mission).flatMap(role =>
@@ -27,7 +30,7 @@ const results = missions.flatMap(mission => {
   const good = meanOf(mission, 'good', NIGHTS)
   return waysOf(mission).map(({ way, role }) => {
     const { right, wrong, wrongCosts, total } = way === 'good' ? good : meanOf(mission, way, NIGHTS, { role })
-    // What it earns more than good play, before its wrong answers are paid for.
+    // Gain over correct play, before the cost of wrong answers.
     const gain = total + wrong * wrongCosts - good.total
     return {
       mission: mission.id,

@@ -9,8 +9,8 @@ import { otherSide, serve, SERVE, told } from './served.ts'
 import { hashLoop, jsonAsked, print, timed } from './table.ts'
 
 /**
- * The replay page in a browser without hardware: an hour of each mission, a hundred futures of five minutes, and the
- * space-time diagram of more than a hundred thousand facts. The reference is a hash loop in this process.
+ * Benchmarks the replay page with software rendering: an hour of each mission, 100 futures of five minutes, and the
+ * space-time diagram of more than 100,000 facts. A hash loop in this process is the reference.
  */
 
 const LIMITS = {
@@ -23,7 +23,7 @@ const LIMITS = {
   diagramFacts: 100_000,
 }
 const HASHED_WORDS = 20_000_000
-/** A wrong idea for each mission, so that some futures break. */
+/** A misconception for each mission, so that some futures have violations. */
 const RULES: { readonly [id: string]: string } = {
   heartbeat: 'impatient',
   'logical-clocks': 'no-max',

@@ -12,8 +12,8 @@ import { sit } from '../shared/reveal/students.ts'
 import { liftingTimes } from './page/lifting.ts'
 
 /**
- * What the reveal says of 200 rounds that were played well, and of 200 with slips: how often it has three moments, how
- * many of its texts differ, and how long it takes beside a plain replay. Some are printed, to be read by eye.
+ * Generates debriefs for rounds played correctly and for rounds with mistakes. Reports how often there are three key
+ * moments, how many texts are distinct, and the time relative to a plain replay. Prints some texts for manual review.
  */
 
 const { json, missions, rounds: ROUNDS } = missionsAsked(50)

@@ -8,10 +8,10 @@ import { otherSide, pause, percentile, serve, SERVE, told, usage, watchLoop } fr
 import { print } from './table.ts'
 
 /**
- * A whole school on one core: students in classes of 40, in clusters of five, who read and click as people do and whose
- * pages measure their lines. What is added to a delivery is what lies between two students' frames beyond the travel
- * time that was drawn. The reference is a `ws` server that does nothing but carry the same traffic. `--minutes M` holds
- * the school for so long instead, round after round, and watches lines and memory.
+ * Load test of a whole school on one core: classes of 40 in clusters of five, with students who click at human speed
+ * and ping like real pages. The added delay is the time between two students' frames minus the latency that the
+ * simulation drew. The reference is a bare `ws` server that carries the same traffic. With `--minutes M`, it instead
+ * plays round after round and watches for lost connections and memory growth.
  */
 
 const CLASS = 40
@@ -20,7 +20,7 @@ const STUDENTS = 2_000
 const SETTLE_MS = 15_000
 const PLAYED_MS = 40_000
 const LIMITS = { addedP99Ms: 30, cpuRatio: 1.6, kbPerSecond: 2 }
-/** The frame of a WebSocket around a message from the server, at the most. */
+/** Maximum WebSocket framing overhead of a server message. */
 const FRAME_BYTES = 4
 const ANSWERS: ReadonlySet<string> = new Set(['ack', 'nack', 'pong'])
 
@@ -66,7 +66,7 @@ async function measure(args: readonly string[]): Promise<void> {
           pings: true,
         }),
     )
-    // A school does not come in at one moment: ten classes at a time.
+    // Start ten classes at a time, because a school does not join all at once.
     for (let n = 0; n < schools.length; n += 10)
       await Promise.all(schools.slice(n, n + 10).map(school => school.begin(url)))
     if (minutes !== null) return await hold(schools, child, minutes, args.includes('--json'))
@@ -161,8 +161,8 @@ async function measure(args: readonly string[]): Promise<void> {
 }
 
 /**
- * What the lines carried in this time, but for answers, which the bare server gives by itself; each class has the
- * host's line and those of its students.
+ * Returns the traffic in a time window, excluding responses, which the bare server generates itself. Each class has one
+ * connection for the instructor and one per student.
  */
 function trafficOf(
   schools: readonly School[],

@@ -8,27 +8,29 @@ import { fileURLToPath } from 'node:url'
 import { startServer } from '#server/start.ts'
 import { serverFlags } from '#server/tools/child.mjs'
 
-/** A server in a process of its own, for benchmarks: what it uses is the server's alone. */
+/** Runs the server in its own process, so that benchmarks measure its resource use alone. */
 
-/** Names the server's side of a benchmark on its command line. */
+/** Flag that makes a benchmark file run as the server. */
 export const SERVE = '--serve'
-/** How finely the event loop is watched, in ms; the figures are what a turn took beyond this. */
+/** Sampling interval of the event loop monitor. It is subtracted from the reported delays. */
 const LOOP_RESOLUTION_MS = 1
 
-/** How late the event loop of a process was since it was last asked, in ms. */
+/** Event loop delay since the previous reading. */
 export interface LoopDelay {
   p50Ms: number
   p99Ms: number
   worstMs: number
 }
-/** Processor time since the start, in ms of one core; memory now; the loop since the last question. */
+/** CPU time since the process started, current memory, and event loop delay since the previous request. */
 export interface Usage {
   cpuMs: number
   rssMb: number
   loop: LoopDelay
 }
 
-/** Watches the event loop of this process. Each call tells of the time since the one before. */
+/**
+ * Monitors this process's event loop. Each call of the returned function reports the period since the previous call.
+ */
 export function watchLoop(): () => LoopDelay {
   const histogram = monitorEventLoopDelay({ resolution: LOOP_RESOLUTION_MS })
   histogram.enable()
@@ -44,7 +46,7 @@ export function watchLoop(): () => LoopDelay {
   }
 }
 
-/** The server's side: says its port, then what it has used whenever it is asked. */
+/** Runs the server, reports its port to the parent, and answers `usage`, `heap` and `stop` messages. */
 export async function serve(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
   const running = await startServer({ port: 0, host: '127.0.0.1', folder })
@@ -71,7 +73,7 @@ export async function serve(): Promise<void> {
   })
 }
 
-/** Starts a benchmark's file once more, as its other side. A server gets the options that `npm start` gives it. */
+/** Runs a benchmark file as a child process with `flag`. A server gets the same Node options as under `npm start`. */
 export function otherSide(url: string, side = SERVE): ChildProcess {
   return fork(fileURLToPath(url), [side], {
     execArgv: side === SERVE ? [...serverFlags, '--expose-gc'] : [],
@@ -79,7 +81,7 @@ export function otherSide(url: string, side = SERVE): ChildProcess {
   })
 }
 
-/** The next word of the other side. Rejects when it ends instead. */
+/** Resolves with the child's next message. Rejects if the child exits first. */
 export function told<T>(child: ChildProcess): Promise<T> {
   return new Promise((resolve, reject) => {
     const ended = (code: number | null): void => reject(new Error(`the other side ended with ${code}`))
@@ -103,7 +105,7 @@ export function pause(forMs: number): Promise<void> {
   })
 }
 
-/** By nearest rank. */
+/** Returns the nearest-rank percentile. */
 export function percentile(values: readonly number[], percent: number): number {
   const sorted = [...values].sort((a, b) => a - b)
   return sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? NaN

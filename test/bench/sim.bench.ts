@@ -6,9 +6,8 @@ import { judgeMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
 import { hashLoop, inTurn, jsonAsked, print, rateOf, short } from './table.ts'
 
 /**
- * How fast a cluster of five is simulated on one core, with all claims judged, causes noted and the digest running. A
- * plain hash loop in the same process is the reference: the ratio says what a fact costs whatever the machine. And how
- * much memory an hour takes.
+ * Measures how fast a five-node cluster is simulated on one core, with invariant checks, causality and digests enabled,
+ * and how much memory an hour takes. A plain hash loop in the same process serves as a machine-independent reference.
  */
 
 const NODES = 5
@@ -17,10 +16,10 @@ const ROUND_MS = 600_000
 const WARM_UPS = 8
 const RUNS = 9
 const HASHED_WORDS = 20_000_000
-/** What the project promises. */
+/** Performance targets. */
 const FACTS_PER_SECOND_MIN = 600_000
 const TIMES_REAL_MIN = 100_000
-/** With less of a processor than this, the figures say more about the machine's other work than about ours. */
+/** Below this share of a CPU, the results mostly reflect other load on the machine. */
 const PROCESSOR_SHARE_MIN = 0.85
 
 const json = jsonAsked(process.argv.slice(2))
@@ -35,7 +34,7 @@ const plan = (seed: number, chaos: RoundPlan['chaos']): RoundPlan => ({
   chaos,
 })
 
-/** Plays rounds of ten minutes and counts their facts. */
+/** Returns a workload that plays ten-minute rounds and returns their number of facts. */
 const rounds = (chaos: RoundPlan['chaos']) => (): number => {
   let facts = 0
   for (let seed = 1; seed <= ROUNDS; seed++)

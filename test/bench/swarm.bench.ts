@@ -5,8 +5,8 @@ import { missionsAsked } from './sim/missions-asked.ts'
 import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
 
 /**
- * How long `netsplit sim` takes for ten thousand rounds of a monkey on two threads. The reference is a plain hash loop
- * just before each mission: the ratio says what a round costs whatever the machine.
+ * Measures how long `netsplit sim` takes for 10,000 rounds with random faults on two threads. A plain hash loop before
+ * each mission serves as a machine-independent reference.
  */
 const { json, missions, rounds: SEEDS } = missionsAsked(10_000)
 const ROUND_MS = 300_000
@@ -14,7 +14,9 @@ const THREADS = 2
 const HASHED_WORDS = 20_000_000
 const WARM_UPS = 2
 const RUNS = 9
-/** What the project promises, in ms. In `logical-clocks` every operation goes to every node and is stamped there. */
+/**
+ * Performance targets. `logical-clocks` is slower because every operation is sent to, and timestamped at, every node.
+ */
 const TOOK_MS_MAX = 60_000
 const TOOK_MS_MAX_OF: { readonly [id: string]: number } = { 'logical-clocks': 150_000 }
 

@@ -1,14 +1,14 @@
 import { table } from '#server/cli/print.ts'
 import { finish, mix } from '#shared/sim/engine/hash.ts'
 
-/** What one run of a benchmark did, in how many ms of real time and of processor time (all threads of the process). */
+/** Work done by one benchmark run, with its wall-clock time and its CPU time over all threads. */
 export interface Run {
   work: number
   ms: number
   cpuMs: number
 }
 
-/** A rate over several runs, in work a second. */
+/** Units of work per second, over several runs. */
 export interface Rate {
   median: number
   least: number
@@ -16,13 +16,13 @@ export interface Rate {
   runs: number
 }
 
-/** The middle value; the lower of the two middle ones for an even number of values. */
+/** Returns the median, or the lower middle value for an even count. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b)
   return sorted[(sorted.length - 1) >> 1] ?? NaN
 }
 
-/** Times `work`, which says how much it did. */
+/** Times `work`, which returns the amount of work that it did. */
 export function timed(work: () => number): Run {
   const beganMs = performance.now()
   const began = process.cpuUsage()
@@ -32,8 +32,8 @@ export function timed(work: () => number): Run {
 }
 
 /**
- * Runs the contestants in turn, so that a busy moment of the machine meets all of them, after warm-up runs that do not
- * count. Returns all counted runs of each.
+ * Runs the workloads round-robin, so that background load affects them equally. Returns each one's runs, excluding the
+ * warm-ups.
  */
 export function inTurn<K extends string>(
   contestants: { readonly [name in K]: () => number },
@@ -51,16 +51,16 @@ export function inTurn<K extends string>(
   return all
 }
 
-/** Work a second over some runs; by processor time it is the same on a busy machine, nearly. */
+/** Returns the work per second of some runs. The rate by CPU time is nearly independent of background load. */
 export function rateOf(runs: readonly Run[], clock: 'ms' | 'cpuMs' = 'ms'): Rate {
   const rates = runs.map(run => (run.work / run[clock]) * 1_000)
   return { median: median(rates), least: Math.min(...rates), most: Math.max(...rates), runs: rates.length }
 }
 
-/** Kept, so that no engine leaves the loop out. */
+/** Stores the result, so that the JIT cannot eliminate the loop. */
 let hashed = 0
 
-/** The reference that benchmarks are compared with: a plain loop that hashes so many words. Returns how many. */
+/** The reference workload: a plain loop of hash steps. Returns the number of iterations. */
 export function hashLoop(words: number): number {
   let h = hashed | 1
   for (let word = 0; word < words; word++) h = mix(h, word)
@@ -68,7 +68,7 @@ export function hashLoop(words: number): number {
   return words
 }
 
-/** A number in thousands or millions, e.g. `412 k`. */
+/** Formats a number in thousands or millions, such as `412 k`. */
 export function short(value: number): string {
   return value >= 10_000_000
     ? `${(value / 1_000_000).toFixed(0)} M`
@@ -79,10 +79,7 @@ export function short(value: number): string {
         : value.toFixed(0)
 }
 
-/**
- * Whether the report is for a program. Anything else on the command line ends the process with status 2, before any
- * work.
- */
+/** Returns whether `--json` was given. Exits with status 2 on any other argument. */
 export function jsonAsked(args: readonly string[]): boolean {
   if (args.every(arg => arg === '--json')) return args.length > 0
   process.stderr.write('Usage: npm run bench -- NAME [--json]\n')

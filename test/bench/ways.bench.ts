@@ -11,15 +11,15 @@ import { originOf } from '#shared/fork/run.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 
 /**
- * Whole classes by hand: five students who do nothing, who refuse everybody, who say yes to everybody, and who play
- * well, at L2 under each mission's plan. What they earn beside par, and how many of their decisions were good.
- * Where there are roles, also each role alone in that way, among students who play well, and its own decisions.
+ * Plays clusters of five simulated students who idle, refuse everything, accept everything or play correctly, at L2
+ * under each mission's fault plan. Reports their score against the bots' and their decision quality. In missions with
+ * roles, each role also follows the strategy alone while the others play correctly.
  */
 
 const { json, missions, rounds: ROUNDS } = missionsAsked(10)
 const WAYS = ['idle', 'refusing', 'agreeing', 'good'] as const
 
-/** Means over rounds in which five students play in one way. */
+/** Returns the means over rounds in which the students follow one strategy. */
 function playedBy(mission: Scenario, who: string, role?: string): { earned: number; par: number; quality: number } {
   let earned = 0
   let par = 0

@@ -7,9 +7,8 @@ import { otherSide, serve, SERVE, told } from './served.ts'
 import { print } from './table.ts'
 
 /**
- * What a student's laptop loads until a round is on its screen, in KB over the wire, headers included: the join page,
- * then the game, which is all that several missions need (the check of linearizability too), and what each mission
- * adds. In English; nothing is cached.
+ * Measures the KB transferred, including headers, until a student sees a round: the join page, the code that missions
+ * share (including the linearizability checker), and what each mission adds. In English, with an empty cache.
  */
 
 const LIMITS_KB = { join: 100, game: 350, mission: 40 }
@@ -17,11 +16,11 @@ const SETTLE_MS = 1_500
 
 type BytesByFile = ReadonlyMap<string, number>
 
-/** Joins a class of its own through the join page, and waits for the stage of its round. */
+/** Joins a new class through the join page and waits for the round's stage. Returns the bytes transferred. */
 async function visit(browser: Browser, url: string, scenario: string): Promise<{ join: number; later: BytesByFile }> {
   const { code, secret } = await openAt(url, 'Bench')
   const host = await joinAt(url, code, { role: 'host', secret })
-  // Before the page comes, or it would load the class's first mission too.
+  // Set the mission first, or the page would also load the class's default mission.
   await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5 }))
   const { context, page, cdp, bytes } = await open(browser, null)
   await page.goto(`${url}/?code=${code}`)

@@ -27,7 +27,7 @@ const sizes = [
   [360, 300],
 ] as const
 
-test.each([3, 5, 7, 9])('%i nodes neither leave the stage nor overlap', count => {
+test.each([3, 5, 7, 9])('%i nodes stay on the stage and do not overlap', count => {
   for (const [width, height] of sizes)
     for (const viewport of ['student', 'above'] as const) {
       const spots = Object.values(
@@ -51,9 +51,7 @@ test.each([3, 5, 7, 9])('%i nodes neither leave the stage nor overlap', count =>
     }
 })
 
-/**
- * Stages of a student at L3, whose numbers take the room: 1024x600, 1366x600 and 1366x768, as measured in each mission.
- */
+/** Stage sizes at L3, where sliders take up space, as measured in each mission at 1024x600, 1366x600 and 1366x768. */
 const small = [
   [496, 195],
   [496, 223],
@@ -66,7 +64,7 @@ const small = [
 ] as const
 
 test.each([3, 4, 5, 6, 7])(
-  'on a small stage %i nodes, their rings, their words and the clock all keep clear of each other',
+  'on a small stage, %i nodes, their rings and labels, and the clock do not overlap',
   count => {
     for (const [width, height] of small) {
       const spots = layoutNodes(
@@ -79,7 +77,8 @@ test.each([3, 4, 5, 6, 7])(
       )
       const lines = height < 400 ? 1 : 2
       const boxes = Object.entries(spots).flatMap(([id, { x, y, r }]) => {
-        // As `client/components/stage/stage.tsx` hangs them: half a label is 50 px wide, that of the own node 72.
+        // Label geometry as in `client/components/stage/stage.tsx`: a half-width of 50 px, or 72 px for the student's
+        // node.
         const ring = Math.max(7, r * 0.24)
         const half = id === 'B' ? 72 : 50
         const top = y + r + ring + 10
@@ -111,7 +110,7 @@ const square = {
   D: { x: 10, y: 90, r: 5 },
 }
 
-test('a drawn line parts the nodes on its two sides, and one beside all of them parts nothing', () => {
+test('a drawn line splits the nodes into two sides, or gives null if it separates none', () => {
   expect(sidesOfLine(square, { x: 50, y: 0 }, { x: 50, y: 100 })).toEqual([
     ['B', 'C'],
     ['A', 'D'],
@@ -119,7 +118,7 @@ test('a drawn line parts the nodes on its two sides, and one beside all of them 
   expect(sidesOfLine(square, { x: 200, y: 0 }, { x: 200, y: 100 })).toBeNull()
 })
 
-test('a cut is drawn where drawing it would part the same nodes', () => {
+test('draws a partition along a line that separates its sides', () => {
   const spots = layoutNodes({ viewport: 'above', nodes: [...'ABCDE'].map(id => node(id)) }, 800, 500)
   for (const side of [['A', 'B'], ['E', 'A'], ['C'], ['B', 'C', 'D']]) {
     const rest = [...'ABCDE'].filter(id => !side.includes(id))
@@ -127,7 +126,7 @@ test('a cut is drawn where drawing it would part the same nodes', () => {
     const sides = sidesOfLine(spots, ...line)
     expect(sides?.map(ids => ids.toSorted())).toEqual(expect.arrayContaining([side.toSorted(), rest.toSorted()]))
     const label = cutLabelAt([line], spots, 800, 500)
-    // Its words, 130 by 40 px, lie inside the stage and on no node.
+    // The 130 by 40 px label lies inside the stage and covers no node.
     expect(label.x).toBeGreaterThanOrEqual(0)
     expect(label.x + 130).toBeLessThanOrEqual(800)
     expect(label.y).toBeGreaterThanOrEqual(0)
@@ -142,7 +141,7 @@ test('a cut is drawn where drawing it would part the same nodes', () => {
   }
 })
 
-test('the words of a bridge stand on no node, whoever is the bridge and whoever is beyond it', () => {
+test("a bridge's label covers no node, for any bridge and sides", () => {
   const width = 802
   const height = 456
   const ids = [...'ABCDE']
@@ -172,7 +171,7 @@ test('the words of a bridge stand on no node, whoever is the bridge and whoever 
       }
 })
 
-test('a cut that is thought of has its two sides marked each in its own way, and an arrow for each direction between them', () => {
+test('previews a partition with distinct rings per side and an arrow per direction', () => {
   const aim = aimOfCut(['A', 'D'], ['A', 'B', 'C', 'D'])
   expect(aim.sides).toEqual([
     ['A', 'D'],
@@ -206,7 +205,7 @@ test('a cut that is thought of has its two sides marked each in its own way, and
   expect(heads).toHaveLength(8)
 })
 
-test('a finger picks the nearest node within reach', () => {
+test('picks the nearest node within reach of a pointer', () => {
   expect(nodeAt(square, 14, 16)).toBe('A')
   expect(nodeAt(square, 50, 50)).toBeNull()
 })
@@ -227,7 +226,7 @@ const packet = (fate: StagePacket['fate'], arriveMs = 2000): StagePacket => ({
 const at = (fate: StagePacket['fate'], nowMs: number, arriveMs = 2000, reduced = false) =>
   flightAt(packet(fate, arriveMs), nowMs, from, to, reduced, { x: 0, y: 0, alpha: 0, angle: 0 })
 
-test('a delivered packet moves evenly from edge to edge', () => {
+test('a delivered packet moves at constant speed from edge to edge', () => {
   expect(at('delivered', 999)).toBeNull()
   expect(at('delivered', 1000)?.x).toBe(20)
   expect(at('delivered', 1500)?.x).toBe(120)
@@ -235,14 +234,14 @@ test('a delivered packet moves evenly from edge to edge', () => {
   expect(at('delivered', 2001)).toBeNull()
 })
 
-test('a leaving packet looks the same whatever becomes of it', () => {
+test('an outgoing packet looks the same whatever its fate', () => {
   for (const nowMs of [1000, 1300, 1000 + departShownMs])
     expect(at('fades', nowMs, 1100)).toEqual(at('fades', nowMs, 60_000))
   expect(at('fades', 1000 + departShownMs)?.alpha).toBe(0)
   expect(at('fades', 1001 + departShownMs)).toBeNull()
 })
 
-test('an arriving packet shows nothing before its delivery, and then the last fifth', () => {
+test('an incoming packet appears only on delivery, for the last fifth of the link', () => {
   expect(at('arrives', 1999)).toBeNull()
   expect(at('arrives', 2000)?.x).toBe(180)
   expect(at('arrives', 2000 + arriveShownMs)?.x).toBeCloseTo(220)
@@ -253,12 +252,12 @@ test('a lost packet never reaches the other side', () => {
   expect(at('lost', 2000)?.alpha).toBeCloseTo(0)
 })
 
-test('with reduced motion nothing flies', () => {
+test('packets do not move with reduced motion', () => {
   expect(at('fades', 1100, 2000, true)?.x).toBe(at('fades', 1500, 2000, true)?.x)
   expect(at('arrives', 2100, 2000, true)).toBeNull()
 })
 
-test('the fog is clear at a clearing, closed far away, and grows between', () => {
+test('fog density is 0 in a clearing, 1 far away, and increases in between', () => {
   const clearing = [{ x: 0, y: 0, innerPx: 50, outerPx: 150 }]
   expect(ignoranceAt(clearing, 10, 0)).toBe(0)
   expect(ignoranceAt(clearing, 151, 0)).toBe(1)
@@ -268,13 +267,13 @@ test('the fog is clear at a clearing, closed far away, and grows between', () =>
   expect(fogStep(7)).toBe(1)
 })
 
-test('software WebGL is told from hardware by its name', () => {
+test("distinguishes software from hardware WebGL by the renderer's name", () => {
   expect(isHardware('ANGLE (Google, Vulkan 1.3.0 (SwiftShader Device), SwiftShader driver)')).toBe(false)
   expect(isHardware('llvmpipe (LLVM 15.0.6, 256 bits)')).toBe(false)
   expect(isHardware('ANGLE (Intel, Mesa Intel(R) UHD Graphics 620)')).toBe(true)
 })
 
-test('what a cut loses ends at its tear, from either side, and nothing else does', () => {
+test('a packet lost to a partition ends at its line, only if it crosses it', () => {
   const a = { x: 100, y: 100, r: 30 }
   const b = { x: 700, y: 100, r: 30 }
   const tear = [

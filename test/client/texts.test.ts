@@ -58,7 +58,7 @@ import { inWordsOf } from '#client/texts/translate.ts'
 import { top } from '../tools/top.ts'
 import { spreadsheetLocale } from '#client/localized/spreadsheet-locale.ts'
 
-/** Where the room's sentences to pages are made. */
+/** The files that contain sentences which the server sends to pages. */
 const speakers = [
   ...globSync('server/class/**/*.ts', { cwd: top }),
   ...globSync('server/{work,http/work}/*.ts', { cwd: top }),
@@ -81,10 +81,10 @@ const speakers = [
   'shared/classroom/names.ts',
   'shared/wire/parse.ts',
 ]
-/** Sentences that no page is shown: they mean that the page itself is another one than ours. */
+/** Errors that only a foreign client can trigger, so that our pages never show them. */
 const UNSEEN = [/^\{0\} cannot be read/]
 
-/** Every sentence that stands in a file as text, with `{0}`, `{1}` for what is put in. */
+/** Returns every literal sentence in a file, with `{0}`, `{1}` for interpolated values. */
 function sentencesIn(path: string): string[] {
   const found: string[] = []
   const text = readFileSync(join(top, path), 'utf8')
@@ -95,7 +95,7 @@ function sentencesIn(path: string): string[] {
     }
     if (typeof value !== 'object' || value === null) return
     const node = value as { [field: string]: unknown }
-    // The journal is read by whoever runs the server.
+    // Log messages are for operators and are not translated.
     if (
       node['type'] === 'CallExpression' &&
       (node['callee'] as { object?: { name?: string } }).object?.name === 'journal'
@@ -114,7 +114,7 @@ function sentencesIn(path: string): string[] {
   return found.filter(one => /^(?:[A-Z]|\{0\})[^.]*\s.*\.$/.test(one) && !UNSEEN.some(pattern => pattern.test(one)))
 }
 
-/** Every word of a catalogue by its path; a function is asked with stand-ins. */
+/** Returns every text in a catalogue with its path. Functions are called with placeholder arguments. */
 function wordsOf(catalogue: object, path = ''): [string, string][] {
   return Object.entries(catalogue).flatMap(([key, value]: [string, unknown]): [string, string][] => {
     const at = `${path}.${key}`
@@ -132,7 +132,7 @@ function wordsOf(catalogue: object, path = ''): [string, string][] {
   })
 }
 
-/** What is the same in both languages: names, figures, and what has no words. */
+/** Texts that need no translation: names, numbers and symbols. */
 const SAME = new Set([
   'L1',
   'p99',
@@ -194,7 +194,7 @@ describe.each([
 ])('the Spanish catalogue %s', (_, english, spanish) => {
   const there = new Map(wordsOf(spanish))
 
-  test('has every word of the English one, in Spanish', () => {
+  test('translates every English entry', () => {
     const words = wordsOf(english)
     expect(words.length).toBeGreaterThan(15)
     expect(
@@ -207,7 +207,7 @@ describe.each([
     ).toEqual([])
   })
 
-  test('names the same numbers and names that were put in', () => {
+  test('uses the same arguments as the English entries', () => {
     const forgotten = wordsOf(english).filter(([path, word]) =>
       ['L1', '2', '3'].some(
         given => path.includes('.made') && word.includes(given) && there.get(path)?.includes(given) !== true,
@@ -217,7 +217,7 @@ describe.each([
   })
 })
 
-describe('which language a page speaks', () => {
+describe('language selection', () => {
   test.each([
     [['es', null, 'en-GB'], 'es'],
     [[null, 'es', 'en'], 'es'],
@@ -225,23 +225,23 @@ describe('which language a page speaks', () => {
     [[null, null, 'fr', 'de-DE'], 'en'],
     [['xx', undefined, 'ES-mx'], 'es'],
     [[], 'en'],
-  ] as const)('of %j it is %s', (wishes, language) => expect(languageOf(wishes)).toBe(language))
+  ] as const)('given %j, chooses %s', (wishes, language) => expect(languageOf(wishes)).toBe(language))
 
   test.each([
     ['es', ['en-US'], 'es'],
     ['es', ['en-US', 'es-MX'], 'es-MX'],
     ['en', ['de-DE', 'en'], 'de-DE'],
     ['en', ['en-US@posix'], 'en-US'],
-  ] as const)('in %s, where the browser has %j, tables are for %s', (spoken, wishes, locale) =>
+  ] as const)('in %s with browser languages %j, formats spreadsheets for %s', (spoken, wishes, locale) =>
     expect(spreadsheetLocale(spoken, wishes)).toBe(locale),
   )
 })
 
-describe('what the server says, in Spanish', () => {
-  test('every sentence of the room stands in the catalogue', () => {
+describe('server messages in Spanish', () => {
+  test('has a translation for every server sentence', () => {
     const said = speakers.flatMap(sentencesIn)
     expect(said.length).toBeGreaterThan(50)
-    // A name and a title are refused by the same sentence.
+    // Names and titles share the same error sentence.
     const whole = [...new Set(said)].flatMap(one =>
       /^\{0\} (?:has at most|needs at least)/.test(one)
         ? ['A name', 'A title'].map(what => one.replace('{0}', what).replace('{1}', '{0}'))
@@ -250,7 +250,7 @@ describe('what the server says, in Spanish', () => {
     expect(whole.filter(one => !Object.hasOwn(sentences, one))).toEqual([])
   })
 
-  test('a sentence keeps what was put in, and one that is not known stays as it is', () => {
+  test('preserves interpolated values and leaves unknown sentences unchanged', () => {
     const own = inWordsOf(sentences)
     expect(own('Cluster Heron has ended.')).toBe('El grupo Heron ha acabado.')
     expect(own('A cluster of this mission has 3 to 7 nodes.')).toBe('Un grupo de esta misión tiene de 3 a 7 nodos.')

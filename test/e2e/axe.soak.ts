@@ -3,6 +3,6 @@ import { needs } from '../needs.ts'
 import { noBarriers } from './barriers.ts'
 import { site } from './browser.ts'
 
-describe.skipIf(needs('chromium'))('no page and no state has a barrier that axe-core knows', () => {
+describe.skipIf(needs('chromium'))('accessibility (axe-core), full tour', () => {
   noBarriers(site('axe'), ['aside', 'asking', 'solo', 'lesson', 'others', 'course', 'term'], 90)
 })

@@ -4,13 +4,13 @@ import { barriers } from '../shots/axe.ts'
 import { noBarriers } from './barriers.ts'
 import { site } from './browser.ts'
 
-describe.skipIf(needs('chromium'))('no page and no state has a barrier that axe-core knows', () => {
+describe.skipIf(needs('chromium'))('accessibility (axe-core)', () => {
   const at = site('axe')
 
-  // The rest of the walk is in `axe.soak.ts`. Its pages are looked at by the tests of those pages.
+  // `axe.soak.ts` covers the rest of the tour. Those pages are also checked by their own tests.
   noBarriers(at, ['others'], 12)
 
-  test('a planted one is found', async () => {
+  test('detects a planted violation', async () => {
     const page = await at.visit('/')
     await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
     expect(await barriers(page)).toEqual([])

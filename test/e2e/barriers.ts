@@ -5,10 +5,11 @@ import type { Part } from '../shots/tour.ts'
 import type { Site } from './browser.ts'
 
 /**
- * The test that no page on these parts of the walk has a barrier that axe-core knows. `stopsMin`: how many there are.
+ * Defines a test that axe-core finds no violations on these parts of the tour. The tour must make more than `stopsMin`
+ * stops.
  */
 export function noBarriers(at: Site, parts: readonly Part[], stopsMin: number): void {
-  test(`no barrier on the walk: ${parts.join(', ')}`, { timeout: 600_000 }, async () => {
+  test(`has no axe-core violations on the tour: ${parts.join(', ')}`, { timeout: 600_000 }, async () => {
     const found: string[] = []
     let stops = 0
     await tour(

@@ -14,8 +14,8 @@ import { misfits } from '../shots/fits.ts'
 import { browsers, findBrowser } from '../tools/browsers.ts'
 
 /**
- * What the tests of the pages share: a browser that touches no network but ours, pages whose errors fail the test, and
- * a hand for the mouse.
+ * Shared fixtures for browser tests: a browser without background networking, a server per suite, and pages whose
+ * errors fail the test.
  */
 
 export { laptop, low, WAIT_MS } from './laptops.ts'
@@ -28,19 +28,19 @@ const FLAGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
-  // Letters as a browser with windows draws them; without this the headless shell draws them wider.
+  // Render glyphs as a headed browser does; the headless shell otherwise draws them wider.
   '--font-render-hinting=slight',
 ]
 /**
- * A page under test lives for seconds, so what a browser invests in a page never pays: code is not optimized, garbage
- * has more room, and a new address keeps the frame of the old one. That spares 10 to 30% of the processor's time.
+ * Pages under test live for seconds, so long-term optimisations never pay off. These flags disable the optimising
+ * compilers, collect garbage less often and reuse the frame on navigation, saving 10 to 30% of CPU time.
  */
 const SHORT_LIVED_FLAGS = [
-  // Without a graphics card every stage would start WebGL, find it slow, and take a canvas.
+  // Without a GPU, every stage would start WebGL, find it slow and fall back to a 2D canvas.
   '--disable-3d-apis',
   '--js-flags=--no-opt --no-maglev --max-lazy --min-semi-space-size=16 --single-threaded-gc --no-memory-reducer',
-  // Each list takes the place of Playwright's own, whose entries are those from `CDPScreenshotNewSurface` and
-  // `AvoidUnnecessaryBeforeUnloadCheckSync` on.
+  // Each list replaces Playwright's own, whose entries are repeated here from `CDPScreenshotNewSurface` and
+  // `AvoidUnnecessaryBeforeUnloadCheckSync` onwards.
   '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface',
   `--disable-features=${[
     'RenderDocument',
@@ -58,7 +58,7 @@ const SHORT_LIVED_FLAGS = [
 
 const usualBrowser = (): string => findBrowser(browsers.headless) ?? browserPath('chromium')
 
-/** Starts a browser of the caller's own, who closes it: one without windows where there is one. */
+/** Launches a dedicated browser, preferring the headless shell. The caller closes it. */
 export function launch(executablePath = usualBrowser()): Promise<Browser> {
   return chromium.launch({ executablePath, args: FLAGS })
 }
@@ -66,8 +66,8 @@ export function launch(executablePath = usualBrowser()): Promise<Browser> {
 let ours: Promise<Browser> | null = null
 
 /**
- * The browser that all test files of this process share; each page is as on another laptop all the same. Nobody closes
- * it: it ends with the process.
+ * Returns the browser shared by all test files in this process. Pages are still isolated by context. It exits with the
+ * process.
  */
 async function sharedBrowser(): Promise<Browser> {
   if (ours !== null && !(await ours).isConnected()) ours = null
@@ -75,10 +75,10 @@ async function sharedBrowser(): Promise<Browser> {
   return ours
 }
 
-/** The port of the last site. Laptops keep what they loaded and compiled from one address, and from no other. */
+/** Port of the previous server. Reusing it lets pooled pages reuse their HTTP and code caches, which are per origin. */
 let lastPort = 0
 
-/** Starts a site's server where the last one was, if that port is still free. */
+/** Starts a server on the previous port if it is still free. */
 async function serveAsBefore(options: Partial<StartOptions>): Promise<Served> {
   const served = await serve({ ...options, port: (await isFree(lastPort)) ? lastPort : 0 })
   lastPort = served.running.port
@@ -91,7 +91,7 @@ const isFree = (port: number): Promise<boolean> =>
     trial.once('error', () => tell(false)).listen(port, '127.0.0.1', () => trial.close(() => tell(true)))
   })
 
-/** A page of its own at an address, for a test that does to it what cannot be undone; who asks for it closes it. */
+/** Opens `url` in a fresh, unpooled page, for tests that change the page irreversibly. The caller closes it. */
 export async function visit(browser: Browser, url: string): Promise<Page> {
   const page = await newLaptop(browser)
   await page.goto(url)
@@ -99,8 +99,8 @@ export async function visit(browser: Browser, url: string): Promise<Page> {
 }
 
 /**
- * Nothing of a page is cut off, covered or too small at these sizes. It may take its time to lay itself out anew.
- * `whole`: it must not scroll either.
+ * Asserts that nothing is clipped, covered or too small at each size, allowing time for relayout. With `forbidScroll`,
+ * the page must not scroll either.
  */
 export async function fitsAt(
   page: Page,
@@ -119,7 +119,7 @@ export async function fitsAt(
   }
 }
 
-/** Draws a cut down the cockpit's stage, left of its middle and a little aslant. */
+/** Draws a partition on the instructor view's stage: a slightly slanted line left of the centre. */
 export async function drawCut(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Draw a cut' }).click()
   await page.getByText('Press, draw a line').waitFor()
@@ -133,22 +133,22 @@ export async function drawCut(page: Page): Promise<void> {
 }
 
 /**
- * What the tests of one page share: a server with a folder of its own, and a browser. Each is there from the first test
+ * Fixtures of a test suite: a server with its own data directory, and a browser. They are available from the first test
  * on.
  */
 export interface Site {
   served: Served
   browser: Browser
   folder: string
-  /** A laptop until the test is over, with one page and no address yet. */
+  /** Takes a blank, isolated page from the pool until the test ends. */
   laptop(): Promise<Page>
-  /** A page at a path of the server, as on another laptop, until its test is over. */
+  /** Like `newPage`, then navigates to `path` on the server. */
   visit(path: string): Promise<Page>
 }
 
 /**
- * A site for the tests of the `describe` that calls this; it goes when they are through. `options`: how its server is
- * started. `asForPeople`: for tests that judge speed, in a browser that spares nothing and draws every frame.
+ * Registers hooks that start and stop a `TestApp` around the enclosing `describe`. `options` configures the server.
+ * `realistic` uses a normal browser that draws every frame, for performance tests.
  */
 export function site(
   name: string,

@@ -4,12 +4,12 @@ import { needs } from '../needs.ts'
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { site } from './browser.ts'
 
-/** For who magnifies, who wants no motion, whose system chooses the colours, and whose browser is too old. */
+/** Covers zoom, reduced motion, forced colours and browsers that are too old. */
 
 /** 1366x768 at 200%. */
 const magnified = { width: 683, height: 384 }
 
-/** Controls that nobody can come to: cut off where nothing scrolls, or under something else. */
+/** Returns the controls that cannot be reached, because they are clipped outside any scroll container or covered. */
 function unreachable(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = []
@@ -47,11 +47,11 @@ const endless = (page: Page): Promise<string[]> =>
     }),
   )
 
-describe.skipIf(needs('chromium'))('comfort', () => {
+describe.skipIf(needs('chromium'))('accessibility', () => {
   const at = site('comfort')
 
   test(
-    'magnified to 200%, every control of a student, an instructor and a replay can be reached, and no page scrolls sideways; without motion nothing moves for ever',
+    'keeps every control reachable at 200% zoom, with no sideways scroll and no animation under reduced motion',
     { timeout: 180_000 },
     async () => {
       const { code, secret } = await openAt(at.served.url)
@@ -109,7 +109,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     },
   )
 
-  test('a motion that does not end is found', async () => {
+  test('detects a planted endless animation and covered controls', async () => {
     const page = await at.visit('/')
     await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
     await page.evaluate(() => {
@@ -123,7 +123,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     expect((await unreachable(page)).length).toBeGreaterThan(3)
   })
 
-  test('where the system chooses the colours, the focus and what is chosen can still be seen', async () => {
+  test('keeps focus and selection visible in forced-colours mode', async () => {
     const page = await at.visit('/styleguide.html?still')
     await page.emulateMedia({ forcedColors: 'active' })
     await page.getByRole('heading', { name: 'Style guide' }).waitFor()
@@ -149,7 +149,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     expect(seen.filter(({ differs, focus }) => !differs || focus === 'none')).toEqual([])
   })
 
-  test('a browser whose scripts never come to run is told so after a while, in two languages; one that runs is not', async () => {
+  test('shows a bilingual warning only if the scripts never run', async () => {
     const context = await at.browser.newContext()
     try {
       const page = await context.newPage()
@@ -187,7 +187,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     }
   })
 
-  test('a letter that stands in no code is explained', async () => {
+  test('explains a character that cannot occur in a class code', async () => {
     const page = await at.visit('/')
     await page.locator('.code-field').pressSequentially('AO')
     await page.getByText('No code has O.').waitFor()
@@ -196,7 +196,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     await page.getByText('Six letters and figures').waitFor()
   })
 
-  test('a term explains itself to a mouse, to a finger, and to the keyboard, which needs one stop for the whole plate', async () => {
+  test("shows a term's tooltip for mouse, touch and keyboard, with one tab stop for the state panel", async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret, device: 'terms' })
     const page = await at.visit(`/${code}`)
@@ -208,7 +208,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     await done(host.command({ kind: 'start', chaos: false }))
     await page.locator('.plate .term').first().hover()
     await meanings.getByText('A numbered period').waitFor()
-    // It may be read with the mouse on it, and be put away.
+    // The tooltip stays open under the pointer, and Escape dismisses it.
     await meanings.hover()
     expect(await meanings.isVisible()).toBe(true)
     await page.keyboard.press('Escape')
@@ -227,7 +227,7 @@ describe.skipIf(needs('chromium'))('comfort', () => {
     try {
       const touched = await tablet.newPage()
       await touched.goto(page.url())
-      // No click: a mouse that rests where the stage comes to lie would put the meaning away.
+      // Tap rather than click: a mouse pointer resting over the stage would close the tooltip.
       await touched.getByRole('button', { name: 'Yes, I am' }).tap()
       await touched.locator('.plate [data-term="term"]').first().tap()
       await touched.locator('.meanings').getByText('A numbered period').waitFor()

@@ -7,7 +7,7 @@ import type { Site } from './browser.ts'
 import { newLaptop } from './laptops.ts'
 import { STEADY_MS } from '#client/model/student/selection.ts'
 
-/** Whole ways through the pages without a mouse; whoever clicks by one fails. */
+/** Opens a page that records any pointer press, so that a test can assert that it used only the keyboard. */
 
 async function withoutMouse(at: Site, path: string): Promise<Page> {
   const page = await newLaptop(at.browser)
@@ -24,7 +24,10 @@ async function withoutMouse(at: Site, path: string): Promise<Page> {
   return page
 }
 
-/** Presses Tab until the focus is on what is wanted, and says whether every stop on the way could be seen. */
+/**
+ * Presses Tab until an element whose name contains `wanted` has focus. Throws if any stop has no visible focus
+ * indicator.
+ */
 async function tabTo(page: Page, wanted: string, most = 80): Promise<void> {
   for (let presses = 0; presses < most; presses++) {
     const { name, seen } = await page.evaluate(() => {
@@ -34,7 +37,7 @@ async function tabTo(page: Page, wanted: string, most = 80): Promise<void> {
       const label =
         element.getAttribute('aria-label') ??
         (element instanceof HTMLInputElement ? (element.labels?.[0]?.textContent ?? '') : (element.textContent ?? ''))
-      // The six boxes of the code show where the next letter goes by themselves.
+      // The code field's six boxes have their own focus indicator.
       return {
         name: label.trim(),
         seen:
@@ -53,11 +56,11 @@ async function tabTo(page: Page, wanted: string, most = 80): Promise<void> {
 const clicked = (page: Page): Promise<string | undefined> =>
   page.evaluate(() => document.documentElement.dataset['clicked'])
 
-describe.skipIf(needs('chromium'))('by keyboard alone', () => {
+describe.skipIf(needs('chromium'))('keyboard-only use', () => {
   const at = site('keyboard')
 
   test(
-    'a student joins, votes, answers a customer, reads the rules, crashes and comes back, and opens the replay',
+    'lets a student join, vote, answer a client, read the rules, recover from a crash and open the replay',
     { timeout: 240_000 },
     async () => {
       const { code, secret } = await openAt(at.served.url)
@@ -88,14 +91,14 @@ describe.skipIf(needs('chromium'))('by keyboard alone', () => {
       await page.getByText('A rule that fits now').waitFor()
       await page.keyboard.press('Enter')
       await done(host.command({ kind: 'speed', speed: 4 }))
-      // Customers come to a node that does not lead: it sends them on. Whoever asks for a vote meanwhile may take the
-      // keys first, and is answered.
+      // A follower redirects client requests. A vote request that arrives meanwhile may take the shortcuts, so answer
+      // it first.
       const redirect = page.locator('.ticket-hot .key').filter({ hasText: 'Redirect' })
       const vote = page.locator('.slip-hot .key')
       const sentOn = page.locator('.answers').getByText('sent on to').first()
       for (const untilMs = Date.now() + 120_000; Date.now() < untilMs && (await sentOn.count()) === 0;) {
         const key = (await redirect.count()) > 0 ? redirect.first() : vote.first()
-        // A key that has just come is not taken for the one before.
+        // A button ignores presses just after it appears.
         await page.waitForTimeout(500)
         const figure = await key
           .locator('.key-cap')
@@ -103,7 +106,7 @@ describe.skipIf(needs('chromium'))('by keyboard alone', () => {
           .catch(() => null)
         if (figure !== null) await page.keyboard.press(figure)
         await page.waitForTimeout(300)
-        // Whoever knows no leader is asked to whom: a peer's letter is the answer.
+        // A node that knows no leader must choose where to redirect, by typing a peer's letter.
         if ((await page.locator('.ask-form').count()) > 0) await page.keyboard.press('b')
         await page.waitForTimeout(300)
       }
@@ -137,7 +140,7 @@ describe.skipIf(needs('chromium'))('by keyboard alone', () => {
   )
 
   test(
-    'an instructor opens a class, starts a round, breaks the network and heals it, pauses, steps, halts, ends, and briefs again',
+    'lets an instructor open a class, run a round with faults, pause, step, end it and brief again',
     { timeout: 240_000 },
     async () => {
       const page = await withoutMouse(at, '/host')

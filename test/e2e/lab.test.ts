@@ -6,7 +6,7 @@ import { site } from './browser.ts'
 describe.skipIf(needs('chromium'))('the lab', () => {
   const at = site('lab')
 
-  test("starts with the lesson's numbers; a dial moved by keyboard changes both figures, both charts and the strip; no barrier", async () => {
+  test("starts with the lesson's settings, updates metrics and charts from a slider, and passes axe-core", async () => {
     const page = await at.visit('/lab')
     const figure = (n: number): Promise<string> => page.locator('.lab-figures dd').nth(n).innerText()
     await page.getByRole('heading', { name: 'Lab: heartbeats and timeouts' }).waitFor()
@@ -22,7 +22,7 @@ describe.skipIf(needs('chromium'))('the lab', () => {
     }
     const dial = page.getByRole('slider', { name: 'Timeout' })
     await dial.focus()
-    // Each press plays all runs anew, so only the last of twenty steps is taken by a key.
+    // Each key press reruns the experiment, so only the last of twenty steps uses the keyboard.
     await dial.evaluate((input: HTMLInputElement) => input.stepDown(19))
     await page.keyboard.press('ArrowLeft')
     await page.getByText('8.9%').first().waitFor()
@@ -34,7 +34,7 @@ describe.skipIf(needs('chromium'))('the lab', () => {
     expect(await barriers(page)).toEqual([])
   })
 
-  test('the least delay never passes the most, whichever is moved', async () => {
+  test('keeps the minimum delay at or below the maximum, whichever slider moves', async () => {
     const page = await at.visit('/lab')
     const [least, most] = [
       page.getByRole('slider', { name: 'Late by at least' }),

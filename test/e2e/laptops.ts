@@ -2,29 +2,27 @@ import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playw
 
 export const laptop = { width: 1366, height: 768 }
 export const low = { width: 1366, height: 600 }
-/** What a page needs at most for anything, in ms, on a machine that does ten things at once. */
+/** Timeout for any page operation, allowing for a heavily loaded machine. */
 export const WAIT_MS = 45_000
 
 /**
- * Laptops that students and instructors take in turn. Each page is in a context of its own, so none sees another's
- * storage; after its test it is wiped and used again. A page that is opened anew in a process that has run ours before
- * costs a third.
+ * Pool of pages. Each has its own context, and therefore its own storage, and is wiped after its test. Reusing a warm
+ * renderer process costs a third as much as a new one.
  */
 const idle: Page[] = []
 
-/** Whether pages that are opened from now on draw every frame, as they do for people. */
+/** Whether pages opened from now on draw every frame instead of being throttled. */
 export const drawing = { everyFrame: false }
-/** What draws or looks all the time does so at one beat, so many ms apart. */
+/** Period to which animation loops and fast intervals are throttled. */
 const BEAT_MS = 500
 
 /**
- * Runs in a page before anything of ours: whoever asks for frame after frame draws all the time, and gets two a
- * second, as does whoever looks ten times a second whether something has changed. All do so at the same beat, so that
- * one frame shows it all. Without a graphics card every page that shows a round would take a quarter of a core.
+ * Runs in the page before the app. Throttles animation loops and fast intervals to one shared tick, so that a single
+ * frame shows all changes. Without a GPU, each page that shows a round would otherwise use a quarter of a core.
  */
 function drawSeldom(beatMs: number): void {
-  // A card that slides in costs ten frames, and at four times the pace one always does. Under reduced motion the page
-  // has to stand still by itself.
+  // Disable transitions: each costs ten frames, and at 4x speed one is always running. Leave reduced motion alone, so
+  // that tests check the page's own handling of it.
   const sudden = new CSSStyleSheet({ media: '(prefers-reduced-motion: no-preference)' })
   sudden.replaceSync(':root { --m-tap: 0ms; --m-move: 0ms; --m-arrive: 0ms; --m-breach: 0ms }')
   document.adoptedStyleSheets = [sudden]
@@ -32,12 +30,12 @@ function drawSeldom(beatMs: number): void {
   const stop = window.clearInterval.bind(window)
   const onBeat = new Map<number, () => void>()
   repeat(() => {
-    // Each by itself: one may fail, or stop another.
+    // One microtask each, because a callback may throw or clear another.
     for (const id of onBeat.keys()) queueMicrotask(() => onBeat.get(id)?.())
   }, beatMs)
   window.setInterval = ((callback: () => void, ms = 0) => {
     if (ms > beatMs) return repeat(callback, ms)
-    // A number that no other timer has.
+    // Obtain an id that no other timer has.
     const id = repeat(callback, ms)
     stop(id)
     onBeat.set(id, callback)
@@ -51,7 +49,10 @@ function drawSeldom(beatMs: number): void {
   const forget = cancelAnimationFrame.bind(window)
   const waiting = new Map<number, () => void>()
   let ids = 0
-  /** How many frames led to this moment, each asked for in the one before. Two show a change. */
+  /**
+   * Number of consecutive frames that each requested the next. The first two are not throttled, which is enough to show
+   * a change.
+   */
   let inRow = 0
   window.requestAnimationFrame = callback => {
     const id = ++ids
@@ -83,7 +84,7 @@ function drawSeldom(beatMs: number): void {
   }
 }
 
-/** What the pages of one laptop share: storage, a size, and how seldom they draw. Who asks for it closes it. */
+/** Creates a browser context with the default viewport, timeout and throttling. The caller closes it. */
 export async function newContext(browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: laptop, ...options })
   context.setDefaultTimeout(WAIT_MS)
@@ -91,7 +92,7 @@ export async function newContext(browser: Browser, options: BrowserContextOption
   return context
 }
 
-/** A page as on a laptop of its own. An error in it, or a try at what our headers forbid, fails the test. */
+/** Opens a page in a new context. An uncaught error or a Content Security Policy violation fails the test. */
 export async function newLaptop(browser: Browser): Promise<Page> {
   const context = await newContext(browser)
   context.on('weberror', error => {
@@ -103,21 +104,21 @@ export async function newLaptop(browser: Browser): Promise<Page> {
   return context.newPage()
 }
 
-/** One that is idle, or a new one. */
+/** Returns an idle page from the pool, or a new one. */
 export async function takeLaptop(browser: Browser): Promise<Page> {
   for (let page = idle.pop(); page !== undefined; page = idle.pop())
     if (!page.isClosed() && page.context().browser() === browser) return page
   return newLaptop(browser)
 }
 
-/** Makes a laptop as good as new for the next one who takes it. `url`: of the server whose pages it had open. */
+/** Resets a page and returns it to the pool. `url` is the origin whose storage is cleared. */
 export async function giveBack(page: Page, url: string): Promise<void> {
   const context = page.context()
   try {
     await context.setOffline(false)
     for (const other of context.pages()) if (other !== page) await other.close()
     await page.unrouteAll({ behavior: 'ignoreErrors' })
-    // Nothing of ours runs there, and both storages can be reached.
+    // This path runs no app code but has access to the origin's storage.
     await page.goto(`${url}/healthz`)
     await page.evaluate(() => sessionStorage.clear())
     const tools = await context.newCDPSession(page)
@@ -127,7 +128,7 @@ export async function giveBack(page: Page, url: string): Promise<void> {
     await page.setViewportSize(laptop)
     idle.push(page)
   } catch {
-    // It was closed by its test, or its server is gone: the next one gets another.
+    // The test closed the page, or its server is gone, so discard it.
     await context.close().catch(() => {})
   }
 }

@@ -6,7 +6,7 @@ import { serve } from '../server/harness/classroom.ts'
 import { site, visit } from './browser.ts'
 import { barriers } from '../shots/axe.ts'
 
-describe.skipIf(needs('chromium'))('the test of a laptop', () => {
+describe.skipIf(needs('chromium'))('the preflight page', () => {
   const at = site('preflight')
   let proxy: BlockingProxy | null = null
   afterEach(() => {
@@ -19,7 +19,7 @@ describe.skipIf(needs('chromium'))('the test of a laptop', () => {
     return page.getByRole('textbox').inputValue()
   }
 
-  test('on a good network: what was measured, in words and as text to copy', async () => {
+  test('reports its measurements on a good network, also as copyable text', async () => {
     const page = await at.visit('/preflight?seconds=10')
     await part(page, 'Connection').getByText('there and back').waitFor()
     const text = await result(page)
@@ -39,7 +39,7 @@ describe.skipIf(needs('chromium'))('the test of a laptop', () => {
   test.each([
     ['refused', 'allow WebSocket connections to'],
     ['swallowed', 'allow WebSocket connections to'],
-  ] as const)('a line that is %s: whom to ask for what', async (lines, ask) => {
+  ] as const)('says what to ask the administrator when the WebSocket is %s', async (lines, ask) => {
     proxy = await BlockingProxy.before(at.served.url, lines)
     const page = await visit(at.browser, `${proxy.url}/preflight`)
     await page.getByRole('heading', { name: 'The game does not work here yet.' }).waitFor()
@@ -50,7 +50,7 @@ describe.skipIf(needs('chromium'))('the test of a laptop', () => {
     await page.context().close()
   })
 
-  test('a line that is cut again and again, in Spanish', async () => {
+  test('reports a repeatedly dropped connection, in Spanish', async () => {
     proxy = await BlockingProxy.before(at.served.url, 'open')
     const page = await visit(at.browser, `${proxy.url}/preflight?lang=es`)
     await part(page, 'Conexión').getByText('de ida y vuelta').waitFor()
@@ -66,7 +66,7 @@ describe.skipIf(needs('chromium'))('the test of a laptop', () => {
     await page.context().close()
   })
 
-  test("a server that restarts meanwhile is not the network's fault", async () => {
+  test('does not blame the network for a server restart', async () => {
     const page = await at.visit('/preflight?seconds=10')
     const { port } = at.served.running
     await part(page, 'Connection').getByText('there and back').waitFor()

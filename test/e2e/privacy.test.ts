@@ -12,7 +12,7 @@ import { site } from './browser.ts'
 
 const exists = async (url: string, code: string): Promise<number> => (await fetch(`${url}/api/classes/${code}`)).status
 
-/** Goes on with the keyboard until something with this name has the focus, and presses it. */
+/** Tabs to the element with this name and presses Enter. */
 async function pressByKey(page: Page, name: string): Promise<void> {
   const focused = (): Promise<string> => page.evaluate(() => document.activeElement?.textContent?.trim() ?? '')
   for (let n = 0; n < 60 && (await focused()) !== name; n++) await page.keyboard.press('Tab')
@@ -20,10 +20,10 @@ async function pressByKey(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => {
+describe.skipIf(needs('chromium'))('data retention and deletion', () => {
   const at = site('privacy', () => ({ keepDays: 12 }))
 
-  test("the start page leads to a page that says so, with this server's own days, in two languages and without a barrier", async () => {
+  test("links to an accessible privacy page with this server's retention period, in both languages", async () => {
     const page = await at.visit('/')
     await page.getByRole('link', { name: 'Privacy' }).click()
     await page.getByRole('heading', { name: english.pageTitle }).waitFor()
@@ -38,7 +38,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     )
   })
 
-  test('a browser has no cookies and keeps only what the page names, for students and instructors', async () => {
+  test('sets no cookies and stores only the documented keys, for students and instructors', async () => {
     const { code, secret } = await openAt(at.served.url)
     const page = await at.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
@@ -59,7 +59,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     ).toEqual([0, 0])
   })
 
-  test('an instructor deletes a class by keyboard, from the cockpit, after being told what will be gone', async () => {
+  test('lets an instructor delete a class by keyboard after listing what will be lost', async () => {
     const { code, secret } = await openAt(at.served.url, 'Monday')
     const page = await at.visit(`/host#${code}.${secret}`)
     const student = await joinAt(at.served.url, code, { role: 'student', name: 'Ada' })
@@ -69,7 +69,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     await pressByKey(page, 'Delete the class')
     await page.getByText('all rounds with their replays and reports').waitFor()
     expect(await barriers(page)).toEqual([])
-    // The first key is the way out.
+    // The first button cancels.
     await page.keyboard.press('Enter')
     await page.getByText('all rounds with their replays and reports').waitFor({ state: 'detached' })
     expect(await exists(at.served.url, code)).toBe(200)
@@ -83,7 +83,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     expect(await page.evaluate(() => localStorage.getItem('netsplit-host-classes'))).toBe('[]')
   })
 
-  test('a report leads its instructor to the class, whose names are removed there; its rounds stay', async () => {
+  test('links from a report to its class, where names can be removed while the rounds remain', async () => {
     const played = await playedClass(at.served.url, 2)
     const { code, secret } = played.opened
     const [id = ''] = played.recordings
@@ -105,7 +105,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     expect([await exists(at.served.url, code), (await about(at.served.url, id, secret)).status]).toEqual([404, 404])
   })
 
-  test('a co-instructor is told that it is not theirs to decide', async () => {
+  test('does not let a co-instructor delete the class', async () => {
     const played = await playedClass(at.served.url, 1)
     const page = await at.visit(`/host#${played.opened.code}.${played.co}`)
     await page.getByRole('button', { name: 'Replays' }).click()
@@ -113,7 +113,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     expect(await page.getByRole('button', { name: 'Delete the class' }).count()).toBe(0)
   })
 
-  test('a class that is deleted elsewhere: every page that was open says so, and none that its rounds are kept', async () => {
+  test('shows a deletion on every open page, and none says that replays remain', async () => {
     const {
       opened: { code, secret },
       tokens: [token = ''],
@@ -137,7 +137,7 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
     await host.getByText('This class and its rounds were deleted.').waitFor()
   })
 
-  test('a class that is only over is not called deleted, until it is', async () => {
+  test('does not report a closed class as deleted until it is', async () => {
     const {
       opened: { code, secret },
       host,
@@ -152,12 +152,12 @@ describe.skipIf(needs('chromium'))('what is kept, and how it is deleted', () => 
   })
 })
 
-describe.skipIf(needs('chromium'))('what was deleted by date', () => {
+describe.skipIf(needs('chromium'))('an expired class', () => {
   const store = memoryStore()
   let aheadMs = 0
   const at = site('bin', () => ({ store, wallMs: () => Date.now() + aheadMs }))
 
-  test('is brought back where its instructor comes back to it; and the page says when the date is doubted', async () => {
+  test('can be restored by its instructor, and the page reports an implausible server clock', async () => {
     const {
       opened: { code, secret },
       host,

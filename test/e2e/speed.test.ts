@@ -11,23 +11,23 @@ import { site } from './browser.ts'
 import { annAt, back, inRound, seatOf } from './student/ann.ts'
 
 /**
- * How soon a page does what it must, as a browser does it. These have the machine to themselves; nothing else of a page
- * is judged by the clock. `test/server/socket/back.integration.test.ts` reconnects forty.
+ * Latency tests in a real browser. They run alone on the machine, and no other page test asserts on wall-clock time.
+ * `test/server/socket/back.integration.test.ts` covers forty students reconnecting.
  */
 
 const SEAT_MS = 5_000
 const HOST_MS = 3_000
-/** Two cores for the server, the browser and whatever else runs: they are given this many times as long. */
+/** Multiplier for the limits, since the server and browser may share two cores with other work. */
 const SLACK = 1.5
 const TEN_MINUTES_MS = 600_000
-/** Within this of its cause a breach stands in the cockpit. */
+/** Longest delay between a violation's cause and its display in the instructor view. */
 const BREACH_MS_MAX = 1_000
-/** The page may stand still for so long at a time. Its slices are 15 ms; the rest is for the machine. */
+/** Longest permitted main-thread task. The page works in 15 ms slices; the rest is margin for the machine. */
 const STANDSTILL_MS_MAX = 500
 
 /**
- * The processor time of the longest task of a page, from a trace in Chromium's Trace Event Format. By the clock, a task
- * is as long as other programs keep it waiting.
+ * Returns the CPU time of the longest renderer task in a Chromium trace. Wall-clock time would include waiting for
+ * other processes.
  */
 function longestTaskMs(trace: Buffer): number {
   const { traceEvents } = JSON.parse(trace.toString()) as {
@@ -41,16 +41,16 @@ function longestTaskMs(trace: Buffer): number {
   return Math.max(...tasksUs) / 1_000
 }
 
-describe.skipIf(needs('chromium'))('how soon', () => {
+describe.skipIf(needs('chromium'))('page latency', () => {
   const all = site('speed', () => ({ dropMs: 1_000 }), { asForPeople: true })
   const playing = annAt(all)
 
-  test('a laptop that slept for ten minutes is in its seat within five seconds', async () => {
+  test('returns a laptop to its seat within five seconds after ten minutes of sleep', async () => {
     const { page, air, host } = await playing()
     await page.clock.install()
     await page.reload()
     await inRound(page)
-    // The lid is closed: no timer runs, and whatever is sent to it is lost.
+    // Simulate closing the lid: timers stop and all traffic is lost.
     await page.clock.pauseAt(Date.now() + 1_000)
     air.leaveRange()
     await until('the bot', () => seatOf(host) === 'Ann A away bot')
@@ -64,7 +64,7 @@ describe.skipIf(needs('chromium'))('how soon', () => {
     expect(await page.getByText('another tab').count()).toBe(0)
   })
 
-  test('after a reload the student plays within five seconds, and the instructor sees the round within three', async () => {
+  test('restores the student within five seconds of a reload, and the instructor within three', async () => {
     const { page, host, code, secret } = await playing()
     let beganMs = performance.now()
     await page.reload()
@@ -80,10 +80,10 @@ describe.skipIf(needs('chromium'))('how soon', () => {
     expect(performance.now() - beganMs).toBeLessThan(HOST_MS * SLACK)
   })
 
-  test('a breach stands in the cockpit within a second of its cause', async () => {
+  test('shows a violation in the instructor view within a second of its cause', async () => {
     const { opened, host, students } = await classOf(all.served.url, 5)
     const page = await all.visit(`/host#${opened.code}.${opened.secret}`)
-    // The machine sends a leader's heartbeats at this level: the first one shows that it leads.
+    // At this level the leader's heartbeats are automatic, and the first one shows that it leads.
     await startRound(host, 5, false, { level: 'L2' })
     await page.locator('.stage-label').nth(4).waitFor()
     await done(students[0]!.act({ kind: 'stand' }))
@@ -96,7 +96,7 @@ describe.skipIf(needs('chromium'))('how soon', () => {
     expect((await told) - beganMs).toBeLessThan(BREACH_MS_MAX)
   })
 
-  test('a long round replays without standing still', async () => {
+  test('replays a long round without blocking the main thread', async () => {
     const long = recordRound(scenarios['election']!, {
       seed: 7,
       nodes: 7,

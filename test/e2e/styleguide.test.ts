@@ -9,13 +9,13 @@ import { needs } from '../needs.ts'
 import { site } from './browser.ts'
 import { barriers } from '../shots/axe.ts'
 
-/** Pictures of the style guide's parts as they should be. `UPDATE_VISUAL=1 npm test` writes new ones. */
+/** Reference screenshots of the style guide. `UPDATE_VISUAL=1 npm test` regenerates them. */
 const FOLDER = join(import.meta.dirname, 'styleguide')
 const PARTS = ['bar', 'nodes', 'packets', 'judge', 'keys', 'inbox', 'requests', 'panels', 'plate', 'timeline', 'fog']
 const THEMES = ['dark', 'light']
 /**
- * Another build of the browser draws the edges of letters a little differently: colours may differ by so much, and so
- * many of a thousand pixels by more.
+ * Browser builds antialias text slightly differently. These are the colour tolerance per pixel, and the share of pixels
+ * that may exceed it.
  */
 const COLOUR_OFF = 0.2
 const PER_MILLE_OFF = 0.8
@@ -28,9 +28,9 @@ async function pictureOf(page: Page, theme: string, part: string): Promise<PNG> 
   )
 }
 
-/** How many of a thousand pixels differ; all of them when the sizes do. */
+/** Returns the differing pixels per thousand, or 1,000 if the sizes differ. */
 function difference(seen: PNG, wanted: PNG): { perMille: number; picture: PNG | null } {
-  // A line that breaks elsewhere may make a part a pixel higher.
+  // A different line break can change a part's height by one pixel.
   if (seen.width !== wanted.width || Math.abs(seen.height - wanted.height) > 1)
     return { perMille: 1_000, picture: null }
   const { width } = seen
@@ -56,10 +56,10 @@ async function guide(visit: (path: string) => Promise<Page>): Promise<Page> {
   return page
 }
 
-describe.skipIf(needs('chromium'))('the style guide looks as it did', () => {
+describe.skipIf(needs('chromium'))('style guide screenshots', () => {
   const at = site('styleguide')
 
-  test('every part in both themes', async () => {
+  test('match the references for every part in both themes', async () => {
     const page = await guide(at.visit)
     const wrong: string[] = []
     expect(await barriers(page)).toEqual([])
@@ -86,7 +86,7 @@ describe.skipIf(needs('chromium'))('the style guide looks as it did', () => {
     expect(wrong).toEqual([])
   })
 
-  test('each of five small changes is found', async () => {
+  test('detect each of five small planted changes', async () => {
     const page = await guide(at.visit)
     const changes: [what: string, part: string, selector: string, style: string][] = [
       ['a packet of another colour', 'packets', '.packet-glyph path', 'fill: red !important'],
@@ -100,7 +100,7 @@ describe.skipIf(needs('chromium'))('the style guide looks as it did', () => {
         'border-color: transparent !important; box-shadow: none !important',
       ],
     ]
-    // Our policy allows no style in the page's text; a sheet that a script makes is none.
+    // The Content Security Policy forbids inline styles but allows constructed stylesheets.
     const sheet = await page.evaluateHandle(() => {
       const made = new CSSStyleSheet()
       document.adoptedStyleSheets.push(made)

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'vite'
 
-/** What a bundle holds: one program, and the two ways into it. */
+/** One bundled program with two entry points: one for command-line engines and one for browsers. */
 export interface Bundle {
   folder: string
   shell: string
@@ -14,14 +14,14 @@ export const sources = {
   shell: fileURLToPath(new URL('./shell.ts', import.meta.url)),
 }
 
-/** Bundles the program into `folder` as the pages of the game are: small, and for the same engines. */
+/** Bundles the program into `folder`, minified and for the same target as the game's pages. */
 export async function bundle(folder: string): Promise<Bundle> {
   await build({
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
     build: {
-      // As a library: what a page adds round its dynamic imports wants a document.
+      // Build as a library: in app mode, the wrapper around dynamic imports needs a `document`.
       outDir: folder,
       emptyOutDir: false,
       target: 'es2022',

@@ -32,7 +32,7 @@ const withSeven = (history: Partial<typeof seven.history>): Answer => ({
   rounds: [{ seed: 7, history: { ...seven.history, ...history } }, eight],
 })
 
-test('an engine that says the same has no difference, in whatever order it answers', () => {
+test('reports no differences for identical results in any order', () => {
   expect(differences('Firefox', expected, same)).toEqual([])
   expect(differences('Firefox', expected, { ...same, rounds: same.rounds.toReversed() })).toEqual([])
 })
@@ -105,6 +105,6 @@ test.each<[string, Answer, string]>([
     { ...same, tables: { ...same.tables, more: other } },
     `the table more has the digest ${other}, elsewhere none`,
   ],
-])('names the engine and the place: %s', (_, got, sentence) =>
+])('reports the engine and the difference: %s', (_, got, sentence) =>
   expect(differences('Firefox', expected, got)).toEqual([`Firefox: ${sentence}`]),
 )

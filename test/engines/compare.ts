@@ -1,12 +1,12 @@
 import type { Answer, History, Played } from './answer.ts'
 
-/** What every engine must answer. */
+/** The result that every engine must produce. */
 export interface Expected {
   tables: Answer['tables']
   rounds: readonly { seed: number; history: History }[]
 }
 
-/** Where two histories part first, in words; null when nowhere. */
+/** Describes where two histories first diverge, or returns null if they are identical. */
 function partingOf(expected: History, got: History): string | null {
   for (const [at, [fact, digest]] of expected.digests.entries()) {
     const [gotFact, gotDigest] = got.digests[at] ?? [null, null]
@@ -27,7 +27,7 @@ function differenceOf(expected: History, got: Played | undefined): string | null
   return 'stopped' in got ? `stopped: ${got.stopped}` : partingOf(expected, got.history)
 }
 
-/** What an engine said that differs from what it should have said: a sentence for each recording and each table. */
+/** Returns a sentence for each recording and table in which an engine's result differs from the expected one. */
 export function differences(engine: string, expected: Expected, got: Answer): string[] {
   const bySeed = new Map(got.rounds.map(round => [round.seed, round]))
   const wrongTables = Object.keys({ ...expected.tables, ...got.tables }).filter(

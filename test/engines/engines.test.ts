@@ -19,7 +19,9 @@ import { askBrowser } from './loopback.ts'
 import type { Opened } from './loopback.ts'
 import { CHAOS, MINUTES, record, ROUNDS, rounds } from './recordings.ts'
 
-/** The same world everywhere: 200 recordings give the same facts in every engine that a class may use. */
+/**
+ * Cross-engine determinism: 200 recordings must produce the same facts in every JavaScript engine that a class may use.
+ */
 
 const ENGINE_MS_MAX = 120_000
 const played = rounds()
@@ -36,7 +38,7 @@ afterAll(() => {
   rmSync(bundled.folder, { recursive: true, force: true })
 })
 
-/** Has an engine with files run a program. `args` come before the program. */
+/** Runs a program in a command-line engine. `args` precede the program's path. */
 async function askShell(
   engine: string,
   args: readonly string[],
@@ -63,7 +65,7 @@ async function openChromium(url: string): Promise<Opened> {
         settle('the browser is gone')
       })
     })
-    // The page has loaded only when its program is done: wait for its answer, not for that.
+    // The load event fires only after the program has finished, so do not wait for it.
     await page.goto(url, { waitUntil: 'commit' })
     return { ended, close: () => browser.close() }
   } catch (error) {
@@ -73,7 +75,7 @@ async function openChromium(url: string): Promise<Opened> {
 }
 
 describe('the recordings', () => {
-  test('are 200, of all missions, sizes, levels, kinds of chaos and rules', () => {
+  test('cover every mission, cluster size, help level, fault mode and rule set in 200 rounds', () => {
     expect(ROUNDS).toBeGreaterThanOrEqual(200)
     expect(played).toHaveLength(ROUNDS)
     for (const { scenario } of played) {
@@ -89,13 +91,13 @@ describe('the recordings', () => {
     }
   })
 
-  test('have digests on the way, so that a difference is found where it begins', () => {
+  test('have intermediate digests that locate the start of a divergence', () => {
     expect(expected.rounds.filter(round => round.history.digests.length > 0).length).toBeGreaterThan(some.length / 4)
     expect(new Set(expected.rounds.map(round => round.history.last)).size).toBe(some.length)
   })
 })
 
-describe(`every engine plays the same ${some.length} histories`, () => {
+describe(`every engine replays ${some.length} recordings identically`, () => {
   const check = (engine: string, agent: RegExp, got: Answer): void => {
     expect(got.agent).toMatch(agent)
     expect(differences(engine, expected, got)).toEqual([])
@@ -143,7 +145,7 @@ describe(`every engine plays the same ${some.length} histories`, () => {
 })
 
 test(
-  'an engine that rounds otherwise is named, with the recordings and the tables that differ',
+  'reports the differing recordings and tables of an engine that rounds differently',
   async () => {
     const bent = 'data:text/javascript,const floor = Math.floor; Math.floor = (x) => floor(x + 1 / 1024)'
     const first = { ...expected, rounds: expected.rounds.slice(0, 20) }

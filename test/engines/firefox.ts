@@ -6,9 +6,8 @@ import { browserPath } from '../needs.ts'
 import type { Opened } from './loopback.ts'
 
 /**
- * Firefox as its makers ship it, which Playwright cannot drive: it is started with one address and a fresh profile that
- * keeps it quiet. A proxy that is not there stands before every other address, so whatever it still asks for stays on
- * this machine.
+ * Launches stock Firefox, which Playwright cannot drive, with a fresh profile that disables background traffic. Every
+ * address but loopback goes through a nonexistent proxy, so no request leaves the machine.
  */
 
 const PREFERENCES: Record<string, string | number | boolean> = {
@@ -56,12 +55,12 @@ const PREFERENCES: Record<string, string | number | boolean> = {
   'media.gmp-manager.updateEnabled': false,
   'dom.max_script_run_time': 0,
 }
-/** Of what Firefox says while it runs, in characters: the end explains most. */
+/** Number of trailing characters of Firefox's stderr to keep. */
 const WORDS_MAX = 2_000
 
 /**
- * Starts Firefox on an address. It is in a group of its own, so that its children end with it. `driven`: the path
- * of a Firefox that is to take commands. It writes its port into its `profile`.
+ * Starts Firefox at a URL, in its own process group so that its children are killed with it. If `marionettePath` is
+ * given, starts that binary with Marionette enabled; it writes its port into `profile`.
  */
 export async function openFirefox(url: string, driven?: string): Promise<Opened & { profile: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-firefox-'))
@@ -76,7 +75,7 @@ export async function openFirefox(url: string, driven?: string): Promise<Opened 
   const child = spawn(driven ?? browserPath('firefox'), [...flags, url], {
     detached: grouped,
     stdio: ['ignore', 'ignore', 'pipe'],
-    // As root it wants a home that is root's own, and it leaves things there.
+    // As root, Firefox needs a home directory owned by root, and writes files there.
     env: { ...process.env, HOME: folder, MOZ_CRASHREPORTER_DISABLE: '1', MOZ_DATA_REPORTING: '0' },
   })
   let words = ''

@@ -13,7 +13,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** A browser made of one function. `closed` counts how often it was closed. */
+/** Creates a fake browser that runs `browse`. `closed` returns how often it was closed. */
 const pretend = (
   browse: (url: string) => Promise<unknown>,
   ended = new Promise<string>(() => {}),
@@ -34,7 +34,7 @@ const pretend = (
 }
 const post = (url: string, body: string): Promise<Response> => fetch(url, { method: 'POST', body })
 
-test('a browser gets the page, the program and the work, and its answer comes back', async () => {
+test('serves the page, program and jobs to a browser and returns its result', async () => {
   const said: Answer = { agent: 'Pretend/1', tables: { hashes: '00000000' }, rounds: [{ seed: 3, stopped: 'no' }] }
   const browser = pretend(async url => {
     expect(await (await fetch(url)).text()).toContain('<script type="module" src="/page.mjs">')
@@ -60,7 +60,7 @@ test.each<[string, ReturnType<typeof pretend>, string]>([
     'the browser ended before it answered: exit 1; no display',
   ],
   ['nothing comes', pretend(async () => {}), 'no answer within 0.2 s'],
-])('%s: the reason is said and the browser closed', async (_, browser, reason) => {
+])('rejects with the reason and closes the browser when %s', async (_, browser, reason) => {
   await expect(askBrowser(bundle, [], browser.open, 200)).rejects.toThrow(reason)
   expect(browser.closed()).toBe(1)
 })

@@ -10,18 +10,19 @@ import type { Answer, Given } from './answer.ts'
 import type { Bundle } from './bundle.ts'
 
 /**
- * The way to a browser that nothing else can drive: it fetches the program and the work from us, and posts its answer.
+ * Runs the program in a browser without an automation protocol. The browser fetches the program and jobs from a
+ * loopback server and posts its result back.
  */
 
-/** A browser that was told to show a page. */
+/** A running browser. */
 export interface Opened {
-  /** Settles with the reason when the browser ends by itself; never rejects. */
+  /** Resolves with the reason when the browser exits on its own. Never rejects. */
   ended: Promise<string>
   close(): Promise<void>
 }
 export type Open = (url: string) => Promise<Opened>
 
-/** What a browser needs at most, in ms, on a machine that does other things too. */
+/** Generous enough for a busy machine. */
 const ANSWER_MS_MAX = 90_000
 
 function serve(bundle: Bundle, work: string, request: IncomingMessage, response: ServerResponse): void {
@@ -43,8 +44,8 @@ function serve(bundle: Bundle, work: string, request: IncomingMessage, response:
 }
 
 /**
- * Has a browser run the bundle and hands back its answer. Throws when the browser ends, fails, or says nothing for
- * `answerMsMax`.
+ * Runs the bundle in a browser and returns its result. Throws if the browser exits, the page fails, or `timeoutMs`
+ * passes.
  */
 export async function askBrowser(
   bundle: Bundle,
@@ -68,7 +69,7 @@ export async function askBrowser(
         })
     })
   })
-  // Whoever gives up first decides; what comes later is nobody's error.
+  // The first failure wins the race below. Suppress later rejections.
   answered.catch(() => {})
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { given } from './answer.ts'
 import { answerTo } from './program.ts'
 
-/** The program in a page: work is fetched, the answer posted. */
+/** Browser entry point: fetches the jobs and posts the result. */
 const post = (path: string, body: string): Promise<Response> => fetch(path, { method: 'POST', body })
 
 try {

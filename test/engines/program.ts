@@ -6,11 +6,11 @@ import type { Answer, Given, History, Played } from './answer.ts'
 import { tables } from './tables.ts'
 
 /**
- * The program that every engine runs: it plays recordings again and says what it saw. It knows no clock, no file and no
+ * The program that every engine runs: it replays recordings and reports their digests. It uses no clock, files or
  * network.
  */
 
-/** Plays a recording from its text. Throws what is wrong with the text, or what the simulation throws. */
+/** Replays a recording. Throws if the text is invalid or the simulation throws. */
 function historyOf(text: string): History {
   const read = readRecording(text)
   if (!read.ok) throw new Error(read.error)
@@ -42,7 +42,7 @@ function play({ seed, text }: Given): Played {
   }
 }
 
-/** Plays all recordings and computes all tables. A recording that cannot be played is an answer too. */
+/** Replays all recordings and computes all tables. A failed replay is reported in the result, not thrown. */
 export function answerTo(work: readonly Given[]): Answer {
   return { agent: navigator.userAgent, tables: tables(), rounds: work.map(play) }
 }

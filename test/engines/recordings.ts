@@ -10,12 +10,14 @@ import { tables } from './tables.ts'
 import type { Given, History } from './answer.ts'
 import type { Expected } from './compare.ts'
 
-/** The rounds that every engine plays again: all missions, sizes, levels, kinds of chaos and rules. */
+/**
+ * The rounds that every engine replays, covering all missions, cluster sizes, help levels, fault modes and rule sets.
+ */
 
-/** How many rounds there are; their seeds count from 1. */
+/** Number of rounds. Their seeds start at 1. */
 export const ROUNDS = 200
 export const MINUTES: readonly number[] = [1, 2, 3, 5]
-/** Every kind of chaos has its place here, or this does not compile. */
+/** The `satisfies` below fails to compile unless every fault mode is listed. */
 type Chaos = Extract<RoundPlan['chaos'], string>
 export const CHAOS = Object.keys({ none: true, default: true, monkey: true } satisfies Record<Chaos, true>) as Chaos[]
 
@@ -24,14 +26,14 @@ export interface Round {
   plan: Required<Omit<RoundPlan, 'position' | 'chosen'>> & { chaos: Chaos }
 }
 
-/** Everything goes by turns, so that each mission meets all of it, however many missions there are. */
+/** Cycles through all options, so that each mission gets every value however many missions there are. */
 function roundOf(seed: Seed): Round {
   const missions = Object.values(scenarios)
   const inTurn = <T>(all: readonly T[], turn: number): T => all[turn % all.length]!
   const scenario = inTurn(missions, seed)
   const turn = Math.floor(seed / missions.length)
   const { min, max } = scenario.nodes
-  // Lists of one length would go in step, so each begins its next lap one place on.
+  // Lists of equal length would advance in lockstep, so shift by one on each lap.
   const one = <T>(all: readonly T[]): T => inTurn(all, turn + Math.floor(turn / all.length))
   return {
     scenario,
@@ -46,12 +48,12 @@ function roundOf(seed: Seed): Round {
   }
 }
 
-/** All rounds, in the order of their seeds. */
+/** Returns all rounds in seed order. */
 export function rounds(): Round[] {
   return Array.from({ length: ROUNDS }, (_, n) => roundOf(n + 1))
 }
 
-/** What a recording says of its own history. Throws when it has no end. */
+/** Returns the digests stored in a recording. Throws if it is not closed. */
 function historyTold(recording: Recording): History {
   const end = recording.entries.find(entry => entry.t === 'closed')
   if (end === undefined) throw new Error('the recording has no end')
@@ -64,7 +66,7 @@ function historyTold(recording: Recording): History {
   }
 }
 
-/** Plays the rounds here: the work for the engines, and the answer that each must give. */
+/** Records the rounds in this process. Returns the jobs for the engines and the expected result. */
 export function record(played: readonly Round[]): { work: Given[]; expected: Expected } {
   const recordings = played.map(({ scenario, plan }) => recordRound(scenario, plan))
   return {

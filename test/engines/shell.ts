@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { given } from './answer.ts'
 import { answerTo } from './program.ts'
 
-/** The program in an engine that has files: `shell WORK ANSWER`. */
+/** Command-line entry point: `shell WORK ANSWER`. */
 const [workFile, answerFile] = process.argv.slice(2)
 if (workFile === undefined || answerFile === undefined) throw new Error('usage: shell WORK ANSWER')
 const work = z.array(given).parse(JSON.parse(readFileSync(workFile, 'utf8')))

@@ -5,11 +5,11 @@ import { latencyMs } from '#shared/sim/network/latency.ts'
 import type { LatencyShape } from '#shared/sim/model/types.ts'
 
 /**
- * Digests of raw arithmetic: what every history is made of, at the edges that a history seldom reaches. Where a history
- * differs, the table that differs with it says which arithmetic it was.
+ * Digests of the arithmetic that the simulation relies on, including edge cases that a run seldom reaches. When a
+ * replay differs between engines, the differing table identifies the operation.
  */
 
-/** Words at which signed, unsigned and wider arithmetic part. */
+/** Values at which signed, unsigned and wider arithmetic differ. */
 const WORDS: readonly number[] = [
   0, 1, 2, 0xff, 0xffff, 0x10000, 0x7fffffff, 0x80000000, 0x80000001, 0xfffffffe, 0xffffffff,
 ]
@@ -59,7 +59,7 @@ const TEXTS: readonly string[] = [
   'x'.repeat(33),
   '\u6f22'.repeat(5_000),
 ]
-/** Every shape has its place here, or this does not compile. */
+/** The type requires samples of every latency distribution. */
 const SHAPES: { readonly [Name in LatencyShape['shape']]: readonly Extract<LatencyShape, { shape: Name }>[] } = {
   constant: [
     { shape: 'constant', ms: 0 },
@@ -83,10 +83,10 @@ const SHAPES: { readonly [Name in LatencyShape['shape']]: readonly Extract<Laten
 }
 const DRAWS = 20_000
 const drawn = Array.from({ length: DRAWS }, (_, n) => draw(7, 'engines', 0, n))
-/** Draws at the edges, evenly spaced and at random. */
+/** Random-number inputs: edge cases, evenly spaced values and random ones. */
 const GRID: readonly number[] = [...WORDS, ...Array.from({ length: 4_096 }, (_, n) => n * 1_048_575), ...drawn]
 
-/** Folds each value in, and its place. */
+/** Hashes each value together with its index. */
 function digestOf(values: Iterable<unknown>): string {
   let h = 0
   let count = 0
@@ -116,7 +116,7 @@ function* hashes(): Generator<number | string> {
   for (const h of WORDS) for (const k of WORDS) yield* [mix(h, k), finish(mix(h, k))]
 }
 
-/** Fractions of all sizes: a digest takes them as text, so this is how an engine writes numbers. */
+/** Yields fractions of many magnitudes. The digest hashes them as text, so this tests number formatting. */
 function* fractions(): Generator<number> {
   for (const bits of drawn) yield* [bits / 3, bits / 1_000, bits * 2 ** -60, bits * 1e15 + 0.5]
 }
@@ -140,7 +140,7 @@ function* oddValues(): Generator<unknown> {
   for (const number of NUMBERS) for (const text of TEXTS) yield { [text]: [number, { n: number }] }
 }
 
-/** All tables by name. */
+/** Returns the digest of each table, by name. */
 export function tables(): Record<string, string> {
   const latencies = Object.entries(SHAPES).map(([name, shapes]): [string, string] => [
     `latency ${name}`,

@@ -11,7 +11,7 @@ interface Found {
   nodes: { target: unknown[]; any: { message: string }[] }[]
 }
 
-/** What axe-core finds on a page against WCAG 2.2 A and AA, a line for each place. */
+/** Runs axe-core against WCAG 2.2 A and AA, and returns one line per offending element. */
 export async function barriers(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(source)
   const found = await page.evaluate(async tags => {

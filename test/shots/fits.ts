@@ -1,6 +1,9 @@
 import type { Page } from 'playwright-core'
 
-/** What is wrong with a page's layout at its present size, a line for each thing. `fits`: it must not scroll. */
+/**
+ * Returns one line per layout problem at the page's current size. With `forbidScroll`, vertical scrolling counts as a
+ * problem.
+ */
 export function misfits(page: Page, fits: boolean): Promise<string[]> {
   return page.evaluate(mustFit => {
     const found: string[] = []
@@ -10,7 +13,7 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
     const shown = (element: Element): boolean =>
       element.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true }) &&
       element.closest('.sr-only, [aria-hidden="true"], [inert]') === null
-    /** Whether something scrolls it out of sight, which a reader can undo. */
+    /** Whether the point is merely scrolled out of view within a scrollable ancestor. */
     const scrolledOut = (element: Element, x: number, y: number): boolean => {
       for (let up = element.parentElement; up !== null; up = up.parentElement) {
         const { overflowY } = getComputedStyle(up)
@@ -21,8 +24,8 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
       return false
     }
     /**
-     * What is hit so far beside the middle of an element, in place of it; null for itself, and where nothing can be
-     * hit.
+     * Returns the element at an offset from the centre of `element`. Returns null if that is `element` itself or the
+     * point is out of view.
      */
     const hitBeside = (element: Element, byX: number, byY: number): Element | null => {
       const { left, right, top, bottom } = element.getBoundingClientRect()
@@ -34,9 +37,7 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
           : document.elementFromPoint(x, y)
       return hit === null || element.contains(hit) ? null : hit
     }
-    /**
-     * Whether a key that is drawn smaller is not hit as if it were 44 px high, though no other control stands there.
-     */
+    /** Whether a button's hit area is under 44 px high although no other control occupies that space. */
     const reachesLess = (element: Element): boolean =>
       [-21, 21].some(
         by =>
@@ -65,7 +66,7 @@ export function misfits(page: Page, fits: boolean): Promise<string[]> {
       if (hides && element.scrollWidth > element.clientWidth + 1) found.push(`cut off: ${nameOf(element)}`)
       if (element.matches('button, a.button') && box.width > 0 && isSmall(element, box))
         found.push(`small: ${nameOf(element)} ${Math.round(box.width)}x${Math.round(box.height)}`)
-      // The screen of a paused node is shown smaller on purpose.
+      // A paused node's screen is scaled down by design.
       if (
         element.matches(':is(.key, .button-primary, .button-halt):not(.is-asleep .round *)') &&
         box.width > 0 &&

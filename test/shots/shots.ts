@@ -12,9 +12,9 @@ import { naiveWalk } from './walk.ts'
 import { drawing } from '../e2e/laptops.ts'
 
 /**
- * `npm run shots -- [walk] [TEXT] [--to FOLDER] [--mock FOLDER]`: a picture of every page and state whose name holds
- * TEXT, at four sizes, beside the mock's where a folder with its pictures is given. Says what sticks out, is cut off or
- * too small. `walk`: the way of somebody who has never seen it.
+ * `npm run shots -- [walk] [TEXT] [--to FOLDER] [--mock FOLDER]` takes screenshots, at four sizes, of every page and
+ * state whose name contains TEXT, and reports layout and accessibility problems. `--mock` adds the matching mock-ups
+ * from a folder. `walk` instead records a first-time user's path.
  */
 
 const SIZES = [
@@ -23,7 +23,7 @@ const SIZES = [
   { width: 1024, height: 600 },
   { width: 1920, height: 1080 },
 ] as const
-/** Which of the mock's pictures shows the same. */
+/** The mock-up that corresponds to each stop. */
 const MOCKS: { readonly [stop: string]: string } = {
   'join-found': 'join',
   lobby: 'lobby',
@@ -49,7 +49,7 @@ const MOCKS: { readonly [stop: string]: string } = {
 interface Asked {
   walk: boolean
   only: string
-  /** `--part NAME`: one part of the tour alone. */
+  /** `--part NAME` runs only that part of the tour. */
   part: string | null
   to: string
   mock: string | null
@@ -82,7 +82,7 @@ async function shoot({ name, page, fits }: Stop): Promise<void> {
   const before = page.viewportSize()
   for (const size of SIZES) {
     await page.setViewportSize(size)
-    // The stage is drawn anew for its size, ten times a second.
+    // Wait for the stage, which redraws ten times a second, to adapt to the new size.
     await page.waitForTimeout(350)
     const file = `${name}-${size.width}x${size.height}.png`
     await page.screenshot({ path: join(to, file) })

@@ -3,8 +3,8 @@ import { answerFor, classTexts } from '../e2e/replay/report-class.ts'
 import type { Walk } from './tour-class.ts'
 
 /**
- * What no class is needed for: the empty join page, codes that lead nowhere, keys that open nothing, and the pages for
- * those who look closer.
+ * Tours the pages that need no running class: the join page, invalid codes and keys, the lab, preflight, privacy,
+ * replay and report.
  */
 export async function aside({ url, look, visit, browser }: Walk): Promise<void> {
   const join = await visit('/')
@@ -63,7 +63,7 @@ export async function aside({ url, look, visit, browser }: Walk): Promise<void> 
   await context.close()
 }
 
-/** What becomes of a class, asked once more, where an instructor's browser holds its key. */
+/** Tours closing and deleting a class, with the confirmation step, as its instructor. */
 async function classesOfOne({ url, look, visit }: Pick<Walk, 'url' | 'look' | 'visit'>): Promise<void> {
   const { code, secret } = await openAt(url, 'Tuesday')
   const page = await visit(`/host#${code}.${secret}`)
@@ -76,7 +76,7 @@ async function classesOfOne({ url, look, visit }: Pick<Walk, 'url' | 'look' | 'v
   await look('privacy-sure', page)
 }
 
-/** A report as the instructor has it, of a cluster, a node and the class; as a student has it; and on paper. */
+/** Tours the report: the instructor's cluster, node and class views, the student's view and the print layout. */
 async function reports({ look, visit }: Pick<Walk, 'look' | 'visit'>): Promise<void> {
   const texts = classTexts()
   for (const viewer of ['instructor', 'student'] as const) {

@@ -5,13 +5,15 @@ export interface Walk {
   browser: Browser
   url: string
   look(name: string, page: Page, fits?: boolean): Promise<void>
-  /** Whether stops whose name begins so are looked at: a long way to others can be saved. */
+  /** Whether stops with this name prefix are selected, so that expensive setup for others can be skipped. */
   wants(name: string): boolean
-  /** A page of its own, as on another laptop. */
+  /** Opens a page in a new, isolated browser context. */
   visit(path: string): Promise<Page>
 }
 
-/** One class on the way: the student's and the instructor's pages, the wall, and what speaks by wire alone. */
+/**
+ * A class during the tour: the student, instructor and projector pages, and the participants connected through the SDK.
+ */
 export interface Class extends Walk {
   code: string
   secret: string

@@ -2,7 +2,7 @@ import { stops } from '#shared/missions/registry.ts'
 import { done, joinAt, openAt, startRound, until } from '../server/harness/classroom.ts'
 import type { Walk } from './tour-class.ts'
 
-/** The map of the course: before a new class, after two missions in the other language and colours, and in practice. */
+/** Tours the course map: for a new class, after two missions in Spanish with the light theme, and in solo practice. */
 export async function course({ url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url)
   const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })

@@ -3,8 +3,8 @@ import { drawCut } from '../e2e/browser.ts'
 import type { Class } from './tour-class.ts'
 
 /**
- * The cockpit with a breach, a fault in the making and in force, a cut that is being drawn, and a look through a node's
- * eyes.
+ * Tours the instructor view during a round: a violation, drawing a partition, configuring and running a fault, and
+ * viewing as a node.
  */
 export async function hostRound({ cockpit, wall, host, look }: Class): Promise<void> {
   await cockpit.getByText('Show the witness').first().waitFor()
@@ -35,7 +35,7 @@ export async function hostRound({ cockpit, wall, host, look }: Class): Promise<v
   await cockpit.getByRole('button', { name: 'Start', exact: true }).waitFor()
   await look('host-fault-form', cockpit, true)
   await cockpit.getByRole('button', { name: 'Start', exact: true }).click()
-  // By now the cut may have healed.
+  // The partition may have healed by now.
   await cockpit.locator('.fault-chip').first().waitFor()
   await look('host-faults', cockpit, true)
   await look('wall-live', wall)
@@ -47,7 +47,7 @@ export async function hostRound({ cockpit, wall, host, look }: Class): Promise<v
   await cockpit.getByText('Baseline restored').waitFor()
 }
 
-/** What lies over the cockpit: a node's menu, the students, the links; and the session's timer. */
+/** Tours the instructor view's overlays (node menu, roster and links) and the session timer. */
 export async function hostSheets({ cockpit, host, wall, look }: Class): Promise<void> {
   await cockpit.getByRole('button', { name: 'Session', exact: true }).click()
   await cockpit.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()

@@ -7,12 +7,12 @@ import { takeUp } from '../e2e/student/played-so-far.ts'
 import { sit } from '../shared/reveal/students.ts'
 import type { Walk } from './tour-class.ts'
 
-/** Seeds among which a student who practises has had every role. */
+/** Number of seeds to try, enough for the student to get every role. */
 const SEEDS = 40
-/** By then the mission's plan is at work; at L3 figures have grown. */
+/** By these times the fault plan is active and, at L3, the metrics have data. */
 const FROM_MS = { L1: 70_000, L2: 70_000, L3: 280_000 } as const
 
-/** A student's screen in each mission, role and level, at a moment when there is something to decide. */
+/** Tours the student's screen for each mission, role and level, at a moment that needs a decision. */
 export async function missions({ visit, look, wants }: Walk): Promise<void> {
   for (const mission of Object.values(scenarios))
     for (const level of ['L1', 'L2', 'L3'] as const) {

@@ -2,7 +2,7 @@ import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import type { Walk } from './tour-class.ts'
 import { newContext } from '../e2e/laptops.ts'
 
-/** The same round once more: in Spanish, in light, and who does not get in. */
+/** Tours a round in Spanish and in the light theme, and the screens for rejected students. */
 export async function others({ browser, url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url, 'Sistemas distribuidos')
   const host = await joinAt(url, code, { role: 'host', secret, device: 'others' })
@@ -32,7 +32,7 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
     await cockpit.locator('.fault-key[data-fault="partition"]').click()
     await cockpit.getByRole('button', { name: 'Empezar', exact: true }).waitFor()
     await look('host-spanish', cockpit, true)
-    // The cut has to last until another cockpit has opened.
+    // The partition must last until a second instructor view has opened.
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     await cockpit.getByRole('button', { name: 'Empezar', exact: true }).click()
     await cockpit.locator('.fault-chip').first().waitFor()

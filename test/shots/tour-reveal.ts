@@ -7,10 +7,10 @@ import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { sit } from '../shared/reveal/students.ts'
 import { takeUp } from '../e2e/student/played-so-far.ts'
 
-/** Keys that break a promise, so that the wall has a breach to show. */
+/** Key sequences that violate an invariant, so that the projector view has a violation to show. */
 const SLIPS: { readonly [mission: string]: string } = { election: '5577', heartbeat: '22' }
 
-/** For each mission: a bet, a sleeping node, and the end of a round, on a laptop and on the wall. */
+/** Tours, for each mission, a bet, a paused node and the debrief on the student page and the projector. */
 export async function reveal(walk: Walk): Promise<void> {
   for (const mission of Object.values(scenarios)) {
     if (['bet', 'reveal'].some(stop => walk.wants(`${stop}-${mission.id}`))) await inPractice(walk, mission)
@@ -19,9 +19,9 @@ export async function reveal(walk: Walk): Promise<void> {
   }
 }
 
-/** A round of practice, and a time from which nothing new comes before a bet does. */
+/** Finds a solo round and a time after which the next event is a bet. */
 function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } | null {
-  // Where every seat has its first customer early, it is between two bets of somebody who plays well.
+  // If every seat gets a client request early, look between two bets of a student who makes no mistakes.
   for (const slips of ['idle', 0] as const)
     for (let seed = 1; seed <= 60; seed++) {
       const { recording, things } = sit(mission, {
@@ -40,7 +40,7 @@ function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } 
   return null
 }
 
-/** A whole round, with some slips. */
+/** A full solo round with a few mistakes. */
 async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<void> {
   const { recording } = sit(mission, { seed: 10, seats: [mission.practiceSeat ?? 0], slips: 2 })
   const quiet = quietSpell(mission)
@@ -58,7 +58,7 @@ async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<voi
   await page.close()
 }
 
-/** Eight clusters at four times the speed. One student has a page, and hardly plays; bots play the rest. */
+/** Eight clusters at 4x speed. One student has a page and barely acts; bots play the rest. */
 async function inClass({ url, visit, look }: Walk, { id }: Scenario): Promise<void> {
   const { code, secret } = await openAt(url, id)
   const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })

@@ -1,6 +1,6 @@
 import type { Walk } from './tour-class.ts'
 
-/** Rounds that are looked at in the middle. The election has a tour of its own. */
+/** Rounds to capture while they run. `election` has its own tour. */
 const ROUNDS = [
   ['heartbeat', 'L3'],
   ['quorum-store', 'L3'],
@@ -11,16 +11,12 @@ const ROUNDS = [
   ['quorum-store', 'L1'],
   ['quorum-store', 'L2'],
 ] as const
-/** So many pages play at a time. */
 const AT_ONCE = 4
 const SEED = 12
-/** What is waited for: something that asks the student for an answer, or for a decision. */
+/** Selector for anything that awaits the student's answer or decision. */
 const HOT = '.slip-hot, .ticket-hot, .view-panel .is-marked, .policy-figures'
 
-/**
- * Practice alone: what is chosen, the first ninety seconds, a round of each mission at several levels, and what comes
- * after.
- */
+/** Tours solo practice: the setup, the tutorial, rounds of several missions and levels, and the debrief. */
 export async function solo({ look, visit }: Walk): Promise<void> {
   const choose = await visit('/solo')
   await choose.getByRole('button', { name: 'Start' }).waitFor()

@@ -3,8 +3,8 @@ import type { Class } from './tour-class.ts'
 import { STEADY_MS } from '#client/model/student/selection.ts'
 
 /**
- * Two peers stand in one term, and the student votes for both: a hot card, a slip that is warned of, and a broken
- * claim.
+ * Two peers start an election in the same term and the student votes for both: an active card, a warning and a
+ * violation.
  */
 export async function studentVotes({ student, others, host, look }: Class): Promise<void> {
   for (const peer of others) await done(peer.act({ kind: 'stand' }))
@@ -19,7 +19,7 @@ export async function studentVotes({ student, others, host, look }: Class): Prom
   await look('round-rules', student)
   await student.keyboard.press('Escape')
   await student.getByRole('dialog').waitFor({ state: 'hidden' })
-  // A key that has just come is not taken for the one before, so it may need a second press.
+  // A button ignores presses just after it appears, so retry.
   for (let tries = 0; tries < 10 && (await student.getByText('You: Grant').count()) === 0; tries++) {
     await student.waitForTimeout(500)
     await student.keyboard.press('1')
@@ -31,7 +31,7 @@ export async function studentVotes({ student, others, host, look }: Class): Prom
   await student.keyboard.press('1')
   await student.locator('.key-warned').waitFor()
   await look('round-slip-warned', student, true)
-  // The warning may have gone while it was looked at: then it is pressed for anew.
+  // The warning may have expired during the capture, so press until the violation occurs.
   const broken = (): boolean => host.all('facts').some(({ facts }) => facts.some(({ kind }) => kind === 'breached'))
   for (let tries = 0; tries < 20 && !broken(); tries++) {
     await student.keyboard.press('1')
@@ -43,7 +43,7 @@ export async function studentVotes({ student, others, host, look }: Class): Prom
   await look('round-request', student, true)
 }
 
-/** The node crashes and comes back, is paused and wakes, the world is stopped, and the real network goes. */
+/** The node crashes and restarts, is paused and resumes; then the round is paused and the real network fails. */
 export async function studentDown({ student, host, look }: Class): Promise<void> {
   await done(host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 24_000 }))
   await student.getByText('You have crashed.').first().waitFor()
@@ -68,7 +68,7 @@ export async function studentDown({ student, host, look }: Class): Promise<void>
   await student.getByText('You are back').first().waitFor({ timeout: 30_000 })
 }
 
-/** The instructor speaks, and asks. */
+/** The instructor sends a message and asks a question. */
 export async function studentAsked({ student, cockpit, wall, host, own, others, look }: Class): Promise<void> {
   await until('the student to be back', () =>
     [...(host.lobby.clusters[0]?.seats ?? [])].some(seat => seat.student === own.id && seat.here),

@@ -20,22 +20,17 @@ import { newContext } from '../e2e/laptops.ts'
 import { reveal } from './tour-reveal.ts'
 import { positions } from './lesson/tour-positions.ts'
 
-/**
- * A walk through every page and state, by what a person would see and press. Whoever walks along looks at each in turn.
- */
+/** A tour through every page and state, driven as a user would. The caller decides what to do at each stop. */
 
 export interface Stop {
   name: string
   page: Page
-  /** Where the page must fit without scrolling. */
+  /** True if the page must fit without scrolling. */
   fits: boolean
 }
 export type Look = (stop: Stop) => Promise<void>
 
-/**
- * The parts of the walk: what needs no class, practice alone, a whole lesson, a round in the other language and
- * other colours, the end of a round of each mission, the middle of one, start positions, and the map of the course.
- */
+/** The parts of the tour, by the name that `--part` accepts. */
 const PARTS = {
   session,
   aside,
@@ -57,8 +52,8 @@ export type Part = keyof typeof PARTS
 export const ALL = Object.keys(PARTS) as Part[]
 
 /**
- * Walks through all of it, or through some parts. `only` leaves out stops whose name does not hold this text; they are
- * passed all the same.
+ * Runs the whole tour or some of its parts. `onStop` is called only for stops whose name contains `only`; the others
+ * are still passed through.
  */
 export async function tour(
   browser: Browser,
@@ -126,7 +121,7 @@ async function lesson(walk: Walk): Promise<void> {
   await wall.getByText('of 5 here').waitFor()
   await look('wall-lobby', wall)
   await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
-  // A look may take longer than a student may let things wait: a bot would answer what the next stop needs.
+  // Disable stand-in bots: a capture can outlast their delay, and a bot would then answer what the next stop needs.
   await done(host.command({ kind: 'stand-in', afterS: 0 }))
   await done(host.command({ kind: 'brief' }))
   await student.getByText('Your mission').waitFor()
@@ -182,7 +177,7 @@ async function lesson(walk: Walk): Promise<void> {
   const { recordings } = await host.first('recordings')
   const replay = await visit(`/replay/${recordings[0]?.id ?? ''}`)
   await replay.locator('.stage-host canvas').waitFor()
-  // Where something is to be seen: the first fact of how a claim broke.
+  // Go to the first fact of the first violation's witness.
   await replay.keyboard.press('b')
   await replay.keyboard.press('.')
   await replay.locator('.walk-steps .is-current').waitFor()

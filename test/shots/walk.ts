@@ -3,9 +3,9 @@ import type { Browser, Page } from 'playwright-core'
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 
 /**
- * The way of somebody who has never seen it and reads nothing but the screen: a student from the start page to the
- * first request answered, and a lecturer from opening a class to the first cut. Each only presses what is largest and
- * hottest; each step is a picture with its time.
+ * Records the paths of first-time users who always press the most prominent button: a student from the start page to
+ * the first answered request, and an instructor from opening a class to the first partition. Each step is a screenshot
+ * with its elapsed time.
  */
 export async function naiveWalk(browser: Browser, url: string, to: string): Promise<void> {
   await student(browser, url, to)
@@ -29,7 +29,9 @@ async function pageOf(browser: Browser, url: string): Promise<Page> {
   return page
 }
 
-/** The code is on the wall; then whatever glows is pressed by its figure, a request before a card. */
+/**
+ * Types the class code, then presses the digit of whichever button is highlighted, preferring requests to inbox cards.
+ */
 async function student(browser: Browser, url: string, to: string): Promise<void> {
   const { code, secret } = await openAt(url, 'First lesson')
   const host = await joinAt(url, code, { role: 'host', secret, device: 'walk' })
@@ -70,7 +72,7 @@ async function student(browser: Browser, url: string, to: string): Promise<void>
   await done(host.command({ kind: 'end' }))
 }
 
-/** From the start page: the yellow button each time, then the button that says cut, and a line with the mouse. */
+/** Presses the primary button on each screen, then draws a partition with the mouse. */
 async function lecturer(browser: Browser, url: string, to: string): Promise<void> {
   const page = await pageOf(browser, `${url}/host`)
   const step = steps(page, 'lecturer', to)

@@ -1,8 +1,8 @@
-// Finds words of a page that stand in no catalogue, so that no language is left out.
+// Finds user-facing text in pages that does not come from a translation catalogue.
 import { parseSync } from 'vite'
 import type { SourceFile } from './sources.ts'
 
-/** Attributes and properties whose value is read or heard. */
+/** Attributes and properties whose values are displayed or read aloud. */
 const readOut = new Set([
   'label',
   'title',
@@ -31,7 +31,9 @@ interface Node {
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && 'type' in value && 'start' in value
 
-/** Texts that an expression gives as they are: literals, whatever chooses between them, and parts of templates. */
+/**
+ * Returns the literal text that an expression can evaluate to, following conditionals, concatenations and templates.
+ */
 function given(value: unknown): { at: number; text: string }[] {
   if (!isNode(value)) return []
   switch (value.type) {
@@ -67,9 +69,7 @@ function spoken(node: Node): { at: number; text: string }[] {
   return []
 }
 
-/**
- * Words that a page shows or speaks, written where no translator looks. The style guide shows samples, and is left out.
- */
+/** Lists the hard-coded user-facing text in a file. The style guide is exempt, because it only shows samples. */
 export function wordsOutside({ path, text }: SourceFile): string[] {
   if (!/^client\/(?!pages\/styleguide\/|texts\/).*\.tsx$/.test(path)) return []
   const found: string[] = []

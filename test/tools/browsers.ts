@@ -1,19 +1,19 @@
-// Where the browsers of the tests come from. Looking never changes the machine; `ensureBrowser` may install one.
+// Locates the browsers for the tests. Only `ensureBrowser` changes the machine, by installing one.
 import { delimiter, join } from 'node:path'
 import { chromium } from 'playwright-core'
 import { hasDebianPackages, installDebianPackage, run, runnable } from './programs.ts'
 
-/** A browser that tests need: how it is called, and where it may be. */
+/** How to find or install a browser. */
 export interface BrowserKind {
-  /** For people. */
+  /** Display name. */
   title: string
-  /** The environment variable that names its program and comes before all else. */
+  /** Environment variable that overrides the browser's path. */
   variable: string
-  /** Names on the search path. */
+  /** Executable names to look for on `PATH`. */
   programs: readonly string[]
   usualPlaces: readonly string[]
   debianPackage: string
-  /** Where Playwright keeps its own, which it can fetch; null when the tests want the browser as its makers ship it. */
+  /** Playwright's downloadable build, or null if the tests need the stock browser. */
   playwrights: { id: string; path: () => string } | null
 }
 
@@ -31,7 +31,7 @@ export const browsers = {
     ],
     playwrights: { id: 'chromium', path: () => chromium.executablePath() },
   },
-  /** Chromium without windows: a page costs it less than half. Where it is missing Chromium itself does. */
+  /** The headless shell costs less than half as much per page. Full Chromium is the fallback. */
   headless: {
     title: "Chromium's headless shell",
     variable: 'CHROMIUM_HEADLESS_PATH',
@@ -54,7 +54,7 @@ export const browsers = {
   },
 } as const satisfies Record<string, BrowserKind>
 
-/** Playwright throws where it has no build for this system. */
+/** Playwright throws if it has no build for this platform. */
 function playwrightsOwn(browser: BrowserKind): string[] {
   try {
     return browser.playwrights === null ? [] : [browser.playwrights.path()]
@@ -64,7 +64,8 @@ function playwrightsOwn(browser: BrowserKind): string[] {
 }
 
 /**
- * The path of a browser: its variable first, then the system's, then Playwright's download; null when there is none.
+ * Returns a browser's path from its environment variable, the system or Playwright's download, in that order. Null if
+ * it is not found.
  */
 export function findBrowser(browser: BrowserKind): string | null {
   const named = process.env[browser.variable]
@@ -75,8 +76,7 @@ export function findBrowser(browser: BrowserKind): string | null {
 }
 
 /**
- * Finds a browser or gets one: Debian's package as root, else Playwright's own download where there is one. Null when
- * neither works.
+ * Finds a browser, or installs it from Debian's package (as root) or Playwright's download. Returns null if both fail.
  */
 export function ensureBrowser(browser: BrowserKind): string | null {
   const found = findBrowser(browser)

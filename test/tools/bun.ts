@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { top } from './top.ts'
 
 /**
- * The path of Bun, by which the tests reach JavaScriptCore; null when this platform has none. Its package only fetches
- * the program of the platform. An npm that runs install scripts moves that program into the package; ours does not let
- * it run one.
+ * Returns the path of Bun, which the tests use to run JavaScriptCore, or null if this platform has none. The binary
+ * stays in its platform package unless install scripts ran, which this project disables, so both locations are
+ * searched.
  */
 export function findBun(): string | null {
   const modules = join(top, 'node_modules')

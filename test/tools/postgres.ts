@@ -1,20 +1,20 @@
-// Where the PostgreSQL of the tests comes from. Looking never changes the machine; `ensurePostgres` may install it.
+// Locates PostgreSQL for the tests. Only `ensurePostgres` changes the machine, by installing it.
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { hasDebianPackages, installDebianPackage, runnable } from './programs.ts'
 
-/** The environment variable that names the folder of its programs and comes before all else. */
+/** Environment variable that overrides the directory of PostgreSQL's binaries. */
 export const postgresVariable = 'POSTGRES_BIN'
-/** Debian keeps each version's programs here, off the search path. */
+/** Debian installs each version's binaries here, outside `PATH`. */
 const DEBIANS_VERSIONS = '/usr/lib/postgresql'
-/** Where a file tells Debian's package what to do when it is installed. */
+/** Settings that Debian's package reads during installation. */
 const DEBIANS_SETTINGS = '/etc/postgresql-common/createcluster.d'
 
 const isWhole = (folder: string): boolean => ['initdb', 'postgres'].every(program => runnable(join(folder, program)))
 
 /**
- * The folder of PostgreSQL's programs: the variable's first, then the search path's, then Debian's newest; null when
- * there is none.
+ * Returns the directory of PostgreSQL's binaries from the environment variable, `PATH` or Debian's newest version, in
+ * that order. Null if it is not found.
  */
 export function findPostgres(): string | null {
   const named = process.env[postgresVariable]
@@ -30,7 +30,7 @@ export function findPostgres(): string | null {
 export function ensurePostgres(): string | null {
   const found = findPostgres()
   if (found !== null || !hasDebianPackages()) return found
-  // Left alone the package makes a server for the whole machine, which then starts with it. The tests start their own.
+  // By default the package creates a system-wide cluster that starts at boot. The tests start their own.
   const setting = join(DEBIANS_SETTINGS, 'netsplit-tests.conf')
   mkdirSync(DEBIANS_SETTINGS, { recursive: true })
   writeFileSync(setting, 'create_main_cluster = false\n')

@@ -1,4 +1,4 @@
-// How the tests look for programs, and how Debian gets one that is missing.
+// Helpers that find programs and install missing ones on Debian.
 import { spawnSync } from 'node:child_process'
 import { accessSync, constants, existsSync } from 'node:fs'
 
@@ -11,7 +11,7 @@ export function runnable(path: string): boolean {
   }
 }
 
-/** Runs a program whose words all go to stderr, and says whether it succeeded. */
+/** Runs a program with all its output on stderr, and returns whether it succeeded. */
 export function run(program: string, args: string[]): boolean {
   return (
     spawnSync(program, args, { stdio: ['ignore', 2, 2], env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } })
@@ -19,10 +19,13 @@ export function run(program: string, args: string[]): boolean {
   )
 }
 
-/** Whether Debian's packages can be installed here: as root, and nowhere else. */
+/** Returns true if running as root on a system with `apt-get`. */
 export const hasDebianPackages = (): boolean => process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')
 
-/** Installs a package of Debian's. `title` is for people. Whether it worked is seen by looking for the program. */
+/**
+ * Installs a Debian package. `title` is its display name. Failures are not reported: the caller looks for the program
+ * afterwards.
+ */
 export function installDebianPackage(title: string, name: string): void {
   process.stderr.write(`No ${title} here: installing the package ${name} ...\n`)
   if (run('apt-get', ['update', '-qq'])) run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', name])

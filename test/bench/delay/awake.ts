@@ -1,6 +1,6 @@
-/** How often this process looks whether it was held up, in ms. */
+/** Interval of the timer that detects stalls of this process. */
 const BEAT_MS = 1
-/** A stamp that may be later than this is no measure of the server, in ms. */
+/** A timestamp that may be later than this says nothing about the server. */
 const DOUBT_MS_MAX = 3
 
 let last = performance.now()
@@ -12,9 +12,8 @@ setInterval(() => {
 }, BEAT_MS).unref()
 
 /**
- * How late a stamp taken now may be, in ms: since the beat before the last one this process has read everything that
- * lay there. So a stall of its own (its garbage collector, another program on its core) is known by the beats that it
- * missed, whatever came in then.
+ * Returns an upper bound on how late a timestamp taken now can be. All input that was waiting at the second-to-last
+ * tick has been read, so a stall of this process (garbage collection, preemption) shows up as missed ticks.
  */
 export function doubtMs(nowMs: number): number {
   return nowMs - before

@@ -4,12 +4,12 @@ import { WebSocket } from 'ws'
 import type { JoinOptions, ToClient, ToServer } from '#shared/wire/messages.ts'
 import { doubtMs } from './awake.ts'
 
-/** First byte of a MessagePack text of up to 31 bytes. */
+/** First byte of an empty MessagePack fixstr (a string of up to 31 bytes). */
 const TEXT_FIRST = 0xa0
 
 /**
- * A message as it came: when, on `performance.now()`, how much too late that may be, and its bytes, which nobody has
- * looked at yet.
+ * A received, undecoded message, with its `performance.now()` timestamp and an upper bound on how late that timestamp
+ * may be.
  */
 export interface Frame {
   atMs: number
@@ -19,14 +19,13 @@ export interface Frame {
 export type Heard = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
 
 /**
- * A page with nothing behind it: a frame is stamped the moment the socket hands it over, and read later by whoever
- * wants to. The lobby's state is ignored. Five hundred of these in one process keep nobody waiting, as five hundred
- * whole pages would.
+ * Minimal WebSocket client for load tests. It timestamps each frame on arrival, leaves decoding to the caller and
+ * ignores the lobby state, so that 500 of them can run in one process without delaying each other.
  */
 export class BarePage {
   readonly #socket: WebSocket
   readonly #take: (frame: Frame) => void
-  /** Frames of the room's state, which nobody reads here: when each came, and its bytes. */
+  /** Arrival time and size of each room-state patch. The patches are not decoded. */
   readonly patches: { atMs: number; bytes: number }[] = []
   #seq = 0
 
@@ -43,12 +42,11 @@ export class BarePage {
     socket.on('error', () => {})
   }
 
-  /** Whether the line still stands. */
   get open(): boolean {
     return this.#socket.readyState === WebSocket.OPEN
   }
 
-  /** Joins a class; `take` is given every message of the room. Rejects with what the server said. */
+  /** Joins a class and passes every room message to `onFrame`. Rejects with the server's error. */
   static async join(url: string, code: string, options: JoinOptions, take: (frame: Frame) => void): Promise<BarePage> {
     const answer = await fetch(`${url}/matchmake/joinById/${code}`, {
       method: 'POST',
@@ -64,7 +62,7 @@ export class BarePage {
     const socket = new WebSocket(`${url.replace('http', 'ws')}/${processId}/${roomId}?sessionId=${sessionId}`, {
       perMessageDeflate: false,
     })
-    // Before it opens, so that nothing that comes at once is missed.
+    // Attach the listeners before the socket opens, so that no early message is missed.
     const page = new BarePage(socket, take)
     await new Promise<void>((resolve, reject) => {
       socket.once('open', () => resolve())
@@ -73,12 +71,12 @@ export class BarePage {
     return page
   }
 
-  /** The number for the next thing that this page asks for. */
+  /** Returns the sequence number for the next request. */
   nextSeq(): number {
     return ++this.#seq
   }
 
-  /** Gives the length of what was sent, in bytes. */
+  /** Sends a message and returns its size in bytes. */
   send<K extends keyof ToServer>(type: K, body: ToServer[K]): number {
     const bytes = Buffer.concat([Uint8Array.of(Protocol.ROOM_DATA), pack(type), pack(body)])
     if (this.open) this.#socket.send(bytes)
@@ -90,12 +88,12 @@ export class BarePage {
   }
 }
 
-/** The type of a message, without reading the rest. */
+/** Returns a message's type without decoding its body. */
 export function typeOf({ bytes }: Frame): string {
   return bytes.toString('latin1', 2, 2 + (bytes[1] ?? TEXT_FIRST) - TEXT_FIRST)
 }
 
-/** The message in a frame. Our own server's: it is what its type says. */
+/** Decodes a frame. The body is not validated, because it comes from our own server. */
 export function heardIn(frame: Frame): Heard {
   const type = typeOf(frame)
   return { type, body: unpack(frame.bytes.subarray(2 + type.length)) as unknown } as Heard

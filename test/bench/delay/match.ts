@@ -4,8 +4,8 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
 
 /**
- * What a student's page was told of letters: what, when the frame came, on one clock for all pages, and how much too
- * late that may be.
+ * A send or delivery reported to a student's page. `atMs` is the frame's arrival time on a clock shared by all pages,
+ * and `uncertaintyMs` bounds how late it may be.
  */
 export interface Told {
   node: NodeId
@@ -13,15 +13,15 @@ export interface Told {
   atMs: number
   doubtMs: number
 }
-/** All of one cluster: its facts as the instructor's page got them, and what its students' pages were told. */
+/** One cluster's facts, as the instructor received them, and the events reported to its students. */
 export interface Observed {
   facts: readonly Fact[]
   clockOffsetsMs: { readonly [node: NodeId]: number }
   told: readonly Told[]
 }
 /**
- * One delivery: what was asked of the network, what came of it on two pages, when it was sent, and the larger doubt of
- * the two stamps; in wall ms.
+ * One delivery, in wall-clock ms: the requested and measured delays, the send time, and the larger uncertainty of the
+ * two timestamps.
  */
 export interface Delivery {
   requestedMs: number
@@ -30,8 +30,8 @@ export interface Delivery {
   doubtMs: number
 }
 /**
- * `deferred`: the receiver stood still or was down when it was due, by the facts. `untold`: one of the two has no page,
- * or was told otherwise than by a step.
+ * `deferred` counts messages whose receiver was paused or down when they were due. `unobserved` counts those where one
+ * end has no page or was not notified by a `step`.
  */
 export interface Matched {
   deliveries: Delivery[]
@@ -40,9 +40,9 @@ export interface Matched {
 }
 
 /**
- * Pairs the frames of two pages through the facts. A fact and what a page sees of it share the node, its clock and the
- * message, so nothing is guessed; of two that are alike in all of that the first was told first. What was not delivered
- * at the planned time by the facts themselves (a paused node) is left out, whatever its pages say.
+ * Pairs each sender's frame with the receiver's, using the facts. A fact and a page's view of it share the node, the
+ * node's clock time and the message, so the match is exact; identical events match in order. Messages that the facts
+ * show were not delivered at the planned time are excluded.
  */
 export function match({ facts, clockOffsetsMs, told }: Observed, speed: number): Matched {
   const frames = new Map<string, Stamp[]>()

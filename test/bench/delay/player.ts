@@ -2,20 +2,19 @@ import type { Shape } from '#shared/sim/model/types.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
 import type { Heard } from './bare-page.ts'
 
-/** How long a student looks before they click, in ms. */
+/** Range of a student's think time before each click. */
 const LOOKS_MS_LEAST = 400
 const LOOKS_MS_MOST = 2_500
 
-/** What a student does, and after how long. */
+/** An action and the delay before it is sent. */
 export interface Click {
   afterMs: number
   action: { kind: string } & { [field: string]: string | number | boolean }
 }
 
 /**
- * A student at level L2 as a page would have them: stands when the node's patience ends, votes for whoever asks first
- * in a term, leads with a majority, and answers customers while leading. Quick rather than careful: the load is what
- * counts.
+ * Plays leader election like a student at L2: becomes a candidate on timeout, votes for the first candidate of each
+ * term, leads with a majority, and serves clients while leading. It exists to generate load and is not always correct.
  */
 export class Player {
   readonly #chance: () => number
@@ -28,13 +27,14 @@ export class Player {
     this.#chance = chance
   }
 
-  /** What to do about what came in. */
+  /** Returns the clicks to make in response to a server message. */
   hear(heard: Heard): Click[] {
     if (heard.type === 'self') {
       const { self } = heard.body
       const isFirst = this.#nodes === 0
       this.#nodes = self.peers.length + 1
-      // The first of each cluster does not wait for its node's patience to end: else nothing travels for half a minute.
+      // The first node of each cluster starts an election at once. Otherwise there would be no traffic for half a
+      // minute.
       return isFirst && self.id === 'A' ? [this.#click({ kind: 'stand', durable: true })] : []
     }
     return heard.type === 'step' ? heard.body.seen.flatMap(seen => this.#see(seen)) : []

@@ -6,18 +6,19 @@ import { doubtMs } from './awake.ts'
 import type { Delivery } from './match.ts'
 
 /**
- * What the machine itself can do in the same minute: an idle process that says a number on a line, waits with a bare
- * `setTimeout`, and says it again. Its delays are whole ms, even over the range of the usual latency.
+ * Flag that starts the reference process, which shows what the machine itself can achieve at the same time. The process
+ * writes a record to a socket, waits with a plain `setTimeout`, and writes the record again. Its delays are whole ms,
+ * uniform over the default latency range.
  */
 export const REFERENCE = '--reference'
 
 const EVERY_MS = 25
 const LEAST_MS = 1_500
 const MOST_MS = 6_000
-/** A number and its delay, four bytes each, big-endian; said twice. */
+/** A sequence number and a delay, each a big-endian uint32. */
 const WORD_BYTES = 8
 
-/** The idle process: says its port, and talks to whoever connects. */
+/** Runs the reference process: reports its port to the parent and streams records to the client that connects. */
 export function refer(): void {
   const server = createServer(socket => {
     socket.setNoDelay(true)
@@ -39,7 +40,7 @@ export function refer(): void {
   server.listen(0, '127.0.0.1', () => process.send?.((server.address() as AddressInfo).port))
 }
 
-/** Starts the reference; `stop` ends it and gives what was measured. */
+/** Starts the reference process. `stop` ends it and returns the measurements. */
 export async function startReference(url: string): Promise<{ stop(): Delivery[] }> {
   const child: ChildProcess = otherSide(url, REFERENCE)
   const port = await told<number>(child)

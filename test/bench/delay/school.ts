@@ -11,19 +11,16 @@ import type { Observed, Told } from './match.ts'
 import { Player } from './player.ts'
 import { Tape } from './tape.ts'
 
-/**
- * A class of the load: who is in it, how fast its world runs, and what breaks in it. `faults`: with null for every node
- * of a cluster.
- */
+/** Describes one class of the load: its size, speed and faults. A null fault parameter means all nodes of a cluster. */
 export interface Plan {
   title: string
   students: number
   clusterSize: number
   speed: number
   faults: readonly PlannedFault[]
-  /** How long a round may last, in minutes; absent: as the mission has it. */
+  /** Round length. Defaults to the mission's. */
   minutes?: number
-  /** Whether pages measure their line all the time, as those of the game do. */
+  /** Whether the clients ping continuously, as the real pages do. */
   pings?: boolean
 }
 export interface PlannedFault {
@@ -36,14 +33,14 @@ interface Student {
   page: BarePage
   cluster: number | null
 }
-/** The instructor's page on the tape; students follow. */
+/** Page number of the instructor in the frame log. Students are numbered from 1. */
 export const HOST = 0
 const ROUND_OVER_MS_MAX = 20_000
 const ASK_AGAIN_MS = 200
-/** As `client/link/room/connection.ts` has it. */
+/** Matches the ping interval of the real client. */
 const PING_EVERY_MS = 2_000
 
-/** What a student's page sent: when, and how many bytes. */
+/** Time and size of one frame to or from a page. */
 export interface Said {
   page: number
   atMs: number
@@ -51,8 +48,8 @@ export interface Said {
 }
 
 /**
- * Frames that nobody has read yet, of all pages: read after the turn of the event loop in which they came, so that no
- * other frame's stamp waits for it.
+ * Frames of all pages that are waiting to be decoded. Decoding is deferred to the end of the event loop turn, so that
+ * it does not delay the timestamps of other frames.
  */
 const unread: { frame: Frame; read(frame: Frame): void }[] = []
 let isReading = false
@@ -67,7 +64,7 @@ function later(frame: Frame, read: (frame: Frame) => void): void {
   })
 }
 
-/** One class with its instructor and its students, all of them bare pages. */
+/** One class under load, with a `LoadClient` for its instructor and for each student. */
 export class School {
   readonly plan: Plan
   readonly #students: Student[] = []
@@ -78,10 +75,10 @@ export class School {
   #host: BarePage | null = null
   #playing = false
   #asked = 0
-  /** What students did that was answered with a refusal. */
+  /** Number of student actions that the server refused. */
   refused = 0
   acts = 0
-  /** From each thing that a student did until it was acknowledged, in ms. */
+  /** Latency from each student action to its acknowledgement. */
   readonly ackMs: number[] = []
   readonly said: Said[] = []
   readonly #actedMs = new Map<string, number>()
@@ -90,7 +87,7 @@ export class School {
     this.plan = plan
   }
 
-  /** Opens the class, fills it and begins its round. */
+  /** Opens the class, joins the students and starts a round. */
   async begin(url: string): Promise<void> {
     const { title, students } = this.plan
     const { code, secret } = await openAt(url, title)
@@ -99,7 +96,7 @@ export class School {
     await this.beginRound()
   }
 
-  /** Begins a round; also another one, after one that ended. */
+  /** Starts a round, either the first or one after a round has ended. */
   async beginRound(): Promise<void> {
     const { clusterSize, speed, faults, minutes } = this.plan
     for (const student of this.#students) student.cluster = null
@@ -123,7 +120,7 @@ export class School {
     }
   }
 
-  /** Ends the round and waits until every student was told which cluster they were in. */
+  /** Ends the round and waits until every student has been told their cluster. */
   async end(): Promise<void> {
     this.#playing = false
     for (const timer of this.#timers) clearTimeout(timer)
@@ -135,7 +132,7 @@ export class School {
     )
   }
 
-  /** What was seen of each cluster. */
+  /** Returns the observations of each cluster. */
   observed(): Observed[] {
     const clusters: { facts: PackedFact[]; clockOffsetsMs: { [node: NodeId]: number }; told: Told[] }[] = []
     const nodes = new Map<number, NodeId>()
@@ -163,19 +160,19 @@ export class School {
     return clusters.map(one => ({ ...one, facts: unpackedAll(one.facts) }))
   }
 
-  /** All that came to the pages, with the number of each page. */
+  /** Returns all logged frames with their page numbers. */
   traffic(): Iterable<{ page: number; frame: Frame }> {
     return this.#tape.frames()
   }
 
-  /** What came of the room's state, which is not among that. */
+  /** Returns the room-state patches, which `traffic` does not include. */
   patches(): Said[] {
     return [this.#host, ...this.#students.map(({ page }) => page)].flatMap((line, page) =>
       (line?.patches ?? []).map(one => ({ page, ...one })),
     )
   }
 
-  /** Students whose line is gone. */
+  /** Number of students whose connection has closed. */
   get lost(): number {
     return this.#students.filter(({ page }) => !page.open).length
   }
@@ -240,8 +237,8 @@ export class School {
   }
 
   /**
-   * Students are told of their recordings a moment before the class is between rounds: asked too early, it is asked
-   * again.
+   * Sends a command, retrying if it is refused. Students receive their recordings shortly before the class is ready for
+   * the next round.
    */
   async #afterTheLast(command: HostCommand): Promise<void> {
     const untilMs = performance.now() + ROUND_OVER_MS_MAX

@@ -1,12 +1,12 @@
 import type { Frame } from './bare-page.ts'
 
 const CHUNK_BYTES = 64 * 1024 * 1024
-/** Before the bytes of a frame: whose it is, how long, when it came and how much too late that may be. */
+/** Header of each frame: page number, length, arrival time and timestamp uncertainty. */
 const HEAD_BYTES = 20
 
 /**
- * Frames as they came, of all pages of this process, to be read when all is over. They lie in a few large buffers, so
- * that the garbage collector has nothing to move: its pauses would be measured as if they were the server's.
+ * Stores the frames of all pages for analysis after the run. It uses a few large buffers to avoid garbage collection
+ * pauses, which would be measured as server delay.
  */
 export class Tape {
   readonly #chunks: Buffer[] = [Buffer.allocUnsafeSlow(CHUNK_BYTES)]
@@ -28,7 +28,7 @@ export class Tape {
     this.#at += HEAD_BYTES + bytes.length
   }
 
-  /** All frames in the order in which they came. Their bytes are the tape's own. */
+  /** Yields all frames in arrival order. Their bytes are views into the log's buffers. */
   *frames(): Generator<{ page: number; frame: Frame }> {
     for (const chunk of this.#chunks) {
       const end = chunk === this.#chunks.at(-1) ? this.#at : CHUNK_BYTES

@@ -4,10 +4,7 @@ import { fromOutside, judgeAll, madeLikeEtcd } from './whole.ts'
 import type { Known } from './whole.ts'
 import { median, timed } from '../table.ts'
 
-/**
- * What judging one history alone takes, in ms: in a process that has judged many before, and as the first thing that a
- * process does.
- */
+/** Time to check one history in a warmed-up process and in a new one. */
 export interface Alone {
   name: string
   warmMs: number
@@ -16,19 +13,19 @@ export interface Alone {
 
 const WARM_RUNS = 9
 /**
- * So many of those that take longest are judged cold too, each in so many processes, of which the fastest counts: a
- * process that has to wait for its processor says nothing of us.
+ * The slowest histories are also checked cold, each in several processes. The fastest run counts, to discount
+ * scheduling delays.
  */
 const COLD = 5
 const COLD_RUNS = 3
 
-/** The histories from outside, or some made like them. */
+/** Returns the external histories or, if they are absent, similar generated ones. */
 export function knownHistories(): readonly Known[] {
   const outside = fromOutside()
   return outside.length > 0 ? outside : madeLikeEtcd()
 }
 
-/** The slowest of some histories, the one that takes longest cold first. Throws when a process fails. */
+/** Times the slowest histories, sorted by descending cold time. Throws if a child process fails. */
 export function slowestAlone(known: readonly Known[]): Alone[] {
   const warm = known.map(one => ({
     name: one.name,

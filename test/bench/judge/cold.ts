@@ -2,7 +2,7 @@ import { judgeAll } from './whole.ts'
 import { knownHistories } from './alone.ts'
 import { timed } from '../table.ts'
 
-/** Judges the one history that the command line names, before the engine has seen any, and prints in how many ms. */
+/** Checks the history named on the command line before the JIT has warmed up, and prints the time in ms. */
 
 const [name] = process.argv.slice(2)
 const one = knownHistories().find(known => known.name === name)

@@ -3,31 +3,30 @@ import { startOnline, verdictOf } from '#shared/consistency/online/index.ts'
 import { play, traffic } from '../../shared/consistency/online/events.ts'
 import type { Traffic } from '../../shared/consistency/online/events.ts'
 
-/** What judging a history event by event costs, in microseconds an event, and how much is kept of it, as JSON. */
+/** Cost of checking a history incrementally: microseconds per event, and the size of the checker's state as JSON. */
 export interface OnlineCost {
   title: string
   events: number
-  /** The verdict at the end; anything but `fine` means that something is wrong. */
+  /** The final verdict. Anything but `fine` is a failure. */
   verdict: string
   medianUs: number
   p99Us: number
   p999Us: number
   mostUs: number
   meanUs: number
-  /** The most that was kept in the first ten minutes of the round, and in the whole first hour. */
+  /** Peak state size in the first ten minutes of the round, and in the first hour. */
   keptKb10: number
   keptKb60: number
 }
 
-/** Events that do not count, while the engine gets to know the code. */
+/** Events excluded from the timings while the JIT warms up. */
 const WARM_UP = 30_000
-/** How often it is looked at how much is kept, in events. */
 const LOOK_EVERY = 200
 const BUSY: Traffic = { clients: 30, keys: 10, operations: 150_000, values: null, lostPerMille: 0, wrongPerMille: 0 }
 
 /**
- * 30 clients on 10 registers, in four sorts: each write with its own value or one of five, all answered or 5 in 1,000
- * not.
+ * Four workloads of 30 clients on 10 registers: unique values or five shared ones, with all requests answered or 0.5%
+ * unanswered.
  */
 export const onlineSorts: { readonly [id: string]: { title: string; traffic: Traffic } } = {
   answered: { title: 'all answered', traffic: BUSY },
@@ -36,7 +35,7 @@ export const onlineSorts: { readonly [id: string]: { title: string; traffic: Tra
   'lost-few': { title: '0.5% never answered, 5 values', traffic: { ...BUSY, lostPerMille: 5, values: 5 } },
 }
 
-/** Plays a history of some 300,000 events and times each by itself. */
+/** Feeds a history of about 300,000 events to the checker and times each event. */
 export function measureOnline(title: string, sort: Traffic): OnlineCost {
   const model = models['register']!.make(null)
   const events = traffic(1, sort)

@@ -9,14 +9,14 @@ import { loadHistory } from '../../shared/consistency/load.ts'
 import { operationsOf, traffic } from '../../shared/consistency/online/events.ts'
 import { outsideHistories } from '../../shared/consistency/read/outside.ts'
 
-/** A history with what is known of it. */
+/** A history and its expected verdict. */
 export interface Known {
   name: string
   history: History
   linearizable: boolean
 }
 
-/** Those from outside; none when the folder is absent. */
+/** Returns the externally recorded histories, or none if their directory is absent. */
 export const fromOutside = (): Known[] =>
   outsideHistories().map(({ name, text, expected }) => ({
     name,
@@ -25,17 +25,17 @@ export const fromOutside = (): Known[] =>
   }))
 
 /**
- * As many as stand in for those from outside, of the same size as etcd's: 5 clients, some 85 reads, writes and
- * compare-and-sets, every eighth lost.
+ * Number of generated histories that replace the external ones. They are sized like etcd's: 5 clients and about 85
+ * reads, writes and compare-and-sets, one in eight unanswered.
  */
 const MADE = 100
 const ETCD_LIKE = { type: 'cas-register', clients: 5, operations: 85, keys: 0, values: 5, lostIn1000: 125 }
-/** 50 clients on 10 texts, as large as the largest that others publish of the kind. */
+/** 50 clients on 10 string keys, as large as the largest published history of this kind. */
 const KV_LIKE = { type: 'kv', clients: 50, operations: 2_024, keys: 10, values: 0, lostIn1000: 0 }
 
 /**
- * Like those from outside, made from seeds; in two of three an answer in the second half is that of another read. A
- * search without limit knows the verdict.
+ * Generates histories like etcd's. In two of every three, a late read returns the result of another read. An unbounded
+ * search provides the expected verdict.
  */
 export function madeLikeEtcd(): Known[] {
   return Array.from({ length: MADE }, (_, seed): Known => {
@@ -57,8 +57,8 @@ export function madeLikeEtcd(): Known[] {
 }
 
 /**
- * A large key-value history that is right, and the same with one get in its second half that lacks the last letter that
- * it saw.
+ * Generates a large linearizable key-value history, and a variant in which one get in the second half lacks its last
+ * character.
  */
 export function madeKeyValue(): { right: Known; wrong: Known } {
   const { init, operations } = largeHistory(KV_LIKE, 1)
@@ -76,8 +76,8 @@ export function madeKeyValue(): { right: Known; wrong: Known } {
 }
 
 /**
- * Judges histories as a user does, witnesses included; returns how many. Throws when a verdict is not the one that is
- * known.
+ * Checks histories through the public API, including witnesses, and returns their count. Throws on an unexpected
+ * verdict.
  */
 export function judgeAll(known: readonly Known[]): number {
   for (const { name, history, linearizable } of known) {
@@ -87,7 +87,7 @@ export function judgeAll(known: readonly Known[]): number {
   return known.length
 }
 
-/** Decides histories without looking for a witness; returns how many. */
+/** Checks histories without searching for a witness, and returns their count. */
 export function decideAll(known: readonly Known[]): number {
   for (const {
     name,
@@ -106,7 +106,7 @@ export function decideAll(known: readonly Known[]): number {
   return known.length
 }
 
-/** The one with the most operations of a model. */
+/** Returns the history of a model with the most operations, as an array of at most one. */
 export const largest = (known: readonly Known[], type: string): Known[] =>
   known
     .filter(({ history }) => history.model.type === type)
@@ -114,8 +114,8 @@ export const largest = (known: readonly Known[], type: string): Known[] =>
     .slice(0, 1)
 
 /**
- * A million operations of 30 clients on one register, each write with a value of its own, all answered: rightly, and
- * with one read near the end that answers what the first one did.
+ * Generates a million answered operations by 30 clients on one register, with unique written values. In the `wrong`
+ * variant, the last read returns the first read's value.
  */
 export function million(): { right: Known; wrong: Known } {
   const operations = operationsOf(

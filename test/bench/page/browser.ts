@@ -2,10 +2,7 @@ import { chromium } from 'playwright-core'
 import type { Browser, BrowserContext, CDPSession, Page } from 'playwright-core'
 import { browserPath } from '../../needs.ts'
 
-/**
- * A browser as on a school laptop, for benchmarks: no hardware draws, and the network and the processor can be slowed
- * down.
- */
+/** Launches Chromium configured like a school laptop: software rendering, with optional network and CPU throttling. */
 
 const VIEWPORT = { width: 1366, height: 768 }
 const FLAGS = [
@@ -33,11 +30,11 @@ export interface Visit {
   context: BrowserContext
   page: Page
   cdp: CDPSession
-  /** Bytes that came over the wire since the start, headers included. */
+  /** Returns the bytes received so far, including headers. */
   bytes(): number
 }
 
-/** A page of its own with nothing cached. `prepare` runs in it before anything of the page does. */
+/** Opens a page in a new context with an empty cache. `prepare` runs before the page's own scripts. */
 export async function open(browser: Browser, slow: Slow | null, prepare?: () => void): Promise<Visit> {
   const context = await browser.newContext({ viewport: VIEWPORT })
   const page = await context.newPage()
@@ -60,17 +57,14 @@ export async function open(browser: Browser, slow: Slow | null, prepare?: () => 
   return { context, page, cdp, bytes: () => received }
 }
 
-/** What scripts hold after everything that nobody needs is thrown away, in MB. */
+/** Returns the size of the JavaScript heap after garbage collection. */
 export async function heapMb(cdp: CDPSession): Promise<number> {
   await cdp.send('HeapProfiler.collectGarbage')
   const { usedSize } = await cdp.send('Runtime.getHeapUsage')
   return usedSize / 1_048_576
 }
 
-/**
- * Frames a second of a page over so many ms, as its own animation callbacks count them, and the longest gap between
- * two.
- */
+/** Measures a page's frame rate and its longest gap between frames, using `requestAnimationFrame`. */
 export function framesOf(page: Page, forMs: number): Promise<{ perSecond: number; worstGapMs: number }> {
   return page.evaluate(
     ms =>

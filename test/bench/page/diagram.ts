@@ -7,21 +7,21 @@ import { framesOf, open } from './browser.ts'
 import { openFile } from './replaying.ts'
 
 /**
- * How the space-time diagram bears a round of more than a hundred thousand facts: frames a second while a hand moves
- * it, and what one drawing costs.
+ * Measures the space-time diagram on a round of more than 100,000 facts: the frame rate while panning and scrubbing,
+ * and the cost of one redraw.
  */
 
 const ROUND_MS = 7_200_000
 const WATCHED_MS = 4_000
 const MOVES = 150
 const NEARER_MAX = 30
-/** A stretch of as many messages as are drawn at most, or nearly. */
+/** Close to the maximum number of messages that the diagram draws. */
 const FULL = 1_200
 
 export interface Moved {
   frames: number
   worstGapMs: number
-  /** Median and longest of the drawings meanwhile. */
+  /** Median and maximum redraw time during the gesture. */
   drawMs: { p50: number; most: number }
   messages: string
 }
@@ -33,9 +33,9 @@ export interface DiagramCost {
   fullPan: Moved
   wholePan: Moved
   scrub: Moved
-  /** Scrubbing with the view from above in the diagram's place. */
+  /** Frame rate while scrubbing with the stage shown instead of the diagram. */
   aboveFrames: number
-  /** So many bare lines stroked one by one on a canvas of the same size and read back, in ms. */
+  /** Time to stroke `referenceLines` plain lines one by one on a canvas of the same size and read it back. */
   bareMs: number
   bareLines: number
 }
@@ -43,7 +43,7 @@ export interface DiagramCost {
 const drawn = (page: Page, what: string): Promise<string> =>
   page.locator('.diagram-lower').evaluate((canvas, key) => canvas.getAttribute(`data-${key}`) ?? '', what)
 
-/** Counts frames while `move` goes on, and gathers what each drawing took. */
+/** Measures the frame rate and redraw times during a gesture. */
 async function watched(page: Page, move: () => Promise<void>): Promise<Moved> {
   await page.evaluate(() => {
     const costs: number[] = []
@@ -66,7 +66,7 @@ async function watched(page: Page, move: () => Promise<void>): Promise<Moved> {
   }
 }
 
-/** To and fro over the diagram with the button down, until the counting is nearly over. */
+/** Drags back and forth across the diagram for the length of the measurement. */
 async function pan(page: Page): Promise<void> {
   const box = await page.locator('.diagram-plot').boundingBox()
   if (box === null) throw new Error('there is no diagram')
@@ -88,7 +88,7 @@ async function scrub(page: Page): Promise<void> {
   await page.mouse.up()
 }
 
-/** Measures in a page of its own. */
+/** Runs the diagram benchmark in a new page. */
 export async function diagram(browser: Browser, url: string): Promise<DiagramCost> {
   const scenario = scenarios['quorum-store']
   if (scenario === undefined) throw new Error('there is no mission quorum-store')
@@ -106,7 +106,7 @@ export async function diagram(browser: Browser, url: string): Promise<DiagramCos
   const pagePan = await watched(page, () => pan(page))
   await page.keyboard.press('9')
   const wholePan = await watched(page, () => pan(page))
-  // Nearer, until as many messages are drawn as ever are.
+  // Zoom until the maximum number of messages is drawn.
   await page.keyboard.press('0')
   for (let n = 0; n < NEARER_MAX && Number(await drawn(page, 'messages')) < FULL; n++) {
     await page.mouse.wheel(0, 45)
@@ -131,7 +131,7 @@ export async function diagram(browser: Browser, url: string): Promise<DiagramCos
         context2d?.lineTo((n * 7) % canvas.width, canvas.height)
         context2d?.stroke()
       }
-      // Read back, so that they are painted and not only noted down.
+      // Read a pixel back to force the queued drawing commands to run.
       context2d?.getImageData(0, 0, 1, 1)
       times.push(performance.now() - beganMs)
     }

@@ -9,10 +9,10 @@ import { takeUp } from '../../e2e/student/played-so-far.ts'
 
 const ROUND_MS = 300_000
 const SLOWDOWN = 4
-/** By then a page in a round has loaded the reveal. */
+/** Time after which a page in a round has preloaded the debrief. */
 const LOADED_MS = 17_000
 
-/** Ms from `end` until the reveal has been drawn, on a slowed processor, and until par is there. */
+/** Measures, on a throttled CPU, the time from `end` until the debrief is drawn and until the bots' score appears. */
 async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ revealMs: number; parMs: number }> {
   await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN })
   const seen = (selector: string): Promise<number> =>
@@ -37,7 +37,7 @@ async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ r
   return times
 }
 
-/** How soon the fog lifts after five minutes of each mission, in a class and in practice. */
+/** Measures how soon the debrief appears after five minutes of each mission, in a class and in solo practice. */
 export async function liftingTimes(missions: readonly Scenario[]): Promise<string[]> {
   ensureBuilt()
   drawing.everyFrame = true
@@ -62,7 +62,7 @@ export async function liftingTimes(missions: readonly Scenario[]): Promise<strin
         await done(host.command({ kind: 'brief' }))
         await done(host.command({ kind: 'start', chaos: true }))
         await done(host.command({ kind: 'speed', speed: 4 }))
-        // One laptop at a time: the pages of the other classes would take its processor.
+        // Keep only one page active at a time, so that the others do not compete for the CPU.
         const seat = page.url()
         await page.goto('about:blank')
         await page.waitForTimeout(ROUND_MS / 4)

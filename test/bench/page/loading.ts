@@ -3,15 +3,12 @@ import { median } from '../table.ts'
 import { open } from './browser.ts'
 import type { Slow } from './browser.ts'
 
-/** How soon somebody can type into the join page on a slow laptop and a shared network. */
+/** Measures how soon the join page accepts input on a slow laptop and a shared network. */
 
 const SLOW: Slow = { cpu: 4, bitsPerSecond: 10_000_000, latencyMs: 40 }
 const RUNS = 7
 
-/**
- * Runs in the page: notes when a letter that is typed into the code's field shows up in its box, and tries until it
- * does.
- */
+/** Runs in the page. Types a character into the code field until it appears in its box, and records that time. */
 function tryToType(): void {
   const told = window as unknown as { interactiveMs?: number }
   const attempt = (): void => {
@@ -32,7 +29,7 @@ export interface Loading {
   paintedMs: number
 }
 
-/** Medians over fresh visits. */
+/** Returns the median times over several uncached visits, and the worst time to interactive. */
 export async function loading(browser: Browser, url: string): Promise<Loading> {
   const interactive: number[] = []
   const painted: number[] = []

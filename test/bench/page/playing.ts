@@ -4,9 +4,7 @@ import type { TestPage } from '../../server/harness/classroom.ts'
 import { framesOf, heapMb, open } from './browser.ts'
 import type { Visit } from './browser.ts'
 
-/**
- * Pages of a class that is played: how a student's and the cockpit of twelve clusters hold up.
- */
+/** Measures the student page and the instructor view during a round. */
 
 const CLUSTERS = 12
 const SIZE = 7
@@ -19,7 +17,7 @@ export interface Played {
 }
 
 /**
- * One student has a page; all others of twelve clusters are SDK clients.
+ * Measures frame rates in a class of twelve clusters. One student uses a browser page and the others are SDK clients.
  */
 export async function playing(browser: Browser, url: string): Promise<Played> {
   const { code, secret } = await openAt(url, 'Bench')
@@ -47,7 +45,7 @@ export async function playing(browser: Browser, url: string): Promise<Played> {
   return { student, cockpit, clusters: CLUSTERS }
 }
 
-/** Simulated times that the host was told, in ms. */
+/** Returns the simulated times that the instructor has received. */
 const times = (host: TestPage): number[] => host.all('times').map(({ nowMs }) => nowMs[0] ?? 0)
 
 export interface Memory {
@@ -57,8 +55,8 @@ export interface Memory {
 }
 
 /**
- * The heap of a student's page and of a cockpit through a long round, a sample every ten simulated minutes and one a
- * minute before `minutes` are over, at the fastest speed.
+ * Samples the heaps of a student page and the instructor view during a round at top speed: every ten simulated minutes,
+ * and one minute before `minutes` have passed.
  */
 export async function memory(browser: Browser, url: string, minutes: number): Promise<Memory> {
   const { code, secret } = await openAt(url, 'Bench memory')

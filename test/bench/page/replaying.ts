@@ -6,8 +6,8 @@ import { median } from '../table.ts'
 import { framesOf, heapMb, open } from './browser.ts'
 
 /**
- * How the replay page bears a long round, and how soon futures are there. Each figure is taken in the page, on the
- * page's own clock.
+ * Measures the replay page on a long round, and how quickly it computes what-if futures. Times are taken inside the
+ * page.
  */
 
 const HOUR_MS = 3_600_000
@@ -15,7 +15,7 @@ const ROUND_MS = 300_000
 const SEEKS = 200
 const WATCHED_MS = 5_000
 const FUTURES_AT: readonly number[] = [0, 0.25, 0.5]
-/** Fork times of the curve, as `client/model/what-if/what-if.ts` has them. */
+/** Number of fork times on the curve. Must match the what-if model. */
 const CURVE_TIMES = 60
 
 export interface LongRound {
@@ -28,12 +28,9 @@ export interface LongRound {
 }
 export interface Futures {
   scenario: string
-  /** Until a hundred are there, from a standing cursor, at a share of the round; the median of three. */
+  /** Time to compute 100 futures at each of `FORK_POSITIONS`. Median of three. */
   hundredMs: readonly number[]
-  /**
-   * Until the curve has its first shape, which is every other fork time; until every fork time is there; and until all
-   * futures are.
-   */
+  /** Times until the curve has every other point, all points, and all futures. */
   shapeMs: number
   everyMs: number
   wholeMs: number
@@ -45,7 +42,7 @@ const textOf = (id: string, rules: string, durationMs: number): string => {
   return encodeRecording(recordRound(scenario, { seed: 3, nodes: 5, durationMs, rules, chaos: 'monkey', level: 'L2' }))
 }
 
-/** Hands the page a file, and tells how long it took until the round stood there. */
+/** Opens a recording in the page and returns the ms until it is displayed. */
 export function openFile(page: Page, text: string): Promise<number> {
   return page.evaluate(
     content =>
@@ -71,8 +68,8 @@ export function openFile(page: Page, text: string): Promise<number> {
 }
 
 /**
- * From a press into the line of time until the page shows that time and the next frame is drawn; `shares`: where, one
- * after the other.
+ * Clicks the timeline at each position (a fraction of its width) and returns the ms from each click to the frame that
+ * shows the new time.
  */
 async function seeks(page: Page, shares: readonly number[]): Promise<number[]> {
   await page.evaluate(() => {
@@ -114,7 +111,7 @@ export async function longRound(browser: Browser, url: string, id: string): Prom
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
   const openedMs = await openFile(page, textOf(id, 'good', HOUR_MS))
   await page.locator('.stage-host canvas').waitFor()
-  // A generator of its own: the same places each time.
+  // A fixed-seed generator, so that every run seeks to the same positions.
   let state = 12_345
   const shares = Array.from({ length: SEEKS }, () => {
     state = (state * 1_103_515_245 + 12_345) % 2_147_483_648
@@ -174,11 +171,11 @@ export async function futures(browser: Browser, url: string, id: string, rules: 
   return { scenario: id, hundredMs, shapeMs, everyMs, wholeMs }
 }
 
-/** Moves the cursor to a share of the round by the curve; until its hundred futures are there. */
+/** Clicks the curve at a position and returns the ms until its 100 futures are computed. */
 async function hundred(page: Page, share: number): Promise<number> {
   const box = await page.locator('.future-curve svg').boundingBox()
   if (box === null) throw new Error('there is no curve')
-  // The listener must be there before the press.
+  // Install the listener before clicking.
   await page.evaluate(() => {
     Object.assign(window, {
       hundredTook: new Promise<number>((settle, fail) => {

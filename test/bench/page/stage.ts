@@ -11,8 +11,8 @@ import pages from '../../../vite.config.ts'
 import { framesOf, open } from './browser.ts'
 
 /**
- * The stage alone under load, built as the pages are: seven nodes and sixty packets. The reference is an empty page in
- * the same browser.
+ * Measures the stage alone with seven nodes and sixty packets, built with the production configuration. An empty page
+ * in the same browser is the reference.
  */
 
 const root = fileURLToPath(new URL('./stage', import.meta.url))

@@ -6,9 +6,9 @@ import { otherSide, pause, told, usage } from '../served.ts'
 import type { Usage } from '../served.ts'
 
 /**
- * The reference for a school: the same frames on the same number of lines, at the same times and of the same length, by
- * a `ws` server that does nothing else. What a page asks is answered at once; all the rest the server says by itself.
- * It asks each line for its pulse as often as ours does.
+ * Flag that starts the reference for the load test: a `ws` server that only sends frames of the same sizes, at the same
+ * times, over the same number of connections. It responds to every request immediately and pings as often as the real
+ * server.
  */
 export const BARE = '--bare'
 
@@ -16,8 +16,8 @@ const PULSE_MS = 3_000
 const ANSWER_BYTES = 12
 
 /**
- * Frames of one side: the line, when, in ms from the start, and how many bytes. In three lists, which travel between
- * processes quicker than objects.
+ * The frames of one direction: connection index, ms from the start, and size. Parallel arrays pass between processes
+ * faster than objects.
  */
 export interface Frames {
   lines: number[]
@@ -25,7 +25,10 @@ export interface Frames {
   bytes: number[]
 }
 
-/** The server's side: says its port, then what it has used when it is asked; given frames, it begins to say them. */
+/**
+ * Runs the bare server. It reports its port to the parent, answers usage requests, and replays any frames that it is
+ * sent.
+ */
 export function sayBarely(): void {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1', perMessageDeflate: false })
   const lines: WebSocket[] = []
@@ -51,7 +54,7 @@ export function sayBarely(): void {
   })
 }
 
-/** Does something for each frame when its time has come. */
+/** Calls `sendFrame` for each frame at its scheduled time. */
 function replay({ atMs }: Frames, say: (at: number) => void): void {
   const beganMs = performance.now()
   let next = 0
@@ -62,10 +65,7 @@ function replay({ atMs }: Frames, say: (at: number) => void): void {
   go()
 }
 
-/**
- * Processor time that the bare server needs for this traffic, in ms of one core. `url`: the file to start as its other
- * side.
- */
+/** Returns the CPU time that the bare server needs for this traffic. `url` is the file to run as the server process. */
 export async function bareCpuMs(
   url: string,
   count: number,

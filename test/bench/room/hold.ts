@@ -4,13 +4,13 @@ import { pause, told } from '../served.ts'
 import { print } from '../table.ts'
 
 /**
- * A school for as long as a lesson: rounds of five minutes, one after the other. Between two of them what the server
- * holds is measured, after everything that nobody needs is thrown away.
+ * Keeps a whole school playing five-minute rounds for the length of a lesson, and measures the server's heap after
+ * garbage collection between rounds.
  */
 
 const ROUND_MS = 300_000
 const GROWTH_MAX = 0.05
-/** Caches fill in the first round, and in the second one, which is the first to follow another. */
+/** Caches fill in the first round and in the second, which is the first to follow another. */
 const WARM_UP = 2
 
 export async function hold(

@@ -6,14 +6,14 @@ import { start } from '#shared/sim/simulation.ts'
 import type { Sample } from './memory.ts'
 
 /**
- * Plays an hour of five nodes under chaos from its recording, facts thrown away as they come, in a process of its own,
- * so that nothing else counts. Prints one line of JSON: the memory after each ten simulated minutes, in bytes.
+ * Replays an hour of five nodes under random faults, discarding the facts. Runs in its own process so that nothing else
+ * is measured. Prints one line of JSON with the memory, in bytes, after every ten simulated minutes.
  */
 
 const HOUR_MS = 3_600_000
 const STEP_MS = 600_000
 const SEED = 7
-/** Chaos ends after three fifths of a round: of a longer one, the first hour has no calm. */
+/** Random faults end after three fifths of a round, so this length has faults throughout the first hour. */
 const ROUND_MS = (HOUR_MS / 3) * 5
 
 const scenario = scenarios['election']

@@ -3,8 +3,8 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 /**
- * The command line of a bench that plays missions: `--mission ID`, once or more, `--rounds N` and `--json`. Without
- * them it plays all missions, `usualRounds` times. Anything else ends the process with status 2, before any work.
+ * Parses `--mission ID` (repeatable), `--rounds N` and `--json`. Defaults to all missions and `defaultRounds`. Exits
+ * with status 2 on any other argument.
  */
 export function missionsAsked(usualRounds: number): { json: boolean; missions: Scenario[]; rounds: number } {
   const ids = Object.keys(scenarios)

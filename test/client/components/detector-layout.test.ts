@@ -5,7 +5,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 
 const WORDS = 'no new heartbeat for 18 s, twice Donaudampfschifffahrtsgesellschaftskapitän and it says so'
 
-test('whatever is typed, each arrow is drawn with all its words, which cover no others and lie between its ends', () => {
+test('draws every arrow with its full label, between its ends and without overlaps', () => {
   for (let seed = 1; seed <= 100; seed++) {
     let draws = 0
     const pick = (most: number): number => drawBetween(seed, 'machine', draws++, 0, 0, most)

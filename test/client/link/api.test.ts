@@ -18,7 +18,7 @@ import { ensureBuilt } from '#server/tools/build.mjs'
 import { top } from '../../tools/top.ts'
 import { isCode } from '#shared/classroom/class-code.ts'
 
-describe('the code in the address', () => {
+describe('class code in the URL', () => {
   const at = (search: string, hash = '', pathname = '/'): string => codeInAddress({ search, hash, pathname })
   test.each([
     ['?code=ABC234', '', '/', 'ABC234'],
@@ -30,11 +30,11 @@ describe('the code in the address', () => {
     ['', '', '/index.html', ''],
     ['?code=', '', '/ABC234', 'ABC234'],
     ['?code=%3Cscript%3E', '', '/', 'SCRPT'],
-  ])('%s %s %s is %s', (search, hash, pathname, code) => {
+  ])('parses %s %s %s as %s', (search, hash, pathname, code) => {
     expect(at(search, hash, pathname)).toBe(code)
   })
 
-  test('only six letters of the alphabet without look-alikes are a code', () => {
+  test('accepts only six characters from the unambiguous alphabet', () => {
     expect(['ABC234', 'ABC23', 'ABC2345', 'ABC230', 'ABC23O', 'abc234'].map(isCode)).toEqual([
       true,
       false,
@@ -46,7 +46,7 @@ describe('the code in the address', () => {
   })
 })
 
-describe('the seat that a browser keeps', () => {
+describe('stored seat', () => {
   const kept = new Map<string, string>()
   beforeEach(() => {
     kept.clear()
@@ -62,21 +62,21 @@ describe('the seat that a browser keeps', () => {
   })
   afterEach(() => vi.unstubAllGlobals())
 
-  test('is kept by class and can be given up', () => {
+  test('is stored per class and can be deleted', () => {
     keepSeat('ABC234', { name: 'Ann', token: 't' })
     expect([keptSeat('ABC234'), keptSeat('XYZ789')]).toEqual([{ name: 'Ann', token: 't' }, null])
     forgetSeat('ABC234')
     expect(keptSeat('ABC234')).toBeNull()
   })
 
-  test('counts as none when something else stands there', () => {
+  test('is null when the stored value is invalid', () => {
     for (const value of ['', '{', 'null', '[]', '{"name":7}', '"x"']) {
       kept.set('netsplit-seat-ABC234', value)
       expect(keptSeat('ABC234')).toBeNull()
     }
   })
 
-  test('a browser that forbids storage is no error', () => {
+  test('tolerates a browser that forbids storage', () => {
     const no = (): never => {
       throw new Error('denied')
     }
@@ -86,7 +86,7 @@ describe('the seat that a browser keeps', () => {
     forgetSeat('ABC234')
   })
 
-  test('a browser that keeps nothing carries the name along, whatever it is made of', () => {
+  test('passes any name in the URL when storage is unavailable', () => {
     expect(wayToPlay('ABC234', 'Ann', true)).toBe('/play?code=ABC234')
     for (const name of ['Ann', 'a&b=c #d', '<b>', 'Zo\u00eb'])
       expect(seatInAddress(new URL(wayToPlay('ABC234', name, false), 'http://here').hash)).toEqual({
@@ -101,7 +101,7 @@ describe('the seat that a browser keeps', () => {
     ])
   })
 
-  test('the address of a seat leads back to it from another laptop, and no server is ever asked with its token', () => {
+  test('round-trips through the seat URL, with the token only in the hash', () => {
     for (const name of ['Ann', 'a&b=c #d+e', '<b>', 'Zo\u00eb']) {
       const address = new URL(addressOfSeat('ABC234', { name, token: '01ab.x-_Y' }), 'http://here')
       expect(seatInAddress(address.hash)).toEqual({ name, token: '01ab.x-_Y' })
@@ -110,7 +110,7 @@ describe('the seat that a browser keeps', () => {
     expect(addressOfSeat('ABC234', { name: 'Ann', token: null })).toBe('/play?code=ABC234')
   })
 
-  test('the theme is dark until somebody chooses, and anything strange is dark', () => {
+  test('defaults to the dark theme when none or an invalid one is stored', () => {
     expect(keptTheme()).toBe('dark')
     keepTheme('light')
     expect(keptTheme()).toBe('light')
@@ -119,7 +119,7 @@ describe('the seat that a browser keeps', () => {
   })
 })
 
-describe('asking the server', () => {
+describe('HTTP API', () => {
   afterEach(() => vi.unstubAllGlobals())
   const answers = (status: number, body: unknown): void => {
     vi.stubGlobal('fetch', () =>
@@ -128,7 +128,7 @@ describe('asking the server', () => {
   }
   const found = { code: 'ABC234', title: 'Day 1', here: 2, seats: 84, phase: 'lobby' }
 
-  test('a class, no class, and an answer that is neither', async () => {
+  test('distinguishes a class, a missing class and an invalid response', async () => {
     answers(200, found)
     expect(await glance('ABC234')).toEqual(found)
     answers(404, { code: 404, error: 'no' })
@@ -137,7 +137,7 @@ describe('asking the server', () => {
       [500, found, 'does not answer'],
       [200, '<html>', 'A proxy'],
       [404, '<html>', 'A proxy'],
-      // As gateways and login proxies refuse.
+      // Typical refusals from gateways and login proxies.
       [404, { message: 'no Route matched with those values' }, 'A proxy'],
       [404, { status: 404, error: 'Not Found' }, 'A proxy'],
       [401, {}, 'A proxy'],
@@ -149,7 +149,7 @@ describe('asking the server', () => {
     }
   })
 
-  test('opening a class gives code and secret, or the sentence that says why not', async () => {
+  test('returns the code and secret of a new class, or rejects with the reason', async () => {
     answers(201, { code: 'ABC234', secret: 's' })
     expect(await openClass('Day 1')).toEqual({ code: 'ABC234', secret: 's' })
     answers(429, { code: 429, error: 'Too many classes.' })
@@ -159,15 +159,12 @@ describe('asking the server', () => {
   })
 })
 
-describe('the built join page', () => {
+describe('built join page', () => {
   const dist = join(top, 'dist')
   const bytesMax = 100 * 1024
   beforeAll(() => ensureBuilt())
 
-  /**
-   * All that a browser fetches for the page: what it names, what that names in turn, but nothing that is only asked for
-   * later.
-   */
+  /** Returns the transfer size of every file that the page loads, directly or transitively, excluding lazy imports. */
   function fetched(): Map<string, number> {
     const sizes = new Map<string, number>()
     const open = ['index.html']
@@ -190,7 +187,7 @@ describe('the built join page', () => {
     return sizes
   }
 
-  test('weighs at most 100 KB, with its typefaces, and brings neither the picture nor the SDK', () => {
+  test('is at most 100 KB including fonts', () => {
     const sizes = fetched()
     const total = [...sizes.values()].reduce((sum, size) => sum + size, 0)
     expect([...sizes.keys()].filter(name => name.endsWith('.woff2')).length).toBe(2)

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest'
 import { inOrder } from '#client/link/room/in-order.ts'
 
-/** Resolves when all that was due has run. */
 const settled = async (): Promise<void> => {
   for (let n = 0; n < 20; n++) await Promise.resolve()
 }
 
-test('what comes behind a message that waits is heard after it, in order, also where a second one has to wait', async () => {
+test('delivers messages in order behind ones that wait for a dependency', async () => {
   const heard: string[] = []
   const needs = new Map<string, () => void>()
   const on = inOrder(

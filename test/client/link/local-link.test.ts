@@ -4,7 +4,7 @@ import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 
-test.each(LEVELS)('practice at %s tells the figures at its end, and before it only at L3', async level => {
+test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier only at L3', async level => {
   const scenario = scenarios['election']!
   const settings = settingsFor(scenario, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
   const told: string[] = []

@@ -11,7 +11,7 @@ const away: Asked<number[]> = { ok: false, reason: 'No answer.', gone: false, pa
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-/** A page that polls a server whose answers the test gives: `answer` takes the number of the question, from 0. */
+/** Polls a fake server. `respond` resolves a request by its index. */
 function polling() {
   const page = Object.assign(new EventTarget(), { hidden: false })
   const asked: ((told: Asked<number[]>) => void)[] = []
@@ -36,7 +36,7 @@ function polling() {
   }
 }
 
-test('a hidden page asks nothing, and asks at once when it is seen again', () => {
+test('stops polling while the page is hidden and polls at once when it is visible again', () => {
   const { asked, hide } = polling()
   vi.advanceTimersByTime(EVERY_MS)
   hide(true)
@@ -46,7 +46,7 @@ test('a hidden page asks nothing, and asks at once when it is seen again', () =>
   expect(asked).toHaveLength(3)
 })
 
-test('what is known outlasts a server that is away; the same answer again, and an overtaken one, are no news', async () => {
+test('retains the value during an outage and ignores repeated or outdated responses', async () => {
   const { answer, told } = polling()
   vi.advanceTimersByTime(4 * EVERY_MS)
   await answer(1, yes(2))
@@ -58,7 +58,7 @@ test('what is known outlasts a server that is away; the same answer again, and a
   expect(told[2]?.value).toBe(told[0]?.value)
 })
 
-test('a no takes away what was known, and ends the asking until a refresh gets a yes', async () => {
+test('clears the value and stops polling after a refusal, until a refresh succeeds', async () => {
   const { answer, asked, refresh, told } = polling()
   await answer(0, yes(1))
   vi.advanceTimersByTime(EVERY_MS)
@@ -71,7 +71,7 @@ test('a no takes away what was known, and ends the asking until a refresh gets a
   expect(asked).toHaveLength(4)
 })
 
-test('after the stop nothing is asked, and an answer that was on its way is not told', async () => {
+test('sends nothing and ignores pending responses after stop', async () => {
   const { answer, asked, hide, stop, told } = polling()
   stop()
   await answer(0, yes(1))

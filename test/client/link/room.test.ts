@@ -10,7 +10,7 @@ import { Lobby } from '#shared/wire/lobby.ts'
 import { CLOSED, REFUSED } from '#shared/wire/messages.ts'
 import type { JoinOptions, ToServer } from '#shared/wire/messages.ts'
 
-describe('numbered requests', () => {
+describe('request queue', () => {
   const act = (kind: string): Omit<ToServer['act'], 'seq'> => ({ action: { kind } })
   function setUp() {
     const sent: unknown[] = []
@@ -22,7 +22,7 @@ describe('numbered requests', () => {
     }
   }
 
-  test('wait for the room to say which number is free', () => {
+  test('holds requests until the server sends the next sequence number', () => {
     const { sent, requests } = setUp()
     void requests.add('act', act('stand'))
     expect(sent).toEqual([])
@@ -30,7 +30,7 @@ describe('numbered requests', () => {
     expect(sent).toEqual([{ action: { kind: 'stand' }, seq: 7 }])
   })
 
-  test('are sent again after a reconnection under their old number, in order, until they are answered', async () => {
+  test('resends unanswered requests in order with the same numbers after a reconnect', async () => {
     const { sent, requests } = setUp()
     requests.welcomed(1)
     const first = requests.add('act', act('stand'))
@@ -39,7 +39,7 @@ describe('numbered requests', () => {
     requests.parted()
     void requests.add('act', act('beat'))
     sent.length = 0
-    // The room has seen number 2 already: it applies nothing twice, so the page need not know.
+    // The server has already seen number 2, but it deduplicates, so resending is safe.
     requests.welcomed(3)
     expect(sent).toEqual([
       { action: { kind: 'lead' }, seq: 2 },
@@ -51,7 +51,7 @@ describe('numbered requests', () => {
     expect(await second).toEqual({ ok: false, reason: 'Too late.' })
   })
 
-  test('never take a number that an earlier page of the same seat has used', () => {
+  test('never reuses a number that an earlier page of the same seat used', () => {
     const { sent, requests } = setUp()
     requests.welcomed(1)
     void requests.add('act', act('stand'))
@@ -61,13 +61,13 @@ describe('numbered requests', () => {
     expect(sent.at(-1)).toEqual({ action: { kind: 'lead' }, seq: 40 })
   })
 
-  test('do not pile up on a dead link', async () => {
+  test('refuses requests beyond the limit while disconnected', async () => {
     const { requests } = setUp()
     for (let n = 0; n < OPEN_REQUESTS_MAX; n++) void requests.add('act', act('stand'))
     expect(await requests.add('act', act('stand'))).toMatchObject({ ok: false })
   })
 
-  test('are all answered when the link will not come back', async () => {
+  test('fails all requests when the connection is closed for good', async () => {
     const { requests } = setUp()
     const waiting = requests.add('act', act('stand'))
     requests.giveUp('The class is over.')
@@ -76,7 +76,7 @@ describe('numbered requests', () => {
   })
 })
 
-describe('what a failed join or a closed connection means', () => {
+describe('join errors and close codes', () => {
   test.each([
     [CLOSED.replaced, 'replaced'],
     [CLOSED.removed, 'removed'],
@@ -90,27 +90,24 @@ describe('what a failed join or a closed connection means', () => {
     [REFUSED.full, 'full'],
     [REFUSED.badSecret, 'badSecret'],
     [REFUSED.malformed, 'malformed'],
-  ])('%i is hopeless: %s', (code, by) => {
+  ])('%i is final: %s', (code, by) => {
     const refusal = refusalOf(code, 'A sentence of the server.')
     expect(refusal?.by).toBe(by)
     expect(refusal?.text).toMatch(/\.$/)
   })
 
-  test.each([null, 1001, 1006, 4010, 500, REFUSED.tooMany, REFUSED.unavailable, 524])(
-    '%s is worth another try',
-    code => {
-      expect(refusalOf(code, '')).toBeNull()
-    },
-  )
+  test.each([null, 1001, 1006, 4010, 500, REFUSED.tooMany, REFUSED.unavailable, 524])('%s is retried', code => {
+    expect(refusalOf(code, '')).toBeNull()
+  })
 })
 
-/** A room's door in memory: what the page sends, and what it is told. */
+/** An in-memory room that records joins and messages, and lets the test emit events. */
 class Door {
   readonly sent: { type: string; message: unknown }[] = []
   readonly asked: JoinOptions[] = []
   events: WireEvents | null = null
   closedByPage = 0
-  /** What the next joins come to; without one they succeed. */
+  /** Errors for the next joins. Joins succeed when it is empty. */
   readonly refusals: DialError[] = []
   readonly dial: Dial = (_code, options, events) => {
     this.asked.push(options)
@@ -132,7 +129,7 @@ class Door {
   }
 }
 
-describe('a page in its class', () => {
+describe('room connection', () => {
   let door: Door
   let links: Link[]
   beforeEach(() => {
@@ -152,13 +149,13 @@ describe('a page in its class', () => {
     return link
   }
 
-  /** Looks as soon as it is there: a line on which nothing comes is given up again a few seconds later. */
+  /** Advances time only until the link is live, because a silent connection is dropped a few seconds later. */
   async function back(link: Link): Promise<void> {
     for (let waitedMs = 0; link.state.value !== 'live' && waitedMs < 10_000; waitedMs += 50) await settle(50)
     expect(link.state.value).toBe('live')
   }
 
-  test('comes back by itself with the token it was given, and sends again what was not answered', async () => {
+  test('reconnects with its token and resends unanswered requests', async () => {
     const kept: { token?: string } = {}
     const link = await joined(() => ({ role: 'student', name: 'Ann', ...kept }))
     expect(link.state.value).toBe('live')
@@ -190,7 +187,7 @@ describe('a page in its class', () => {
     expect(await answer).toEqual({ ok: true })
   })
 
-  test('waits longer after every failure, but never longer than three seconds, and not as long as all others', async () => {
+  test('backs off with jitter, up to three seconds', async () => {
     const atMs: number[] = []
     for (let n = 0; n < 12; n++) door.refusals.push(new DialError('nobody', null))
     const link = await joined(() => {
@@ -206,7 +203,7 @@ describe('a page in its class', () => {
     expect(new Set(gapsMs.slice(-4).map(Math.round)).size).toBeGreaterThan(1)
   })
 
-  test('does not come back into a seat that another tab plays', async () => {
+  test('does not reconnect after another tab takes the seat', async () => {
     const link = await joined()
     door.events?.closed(CLOSED.replaced, 'Opened elsewhere.')
     await settle(60_000)
@@ -214,7 +211,7 @@ describe('a page in its class', () => {
     expect(await link.request('act', { action: { kind: 'stand' } })).toMatchObject({ ok: false })
   })
 
-  test('a wrong code is refused at once, but a class that was there gets time to come back after a restart', async () => {
+  test('refuses an unknown code at once, but retries a known class during a restart', async () => {
     door.refusals.push(new DialError('', 522))
     expect((await joined()).refusedBy.value).toBe('noClass')
     const link = await joined()
@@ -227,7 +224,7 @@ describe('a page in its class', () => {
     expect(link.refusal.value).toBe('This code has no class. Check the wall.')
   })
 
-  test('a network that lets HTTP through and no line is told from one that is gone, and from a server that restarts', async () => {
+  test('distinguishes blocked WebSockets from a network outage or a restart', async () => {
     const shut = (): DialError => new DialError('', null, true)
     door.refusals.push(shut(), new DialError('nobody', null), shut(), shut(), shut(), new DialError('nobody', null))
     const link = await joined()
@@ -242,7 +239,7 @@ describe('a page in its class', () => {
     expect(link.blocked.value).toBe(false)
   })
 
-  test('a server that answers, and can let nobody in, is not told as a network that is gone', async () => {
+  test('reports an unavailable server as busy, not as a network outage', async () => {
     door.refusals.push(new DialError('', REFUSED.unavailable), new DialError('nobody', null))
     const link = await joined()
     expect([link.state.value, link.busy.value]).toEqual(['lost', true])
@@ -252,7 +249,7 @@ describe('a page in its class', () => {
     expect(link.state.value).toBe('live')
   })
 
-  test('a line that hangs is slow at first; the second is said to be blocked while it is still waited for, and no more once it is open', async () => {
+  test('reports a hanging socket as slow, then as blocked on the second attempt, until it opens', async () => {
     const held: (() => void)[] = []
     let fail: ((error: DialError) => void) | undefined
     const link = connect(
@@ -282,7 +279,7 @@ describe('a page in its class', () => {
     expect([link.state.value, link.blocked.value]).toEqual(['live', false])
   })
 
-  test('measures the way there and back, and takes a socket for dead that leaves three pings without an answer', async () => {
+  test('measures the round-trip time and drops the socket after three unanswered pings', async () => {
     const link = await joined()
     await settle(35)
     door.events?.message('pong', { n: 1 })
@@ -295,11 +292,11 @@ describe('a page in its class', () => {
     expect([link.state.value, door.asked.length]).toEqual(['live', 2])
   })
 
-  test('a slow network is slow, not gone', async () => {
+  test('stays connected on a slow network', async () => {
     const link = await joined()
     for (let second = 0; second < 40; second++) {
       await settle(1_000)
-      // Every pong takes three seconds, so that a newer ping is always under way.
+      // Every pong takes three seconds, so a newer ping is always outstanding.
       const n = Math.floor((second - 2) / 2) + 1
       if (second >= 2 && second % 2 === 0) door.events?.message('pong', { n })
     }
@@ -307,7 +304,7 @@ describe('a page in its class', () => {
     expect(link.rttMs.value).toBeCloseTo(3_000, -2)
   })
 
-  test('joins at once when the computer is back on the net, but never twice at the same time', async () => {
+  test('reconnects at once when back online, but never twice concurrently', async () => {
     const online: (() => void)[] = []
     vi.stubGlobal('addEventListener', (name: string, heard: () => void) => {
       if (name === 'online') online.push(heard)
@@ -337,7 +334,7 @@ describe('a page in its class', () => {
     vi.unstubAllGlobals()
   })
 
-  test("the instructor's page, on whom a class waits, never waits longer than a second and a half", async () => {
+  test("the instructor's page retries at least every 1.5 seconds", async () => {
     const atMs: number[] = []
     for (let n = 0; n < 12; n++) door.refusals.push(new DialError('nobody', null))
     await joined(() => {
@@ -348,25 +345,25 @@ describe('a page in its class', () => {
     expect(Math.max(...atMs.slice(1).map((at, index) => at - (atMs[index] ?? 0)))).toBeLessThanOrEqual(1_550)
   })
 
-  describe('after a sleep', () => {
-    /** The lid is closed: no timer runs, and the clock goes on. */
+  describe('after system sleep', () => {
+    /** Simulates system sleep: the clock advances but no timers run. */
     const sleep = async (ms: number): Promise<void> => {
       vi.setSystemTime(Date.now() + ms)
       await settle(1_000)
     }
 
-    test('a socket that does not answer is left within two seconds, not after three pings', async () => {
+    test('drops an unresponsive socket within two seconds', async () => {
       const link = await joined()
       door.events?.message('pong', { n: 1 })
       await sleep(600_000)
-      // Said before the sleep, and read only now.
+      // Sent before the sleep and read only now.
       door.events?.message('notice', { text: 'old', kind: 'info' })
       expect(link.state.value).toBe('live')
       await settle(2_000)
       expect([link.state.value, door.closedByPage, door.asked.length]).toEqual(['live', 1, 2])
     })
 
-    test('one that answers stays, however long the page was held back', async () => {
+    test('stays on a responsive socket however long the page slept', async () => {
       const link = await joined()
       for (let minute = 0; minute < 10; minute++) {
         await sleep(60_000)
@@ -380,7 +377,7 @@ describe('a page in its class', () => {
     test.each([
       ['given up for a new one', { token: 't1' }, [true, false]],
       ['left alone by who has no seat yet, and would be in the class twice', {}, [false]],
-    ])('a join that was under way is %s', async (_what, seat, aborted) => {
+    ])('a pending join is %s', async (_what, seat, aborted) => {
       const givenUp: AbortSignal[] = []
       const silent: Dial = (_code, _options, _events, signal) => {
         givenUp.push(signal)
@@ -393,7 +390,7 @@ describe('a page in its class', () => {
       expect(givenUp.map(one => one.aborted)).toEqual(aborted)
     })
 
-    test('a lid that opens is told several times, and costs a healthy line nothing', async () => {
+    test('repeated online events do not drop a healthy connection', async () => {
       const heard: (() => void)[] = []
       vi.stubGlobal('addEventListener', (name: string, wake: () => void) => {
         if (name === 'online') heard.push(wake)
@@ -411,7 +408,7 @@ describe('a page in its class', () => {
     })
   })
 
-  test('hears nothing of a connection that it has left', async () => {
+  test('ignores messages from an abandoned connection', async () => {
     const heard: string[] = []
     const link = connect(
       'ABC234',
@@ -434,7 +431,7 @@ describe('a page in its class', () => {
   })
 })
 
-describe('the round timer', () => {
+describe('round timer', () => {
   const state = (elapsedMs: number): Lobby =>
     Object.assign(new Lobby(), {
       title: 't',
@@ -451,12 +448,12 @@ describe('the round timer', () => {
       here: 1,
     })
 
-  test('runs on at the speed of the room between two readings, stands while paused, and ends at the end', () => {
+  test("extrapolates at the round's speed, stops while paused and is capped at the end", () => {
     const first = lobbyView(state(10_000), 1_000, null)
     expect(elapsedAt(first, 2_000)).toBe(14_000)
     expect(elapsedAt({ ...first, paused: true }, 2_000)).toBe(10_000)
     expect(elapsedAt(first, 1_000_000)).toBe(300_000)
-    // What is left is told by the wall's clock: four seconds of the world pass in one.
+    // The remaining time is in wall-clock ms, and the simulation runs at 4x.
     expect([
       leftAt(first, 2_000),
       leftAt({ ...first, speed: 0.5, paused: true }, 2_000),
@@ -464,7 +461,7 @@ describe('the round timer', () => {
     ]).toEqual([71_500, 580_000, 0])
   })
 
-  test('is not set back when something else in the lobby changes', () => {
+  test('does not go back when another lobby field changes', () => {
     const first = lobbyView(state(10_000), 1_000, null)
     const second = lobbyView(Object.assign(state(10_000), { here: 2 }), 3_000, first)
     expect(elapsedAt(second, 3_000)).toBe(18_000)

@@ -17,7 +17,7 @@ const withStep = (step: object): string =>
   JSON.stringify({ ...lesson, steps: [lesson.steps[0], { ...lesson.steps[1], ...step }] })
 const wordy = { ...lesson.steps[0], say: 'ñ'.repeat(200), students: 'ñ'.repeat(200) }
 
-test('a plan comes back from its file and from its link as it was', async () => {
+test('a plan round-trips through a file and a link', async () => {
   for (const plan of [...Object.values(readyPlans), ...coursePlans, { ...lesson, title: 'Año “2”' }]) {
     expect(await sessionInFile(new Blob([`\uFEFF${encodeSession(plan)}`]))).toEqual({ ok: true, plan })
     expect(await sessionInFragment((await sessionFragment(plan)) ?? '')).toEqual({ ok: true, plan })
@@ -51,12 +51,12 @@ test.each([
     `${SESSION_BYTES_MAX} bytes`,
   ],
   ['a book', ' '.repeat(100_000), 'too large'],
-])('%s is refused, with what was expected', (_what, text, words) => {
+])('rejects %s with an explanation', (_what, text, words) => {
   const read = readSession(text)
   expect(read.ok || sessionErrorWords(read.error)).toContain(words)
 })
 
-test('saved plans go by their titles, and one that this version cannot read is not lost', () => {
+test('stores plans by title and preserves one that this version cannot read', () => {
   let text = '{"format":"netsplit-session/2"}'
   vi.stubGlobal('localStorage', { getItem: () => text, setItem: (_key: string, next: string) => (text = next) })
   for (const title of ['Monday', 'Friday', 'Monday']) expect(keepPlan({ ...lesson, title })).toBe(true)

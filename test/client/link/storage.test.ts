@@ -43,7 +43,7 @@ interface Asked {
   method: string
   authorization: string | null
 }
-/** A server that answers one after another. */
+/** Stubs `fetch` with a sequence of responses. Returns the list in which requests are recorded. */
 function server(...answers: readonly { status: number; body?: unknown }[]): Asked[] {
   const asked: Asked[] = []
   vi.stubGlobal('fetch', async (url: string, { method = 'GET', headers }: RequestInit = {}) => {
@@ -59,8 +59,8 @@ const text = encodeRecording(
 )
 const told = { viewer: 'anyone', clusters: [], seats: [] }
 
-describe('the keys of this browser', () => {
-  test("go with their class's code, an instructor's first, as the server reads them, and a seat without a token is none", () => {
+describe('stored access keys', () => {
+  test("are sent with their class code, the instructor's first, skipping seats without a token", () => {
     keepSeat('XYZ789', { name: 'Ann', token: 'abcdef123456.token' })
     keepSeat('XYZ788', { name: 'Ann', token: null })
     holdClass({ code: 'ABC234', secret: 'secret', title: 'A class' })
@@ -73,7 +73,7 @@ describe('the keys of this browser', () => {
     ])
   })
 
-  test('are at most as many as a server looks at, and none where a browser forbids storage', () => {
+  test("are limited to the server's maximum, and empty when storage is forbidden", () => {
     for (let n = 0; n < KEYS_SHOWN_MAX * 2; n++)
       keepSeat(
         `AB${String(n).padStart(2, '2').replaceAll(/[01]/g, 'X')}${'CDEFGHJK'[n % 8]}${'CDEFGHJK'[Math.floor(n / 8)]}`,
@@ -94,8 +94,8 @@ describe('the keys of this browser', () => {
   })
 })
 
-describe('what the server tells of a recording', () => {
-  test('is asked for with the keys that are held, and without any where none is', async () => {
+describe('recording info', () => {
+  test('is requested with the stored keys, if there are any', async () => {
     const asked = server({ status: 200, body: told }, { status: 200, body: told })
     expect(await askAbout('a/b')).toEqual(told)
     keepSeat('XYZ789', { name: 'Ann', token: 't' })
@@ -106,7 +106,7 @@ describe('what the server tells of a recording', () => {
     ])
   })
 
-  test("is what anybody is told where keys are refused for somebody else's guesses, and nothing where nothing is told", async () => {
+  test('is retried without keys when rate limited, and is null on other failures', async () => {
     keepSeat('XYZ789', { name: 'Ann', token: 't' })
     const asked = server({ status: 429, body: {} }, { status: 200, body: told })
     expect(await askAbout('id')).toEqual(told)
@@ -121,7 +121,7 @@ describe('what the server tells of a recording', () => {
     expect(await askAbout('id')).toBeNull()
   })
 
-  test('the first of forty classes keeps its key, which still opens its rounds and their links', async () => {
+  test('uses the key of the oldest of forty classes for its recordings and links', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
     const own = { ...told, viewer: 'instructor', classCode: 'CODE0' }
     const asked = server({ status: 200, body: told }, { status: 200, body: own })
@@ -130,7 +130,7 @@ describe('what the server tells of a recording', () => {
     expect(asked.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
   })
 
-  test('its replay is asked for with that key too, while the page asks what else is told of it', async () => {
+  test('also uses that key for the recording while the info request is pending', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
     const own = { ...told, viewer: 'instructor', classCode: 'CODE0' }
     const textsWithKey: boolean[] = []
@@ -138,7 +138,7 @@ describe('what the server tells of a recording', () => {
     vi.stubGlobal('fetch', async (url: string, { headers }: RequestInit) => {
       const hasKey = new Headers(headers).get(KEYS_HEADER)?.includes('CODE0.secret0') === true
       if (!url.endsWith('/about')) textsWithKey.push(hasKey)
-      // The first answer comes last.
+      // The first response arrives last.
       else if (abouts++ === 0) await rest(20)
       return url.endsWith('/about') ? Response.json(hasKey ? own : told) : new Response(null, { status: 404 })
     })
@@ -146,7 +146,7 @@ describe('what the server tells of a recording', () => {
     expect([about, textsWithKey]).toEqual([own, [true]])
   })
 
-  test('links are listed, made and revoked, and a refusal is said', async () => {
+  test('lists, creates and revokes share links, and reports refusals', async () => {
     const link = { id: 's', names: true, untilMs: 5 }
     const asked = server(
       { status: 200, body: { shares: [link] } },
@@ -178,8 +178,8 @@ describe('what the server tells of a recording', () => {
   })
 })
 
-describe('a recording as one file', () => {
-  /** How loading ends. */
+describe('gzipped recording', () => {
+  /** Loads the file and returns the final state. */
   async function loaded(file: File): Promise<Loading> {
     let last: Loading = { state: 'idle' }
     await loadFile(
@@ -192,7 +192,7 @@ describe('a recording as one file', () => {
     return last
   }
 
-  test('comes back as it was, smaller, and other programs read it too', async () => {
+  test('round-trips, is smaller and is standard gzip', async () => {
     const file = await gzipped(text)
     expect(file.size).toBeLessThan(text.length * 0.8)
     expect([await isGzip(file), await isGzip(new Blob([text])), await isGzip(new Blob([]))]).toEqual([
@@ -210,11 +210,11 @@ describe('a recording as one file', () => {
       text,
       name: 'round.jsonl',
     })
-    // Whatever it is called.
+    // The file name does not matter.
     expect(await loaded(new File([file], 'round'))).toMatchObject({ state: 'ready', text })
   })
 
-  test('a decompression bomb is cut off at the limit, before its end', async () => {
+  test('stops reading a decompression bomb at the size limit', async () => {
     const packed = gzipSync(Buffer.alloc(200_000_000))
     let pulled = 0
     let cancelled = false
@@ -248,7 +248,7 @@ describe('a recording as one file', () => {
     })
   })
 
-  test('one that is cut off or damaged is refused in a sentence', async () => {
+  test('rejects a truncated or corrupted file with an explanation', async () => {
     const whole = gzipSync(text)
     const bent = Uint8Array.from(whole)
     bent[Math.floor(bent.length / 2)]! ^= 0xff
@@ -262,8 +262,8 @@ describe('a recording as one file', () => {
   })
 })
 
-describe('a link that has expired', () => {
-  test('says so on the replay page, and offers no second try', async () => {
+describe('expired link', () => {
+  test('is reported on the replay page without a retry', async () => {
     server({ status: 410, body: { code: 410, error: 'Other words.' } })
     let last: Loading = { state: 'idle' }
     await loadId(
@@ -281,8 +281,8 @@ describe('a link that has expired', () => {
   })
 })
 
-describe('the sheet with which a round is shared', () => {
-  /** The components and words in what a component draws, as far as it draws them itself. */
+describe('ShareSheet', () => {
+  /** Collects the component names and text in a shallowly rendered tree. */
   function drawn(node: unknown): string[] {
     if (typeof node === 'string') return [node]
     if (Array.isArray(node)) return node.flatMap(drawn)
@@ -301,7 +301,7 @@ describe('the sheet with which a round is shared', () => {
       }),
     )
 
-  test('offers links to an instructor alone, of a recording that the server has, and the file to everybody', () => {
+  test('offers the file to everyone, and links only to instructors for a stored recording', () => {
     expect(sheet('instructor')).toContain('Links')
     for (const viewer of ['student', 'link with names', 'anyone', null] as const) {
       expect(sheet(viewer)).not.toContain('Links')

@@ -5,7 +5,7 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 
 const election = scenarios['election'] as Scenario
 
-test('the bots of a demo elect a leader, and a wall that comes late shows what the cockpit shows', () => {
+test('the demo elects a leader, loops, and shows the same scene on a late-joining projector', () => {
   const [cockpit, wall] = [demoScenes(election), demoScenes(election)]
   const leadersAt = (forMs: number): number => cockpit(forMs).nodes.filter(({ pennant }) => pennant).length
   const leaders = Array.from({ length: 50 }, (_, second) => leadersAt(second * 1_000))

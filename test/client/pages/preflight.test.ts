@@ -18,7 +18,7 @@ const join: JoinSeen = { state: 'joined', why: '', lacks: [], keepsNothing: fals
 const picture: PictureSeen = { renderer: 'webgl', framesPerSecond: 60, failed: false }
 const clock: ClockSeen = { aheadMs: 400, jumpedMs: 3, heldUpMs: 20, wasAway: false }
 
-describe('what the test of a laptop makes of what it saw', () => {
+describe('preflight findings', () => {
   test.each<[string, Partial<LineSeen>, string, RegExp]>([
     ['fine', {}, 'good', /stayed open/],
     ['no server', { state: 'silent', roundTripsMs: [] }, 'bad', /does not answer/],
@@ -33,11 +33,11 @@ describe('what the test of a laptop makes of what it saw', () => {
     ['cut twice', { state: 'cut', cutAfterMs: 30_400, openMs: 30_100 }, 'bad', /cut after 30 s/],
     ['back, but mute', { cutAfterMs: 12_000, waitsMs: 9_000 }, 'fair', /stood still/],
     ['cut and never back', { state: 'opening', cutAfterMs: 12_000, openMs: 0 }, 'bad', /cut after 12 s/],
-  ])('a line: %s', (_what, change, verdict, says) => {
+  ])('connection: %s', (_what, change, verdict, says) => {
     const found = lineFinding({ ...line, ...change }, 'school:2567', true)
     expect(found).toMatchObject({ verdict, says: expect.stringMatching(says) })
     expect(found.ask === null).toBe(verdict === 'good')
-    // Whoever can mend it needs to know where to.
+    // The administrator needs to know which address to allow.
     expect(found.ask?.includes('school:2567') ?? false).toBe(verdict === 'bad')
   })
 
@@ -46,7 +46,7 @@ describe('what the test of a laptop makes of what it saw', () => {
     ['jerks', { framesPerSecond: 8 }, 'fair'],
     ['still loading', { renderer: null, framesPerSecond: null }, 'untested'],
     ['not drawn', { failed: true }, 'bad'],
-  ])('a picture: %s', (_what, change, verdict) =>
+  ])('rendering: %s', (_what, change, verdict) =>
     expect(pictureFinding({ ...picture, ...change }, true).verdict).toBe(verdict),
   )
 
@@ -56,9 +56,9 @@ describe('what the test of a laptop makes of what it saw', () => {
     ['slept', { jumpedMs: 20_000, heldUpMs: 20_000 }, /jumped by 20 s/],
     ['throttled', { heldUpMs: 4_000 }, /held this page up for 4 s/],
     ['looked away', { wasAway: true, heldUpMs: 4_000 }, /not in front/],
-  ])('a clock: %s', (_what, change, says) => expect(clockFinding({ ...clock, ...change }, true).says).toMatch(says))
+  ])('clock: %s', (_what, change, says) => expect(clockFinding({ ...clock, ...change }, true).says).toMatch(says))
 
-  test('nothing is called good before the end, and what is bad at once', () => {
+  test('reports a bad verdict at once and a good one only at the end', () => {
     expect(overallOf(findingsOf(NOTHING_SEEN, 'h', false))).toBeNull()
     expect(overallOf(findingsOf({ line, join, picture, clock }, 'h', false))).toBeNull()
     expect(overallOf(findingsOf({ line: { ...line, state: 'shut' }, join, picture, clock }, 'h', false))).toBe('bad')
@@ -68,7 +68,7 @@ describe('what the test of a laptop makes of what it saw', () => {
     ).toBe('untested')
   })
 
-  describe('over a line that stands still', () => {
+  describe('on a stalled connection', () => {
     const asked: number[] = []
     class StandingStill {
       binaryType = ''
@@ -95,7 +95,7 @@ describe('what the test of a laptop makes of what it saw', () => {
       vi.unstubAllGlobals()
     })
 
-    test('so few questions wait that the server takes them all at once, and then it is asked on', async () => {
+    test('limits outstanding probes, and resumes when they are answered', async () => {
       const tried = tryLine()
       await vi.advanceTimersByTimeAsync(8_000)
       expect(asked.length).toBe(10)
@@ -108,14 +108,14 @@ describe('what the test of a laptop makes of what it saw', () => {
     })
   })
 
-  test('a second line is watched for longer than the first one lasted', () => {
+  test('watches a second connection for longer than the first one lasted', () => {
     expect(lineNeedsMs(line)).toBe(0)
     expect(lineNeedsMs({ ...line, cutAfterMs: 30_000, openMs: 29_000 })).toBeGreaterThan(1_000)
     expect(lineNeedsMs({ ...line, cutAfterMs: 30_000, openMs: 40_000 })).toBeLessThanOrEqual(0)
     expect(lineNeedsMs({ ...line, state: 'cut', cutAfterMs: 30_000, openMs: 0 })).toBe(0)
   })
 
-  test('as text it says all of it, with the server and the browser', () => {
+  test('formats a full text report with the server and the browser', () => {
     expect(
       reportOf(
         findingsOf({ line: { ...line, state: 'shut', roundTripsMs: [] }, join, picture, clock }, 'school:2567', true),
@@ -147,7 +147,7 @@ test.each([
   [{ state: 'unreached' }, 'bad', 'joining fails'],
   [{ state: 'joining' }, 'untested', 'Test again'],
   [{ keepsNothing: true }, 'fair', 'keeps nothing'],
-] as const)('a laptop with a good line is not ready when its join is %j', (seen, verdict, words) => {
+] as const)('a good connection is not enough when the join is %j', (seen, verdict, words) => {
   const findings = findingsOf({ line, join: { ...join, ...seen }, picture, clock }, 'school.example', true)
   expect(overallOf(findings)).toBe(verdict)
   expect(reportOf(findings, 'school.example', '', new Date(0))).toContain(words)

@@ -12,7 +12,7 @@ import { sit } from '../../shared/reveal/students.ts'
 const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =>
   toChildArray(children).flatMap(one => (isValidElement(one) ? [one, ...within(one.props.children)] : []))
 
-test.each([true, false])('the keys of a ticket are yellow unless it is early: %s', early => {
+test.each([true, false])("highlights a ticket's buttons unless it is early: %s", early => {
   const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, hold: '', hot: true, early, choices: [] }
   const given = { game: { student: { outcomes: { value: [] } } }, desk: { view: {}, tickets: [ticket] }, asked: true }
   const keys = within(Requests(given as unknown as ComponentProps<typeof Requests>)).find(({ type }) =>
@@ -24,7 +24,7 @@ test.each([true, false])('the keys of a ticket are yellow unless it is early: %s
 test.each([
   ['L2', 'Your screen said'],
   ['L3', 'Your node’s last note'],
-] as const)('of a customer who left at %s the reveal says: %s', (level, words) => {
+] as const)('the debrief describes a client timeout at %s with: %s', (level, words) => {
   const mission = scenarios['paxos']!
   const hasty = { ...mission, workload: { ...mission.workload, deadlineMs: 5_000 } }
   const { recording } = sit(hasty, { seed: 1, level, seats: [0], durationMs: 60_000 })

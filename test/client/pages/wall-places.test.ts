@@ -4,7 +4,7 @@ import type { Place, Spot } from '#client/pages/wall/places.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
 
-/** What the wall has between its head and its foot on three projectors: before a round, and in one. */
+/** The space between the header and footer on three projectors, in the lobby and during a round. */
 const seas = {
   lobby: [
     { width: 1280, height: 375 },
@@ -20,14 +20,14 @@ const seas = {
 type Circle = Spot & { radiusPx: number }
 
 const apart = (a: Circle, b: Circle): number => Math.hypot(a.x - b.x, a.y - b.y) - a.radiusPx - b.radiusPx
-/** The name of a cluster as a box; letters that are bold are 0.6 as wide as high. */
+/** Returns whether a circle overlaps a cluster's name. Bold glyphs are 0.6 times as wide as they are high. */
 const touchesName = (one: Circle, name: Spot, highPx: number): boolean =>
   Math.max(0, Math.abs(one.x - name.x) - 0.3 * highPx * Math.max(...CLUSTER_NAMES.map(({ length }) => length))) ** 2 +
     Math.max(0, Math.abs(one.y - name.y) - highPx / 3) ** 2 <
   one.radiusPx ** 2
 
-describe.each(['lobby', 'round'] as const)('the wall in the %s', phase => {
-  test.each(seas[phase])('at $width px: no node is cut off, covers another or its name', sea => {
+describe.each(['lobby', 'round'] as const)('projector layout in the %s', phase => {
+  test.each(seas[phase])("at $width px, no node is clipped or overlaps another node or its cluster's name", sea => {
     const wrong: string[] = []
     for (let clusters = 1; clusters <= CLUSTERS_MAX; clusters++)
       for (let nodes = 3; nodes <= 7; nodes++) {
@@ -43,7 +43,7 @@ describe.each(['lobby', 'round'] as const)('the wall in the %s', phase => {
           }
           const { spots, radiusPx, height } = rimOf(nodes, place)
           const highPx = Math.max(18, 28 * sizeIn(place))
-          // All that an island says in a round stands in the middle of its place.
+          // During a round, a cluster's content is centred in its cell.
           const top = place.y - (height + 1.35 * (highPx + Math.max(32, 64 * sizeIn(place))) + 28 * sizeIn(place)) / 2
           return {
             name: { x: place.x, y: top + height + 0.6 * highPx },
@@ -63,7 +63,7 @@ describe.each(['lobby', 'round'] as const)('the wall in the %s', phase => {
   })
 })
 
-test('one cluster alone has room for seven promises that broke; one of twelve tells the worst, and how many more', () => {
+test('fits seven violations for a single cluster and one for each of twelve', () => {
   const sentences = Array.from({ length: 7 }, () => 'B voted for A in term 1, and then for C in the same term.')
   const told = (clusters: number): number =>
     howManyFit(sentences, islandPlaces(clusters, { width: 1366, height: 580 })[0] ?? { width: 0, height: 0 })

@@ -9,21 +9,21 @@ import type { WallCluster } from '#shared/wire/messages.ts'
 const place = { x: 300, y: 200, width: 600, height: 400 }
 const seats = [{ node: 'A', here: true, bot: false }]
 const told = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
-/** What an island says when the round is over. */
+/** Renders a cluster's card after the round, as JSON. */
 const said = (its: Partial<WallCluster>): string => {
   const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, figures: null, broken: [], ...its }
   const given = { cluster, place, mission: undefined }
   return JSON.stringify([Island({ ...given, open: true, over: true }), Wrong(given)])
 }
 
-test('a cluster that nothing tried is told so, on the wall and on its own pages', () => {
+test('says when no invariant was exercised, on the projector and on student pages', () => {
   expect(said({ score: told(false) })).toContain('No guarantee broke.')
   expect(said({ score: told(false, null) })).toContain('Nothing tried a guarantee.')
   expect(said({ score: told(false, null) })).not.toContain('No guarantee broke.')
   expect(JSON.stringify(Scores({ score: told(false, null), asked: true }))).toContain('not tried')
 })
 
-test('99 of 100 is said of a hundred answers; of fewer, how long the slowest took', () => {
+test('shows the p99 with enough responses, and the slowest response otherwise', () => {
   expect(said({ score: told(false) })).toContain('99 of 100 answers came within 2.5 s')
   expect(said({ score: told(true) })).toContain('The slowest answer took 2.5 s')
   expect(said({ score: told(true) })).not.toContain('99 of 100')
@@ -36,11 +36,11 @@ test('99 of 100 is said of a hundred answers; of fewer, how long the slowest too
   ])
 })
 
-test('who asked in vain where nobody could answer has asked all the same', () => {
+test('says that no client was answered when all requests timed out', () => {
   expect(said({ play: { inTime: null, last: ['ran-out'] } })).toContain('No customer has been answered.')
 })
 
-test('what is told of a round names each claim before one that broke again, and the objectives that were missed', () => {
+test('lists each violated invariant and missed objective before repeated violations', () => {
   const broke = (claim: string, atMs: number) => ({ claim, atMs, values: { node: 'B', term: 1, nodes: ['A', 'C'] } })
   const said = wrongIn(
     {
@@ -53,7 +53,7 @@ test('what is told of a round names each claim before one that broke again, and 
   expect(said[2]?.text).toBe('Without a leader: 85%, at most 80%')
 })
 
-test('"Your report" opens at the own seat; any other link, and one of somebody without a seat, at the cluster', () => {
+test("opens the report at the student's own seat only for the own-seat link", () => {
   const seats = ['A', 'B'].map(node => ({ seat: { node }, name: null, own: node === 'B' })) as unknown as NamedSeat[]
   expect(firstView('#own', seats)).toEqual({ node: 'B' })
   expect([firstView('', seats), firstView('#own', seats.slice(0, 1))]).toEqual(['cluster', 'cluster'])

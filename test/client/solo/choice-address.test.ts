@@ -4,7 +4,7 @@ import type { SoloChoice } from '#client/solo/solo-game.ts'
 import { scenarios } from '#shared/missions/index.ts'
 
 test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const))(
-  '%s: the address of a practice round brings the same round back',
+  "%s: a practice round's settings round-trip through the URL",
   (_, mission) => {
     const choice: SoloChoice = {
       mission,
@@ -19,13 +19,13 @@ test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const
   },
 )
 
-test('what an address does not say, or says wrongly, is left to the page', () => {
+test('omits missing and invalid parameters', () => {
   expect(choiceIn('?mission=heartbeat&seed=7', scenarios)).toEqual({ mission: scenarios['heartbeat'], seed: 7 })
   expect(choiceIn('?mission=none&level=L9&nodes=5&minutes=999&seed=0', scenarios)).toEqual({})
   expect(choiceIn('?mission=heartbeat&nodes=99', scenarios)).toEqual({ mission: scenarios['heartbeat'] })
 })
 
-test('a start position in an address brings its size and its length, and one that the mission lacks is left out', () => {
+test('takes the size and duration from a start position, and ignores an unknown one', () => {
   const at = (position: string) =>
     choiceIn(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, scenarios)
   expect(at('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3, hidden: false })

@@ -19,9 +19,9 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-/** Missions whose round hides a wrong idea, for which each reload searches anew. */
+/** Missions that are played with a hidden misconception, which each reload has to search for again. */
 const HIDING = firstOf(Object.keys(scenarios), 2)
-/** Turns of ten. */
+/** The turns, out of ten, after which the page reloads. */
 const RELOADED_AFTER = firstOf([2, 8, 0, 1, 3, 4, 5, 6, 7, 9], 2)
 
 const choiceOf = (id: string, seed: number): SoloChoice => ({
@@ -44,7 +44,7 @@ async function reloaded(solo: Solo): Promise<Solo> {
   return next
 }
 
-/** Presses the first key that needs no form, whatever it warns of. */
+/** Presses the first button that needs no form, ignoring its warning. */
 function press({ game: { student, hands }, choice }: Solo): void {
   if (student.crash.value !== null) return
   const self = { ...student.seat.value!.self, clockMs: student.clockMs() }
@@ -53,7 +53,7 @@ function press({ game: { student, hands }, choice }: Solo): void {
   if (key !== undefined) hands.press({ ...key, warning: null })
 }
 
-test.each(Object.keys(engineMissions))('%s: a round with reloads is the round without them', async id => {
+test.each(Object.keys(engineMissions))('%s: reloads do not change a round', async id => {
   const play = async (between: (solo: Solo) => Promise<Solo>) => {
     let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDING.includes(id) })
     for (let turn = 0; turn < 10; turn++) {
@@ -68,7 +68,7 @@ test.each(Object.keys(engineMissions))('%s: a round with reloads is the round wi
   expect(await play(reloaded)).toEqual(await play(async solo => solo))
 })
 
-test('a reload during a pause keeps its seconds and the key that is down', async () => {
+test('a reload during a pause preserves its duration and the held button', async () => {
   for (let seed = 1; seed < 40; seed++) {
     let solo = startSolo(choiceOf('heartbeat', seed))
     while (!solo.over.value && (solo.game.student.asleepMs() ?? 0) < 5_000) await vi.advanceTimersByTimeAsync(1_000)
@@ -79,14 +79,14 @@ test('a reload during a pause keeps its seconds and the key that is down', async
     press(solo)
     expect(solo.game.student.asleepMs()).toBe(soFarMs)
     expect(solo.link.sim.world.nodes[0]?.held.filter(({ kind }) => kind === 'act')).toHaveLength(1)
-    // Heartbeats wait at the node too, and the page is told of none.
+    // Heartbeats are queued at the node too, but the page does not learn of them.
     expect(solo.game.hands.waiting()).toEqual([{ kind: 'suspect', peer: 'B' }])
     return
   }
   expect.fail('no plan paused A')
 })
 
-test('nothing is taken up at another address, of another version, or from a damaged text', () => {
+test('does not resume for another URL, another version or damaged data', () => {
   const choice = choiceOf('election', 1)
   const solo = startSolo(choice)
   solo.game.close()
@@ -98,7 +98,7 @@ test('nothing is taken up at another address, of another version, or from a dama
   expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
 })
 
-test.each(['bank', 'till'])('practice as the %s is that role at any seed, and after a reload', async role => {
+test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, also after a reload', async role => {
   for (const seed of [1, 2, 3]) {
     const solo = await reloaded(startSolo({ ...choiceOf('exactly-once', seed), hidden: false, role }))
     expect(solo.link.sim.self(0).role).toBe(role)

@@ -1,17 +1,15 @@
+// Checks the WCAG 2.2 contrast of every pair of colour tokens that appear together. Tokens are read from `tokens.css`,
+// so a new one cannot be overlooked.
+
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { top } from '../../tools/top.ts'
 
-/**
- * Contrast as WCAG 2.2 reckons it, of every pair of tokens that meet on a page; what is read from the one file of
- * tokens cannot be forgotten here.
- */
-
 const css = readFileSync(join(top, 'client/style/tokens.css'), 'utf8')
 type Theme = { readonly [token: string]: string }
 
-/** Colours of a theme: the dark block is the root's, and light overrides it. */
+/** Returns a theme's tokens. Dark is the default, and light overrides it. */
 function themeOf(name: 'dark' | 'light'): Theme {
   const block = (selector: string): Theme =>
     Object.fromEntries(
@@ -37,7 +35,7 @@ function contrast(a: string, b: string): number {
 }
 
 const SURFACES = ['ground', 'stage', 'panel', 'raised', 'lamp-wash', 'key'] as const
-/** What is read, and on what; 4.5 to 1. */
+/** Text colours and their backgrounds, which need 4.5:1. */
 const TEXT: readonly (readonly [string, readonly string[]])[] = [
   ['ink', SURFACES],
   ['ink-2', SURFACES],
@@ -51,7 +49,7 @@ const TEXT: readonly (readonly [string, readonly string[]])[] = [
   ['stage', ['customer', 'ink']],
   ['ground', ['ink', 'ink-2']],
 ]
-/** What is seen and not read: edges of controls, lines, packets; 3 to 1. */
+/** Colours of control borders, lines and packets, which need 3:1. */
 const SEEN: readonly (readonly [string, readonly string[]])[] = [
   ['edge', SURFACES],
   ['ask-line', ['ground', 'stage', 'panel']],
@@ -62,8 +60,8 @@ const SEEN: readonly (readonly [string, readonly string[]])[] = [
   ['order', ['ground', 'stage', 'panel']],
 ]
 /**
- * Tokens that carry nothing by themselves: separators, dots, dark between torn edges; an edge that is there in light
- * alone; the depth of a yellow key; yellow in light and the asks' fill, which have that edge.
+ * Tokens that convey nothing alone: separators, dots, the gap in a tear, the light theme's packet outline, a yellow
+ * button's side, and fills that have that outline.
  */
 const CARRY_NOTHING = [
   'line',
@@ -88,8 +86,7 @@ function tooLow(theme: Theme, pairs: typeof TEXT, least: number): string[] {
 }
 
 /**
- * What protanopes, deuteranopes and tritanopes see (Machado, Oliveira and Fernandes, 2009, severity 1), in linear
- * light.
+ * Linear RGB matrices for protanopia, deuteranopia and tritanopia (Machado, Oliveira and Fernandes, 2009, severity 1).
  */
 const SIGHTS = {
   protan: [0.152286, 1.052583, -0.204868, 0.114503, 0.786281, 0.099216, -0.003882, -0.048116, 1.051998],
@@ -122,9 +119,9 @@ function lab(hex: string, sight: readonly number[]): [number, number, number] {
 describe.each(['dark', 'light'] as const)('the %s theme', name => {
   const theme = themeOf(name)
 
-  test('text reads on every surface it stands on', () => expect(tooLow(theme, TEXT, 4.5)).toEqual([]))
-  test('what must be seen is seen', () => expect(tooLow(theme, SEEN, 3)).toEqual([]))
-  test('no colour is left out', () => {
+  test('text has at least 4.5:1 contrast on its backgrounds', () => expect(tooLow(theme, TEXT, 4.5)).toEqual([]))
+  test('graphics have at least 3:1 contrast on their backgrounds', () => expect(tooLow(theme, SEEN, 3)).toEqual([]))
+  test('every colour token is checked or listed as decorative', () => {
     const met = new Set([...TEXT, ...SEEN].flatMap(([front, backs]) => [front, ...backs]))
     expect(
       Object.entries(theme)
@@ -132,25 +129,22 @@ describe.each(['dark', 'light'] as const)('the %s theme', name => {
         .map(([token]) => token),
     ).toEqual([])
   })
-  test.each(Object.entries(SIGHTS))(
-    'to %s eyes no two kinds of message, nor a fault, look alike, though shape and letter tell them apart as well',
-    (_, sight) => {
-      const kinds = ['beat', 'ask', 'answer', 'order', 'fault']
-      const near: string[] = []
-      for (const [at, one] of kinds.entries()) {
-        for (const other of kinds.slice(at + 1)) {
-          const a = lab(theme[one] ?? '', sight)
-          const b = lab(theme[other] ?? '', sight)
-          const apart = Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2])
-          if (apart < 10) near.push(`${one} and ${other}: ${apart.toFixed(1)}`)
-        }
+  test.each(Object.entries(SIGHTS))('message families and faults have distinct colours for %s vision', (_, sight) => {
+    const kinds = ['beat', 'ask', 'answer', 'order', 'fault']
+    const near: string[] = []
+    for (const [at, one] of kinds.entries()) {
+      for (const other of kinds.slice(at + 1)) {
+        const a = lab(theme[one] ?? '', sight)
+        const b = lab(theme[other] ?? '', sight)
+        const apart = Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2])
+        if (apart < 10) near.push(`${one} and ${other}: ${apart.toFixed(1)}`)
       }
-      expect(near).toEqual([])
-    },
-  )
+    }
+    expect(near).toEqual([])
+  })
 })
 
-test('a colour that is too near is found', () => {
+test('detects insufficient contrast', () => {
   expect(tooLow({ ...themeOf('dark'), 'ink-3': '#55666f' }, TEXT, 4.5).length).toBeGreaterThan(0)
   expect(contrast('#000000', '#ffffff')).toBe(21)
 })

@@ -13,7 +13,7 @@ const theme = (name: string) =>
     ].map(match => [match[1] ?? '', match[2] ?? '']),
   )
 
-/** Contrast as WCAG 2 defines it. */
+/** Returns the WCAG 2 contrast ratio. */
 function contrast(a: string, b: string): number {
   const light = (colour: string) =>
     [1, 3, 5]
@@ -24,9 +24,9 @@ function contrast(a: string, b: string): number {
   return (high + 0.05) / (low + 0.05)
 }
 
-test('the measure itself: black on white is 21', () => expect(contrast('#000000', '#ffffff')).toBeCloseTo(21))
+test('black on white has a contrast of 21', () => expect(contrast('#000000', '#ffffff')).toBeCloseTo(21))
 
-test.each(['dark', 'light'])('%s: text and control edges stand out on every surface', name => {
+test.each(['dark', 'light'])('%s: text and control borders have enough contrast on every surface', name => {
   const colours = theme(name)
   const of = (token: string): string => {
     const colour = colours[token]
@@ -49,7 +49,7 @@ test.each(['dark', 'light'])('%s: text and control edges stand out on every surf
     expect(contrast(of(ink), of(fill)), `${ink} on ${fill}`).toBeGreaterThanOrEqual(4.5)
 })
 
-test('a pasted code keeps six letters that exist', () => {
+test('reduces a pasted code to six valid characters', () => {
   expect(cleanCode(' k7m-4qx\n')).toBe('K7M4QX')
   expect(cleanCode('O0I1L')).toBe('')
   expect(cleanCode('ABCDEFGH')).toBe('ABCDEF')

@@ -1,9 +1,9 @@
+// Checks that colours, font sizes and durations are defined only in `client/style/tokens.css`.
+
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { top } from '../../tools/top.ts'
-
-/** One home for every colour, size of type and duration: `client/style/tokens.css`. */
 
 const client = join(top, 'client')
 const home = join('style', 'tokens.css')
@@ -11,23 +11,20 @@ const files = readdirSync(client, { recursive: true, encoding: 'utf8' }).filter(
   path => /\.(css|tsx)$/.test(path) && path !== home,
 )
 
-/** What may stand elsewhere, with its reason. */
+/** Literals that are allowed elsewhere. */
 const allowed: readonly [file: string, text: string][] = [
-  // A code is read by a camera: dark on white, whatever the theme.
+  // A QR code must be dark on white in every theme.
   ['qr-code.tsx', '#fff'],
   ['qr-code.tsx', '#091318'],
-  // The sentence for an old browser is not moved in, it is there after a while.
+  // A delay before the notice for old browsers, not an animation.
   ['base.css', 'not-running 1ms 8s'],
-  // Nor is what says that a bot stands in.
+  // Likewise, a delay before the notice that a bot is playing.
   ['question.css', 'stand-in-comes 0s 1s'],
 ]
 
 const named =
   'black|white|red|green|blue|yellow|orange|purple|pink|grey|gray|silver|gold|cyan|magenta|navy|teal|maroon|olive|lime|aqua|fuchsia|brown'
-/**
- * Colours, sizes of type and durations that are written out. Sizes that follow the window, as on the wall, are no steps
- * of the scale.
- */
+/** Finds literal colours, font sizes and durations. Sizes that scale with the window (`clamp`) are exempt. */
 function writtenOut(text: string, isStyle: boolean): string[] {
   const code = text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/url\([^)]*\)/g, '')
   const colours = [
@@ -49,8 +46,8 @@ const findings = (path: string, text: string): string[] =>
     .map(found => `${path}: ${found}`)
 
 describe('tokens', () => {
-  test('there are files to look at', () => expect(files.length).toBeGreaterThan(60))
-  test('no colour, size of type or duration stands outside their one home', () =>
+  test('finds the files to check', () => expect(files.length).toBeGreaterThan(60))
+  test('no colour, font size or duration is defined outside tokens.css', () =>
     expect(files.flatMap(path => findings(path, readFileSync(join(client, path), 'utf8')))).toEqual([]))
 
   test.each([
@@ -63,17 +60,17 @@ describe('tokens', () => {
     'a { font: 700 13px/1 var(--font) }',
     'a { transition: opacity 200ms; }',
     'a { animation: spin 1s infinite }',
-  ])('is found: %s', text => expect(findings('a.css', text)).toHaveLength(1))
+  ])('flags %s', text => expect(findings('a.css', text)).toHaveLength(1))
   test.each([
     'a { color: var(--ink); width: 14px; }',
     'a { font: var(--w-text) var(--t-15)/1.3 var(--font); }',
     'a { font-size: clamp(64px, 8vw, 150px) }',
     'a { transition: width var(--m-move) var(--ease); }',
     '/* #fff */ #app { white-space: nowrap; }',
-  ])('is none: %s', text => expect(findings('a.css', text)).toEqual([]))
-  test('in a page too', () => expect(findings('a.tsx', '<path fill="#12ab34" />')).toHaveLength(1))
+  ])('accepts %s', text => expect(findings('a.css', text)).toEqual([]))
+  test('flags a colour in a component', () => expect(findings('a.tsx', '<path fill="#12ab34" />')).toHaveLength(1))
 
-  test('who wants no motion has durations of none', () => {
+  test('sets every duration to zero for reduced motion', () => {
     const tokens = readFileSync(join(client, home), 'utf8')
     const [, reduced = ''] = /@media \(prefers-reduced-motion: reduce\) \{([\s\S]*?)\n\}/.exec(tokens) ?? []
     const durations = [...new Set(tokens.match(/--m-\w+(?=:)/g) ?? [])]

@@ -3,7 +3,7 @@ import type { CompatData, Identifier } from '@mdn/browser-compat-data'
 import type { BrowserContext } from 'playwright-core'
 import { OLDEST } from '#client/boot/oldest.ts'
 
-/** Whether one of the oldest browsers lacks a feature altogether. */
+/** Whether any of the oldest supported browsers lacks a feature entirely. */
 const isTooNew = ({ __compat }: Identifier): boolean =>
   __compat !== undefined &&
   (Object.keys(OLDEST) as (keyof typeof OLDEST)[]).some(
@@ -16,7 +16,7 @@ const isTooNew = ({ __compat }: Identifier): boolean =>
         ),
   )
 
-/** Paths such as `['Intl', 'Segmenter']`, of objects and their members. */
+/** Returns the paths of unsupported globals and their members, such as `['Intl', 'Segmenter']`. */
 const tooNewIn = (features: Identifier, above: string[] = []): string[][] =>
   Object.entries(features).flatMap(([name, feature]) => {
     if (name === '__compat') return []
@@ -38,8 +38,8 @@ function takeAway(paths: string[][]): void {
 }
 
 /**
- * Takes from pages and their workers every object and method that one of the oldest browsers lacks, by MDN's tables.
- * Syntax is the build's business, and styles are not touched.
+ * Deletes from pages and workers every global and method that one of the oldest supported browsers lacks, according to
+ * MDN's compatibility data. Does not affect syntax, which the build handles, or CSS.
  */
 export async function age(context: BrowserContext): Promise<void> {
   const { api, javascript } = createRequire(import.meta.url)('@mdn/browser-compat-data') as CompatData

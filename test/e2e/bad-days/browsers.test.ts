@@ -9,7 +9,7 @@ import { age } from './aged.ts'
 import { byPlaywright } from './driven.ts'
 import { wholeRound } from './whole-round.ts'
 
-/** Runs in a page. As a translator does, it puts nodes of its own in place of the texts that it may touch, for good. */
+/** Runs in the page. Like a browser's translator, it keeps replacing translatable text nodes with its own elements. */
 function translate(): void {
   const again = (): void => {
     for (const element of document.querySelectorAll<HTMLElement>('#app :not(font)'))
@@ -21,18 +21,18 @@ function translate(): void {
   new MutationObserver(again).observe(document.body, { subtree: true, childList: true })
 }
 
-describe.skipIf(needs('chromium'))('browsers that are old, broken or translating', () => {
+describe.skipIf(needs('chromium'))('old, broken and auto-translating browsers', () => {
   const at = site('browsers')
   const ann = annAt(at)
 
-  test('a whole round with only what the oldest browsers have, without storage, below the path of a proxy', async () => {
+  test("plays a full round with only the oldest browsers' APIs, no storage and a proxy path prefix", async () => {
     const page = await ownLaptop(at.browser, blockStorage)
     const proxy = await BlockingProxy.before(at.served.url, 'open')
     onTestFinished(() => proxy.stop())
-    // Six letters, as a code has.
+    // Six letters, like a class code.
     proxy.path = '/course'
     await age(page.context())
-    // A school's proxy may ask for a password of its own, in this header.
+    // A school's proxy may use the Authorization header for its own password.
     const withAuthorization: string[] = []
     page.on('request', request => {
       if ('authorization' in request.headers()) withAuthorization.push(request.url())
@@ -44,7 +44,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     expect([...proxy.astray, ...withAuthorization]).toEqual([])
   })
 
-  test('the first page names what the browser lacks, and /preflight does not call it ready', async () => {
+  test('names a missing feature on the join page and fails /preflight', async () => {
     const page = await ownLaptop(at.browser, () => void Reflect.deleteProperty(window, 'Worker'))
     await page.goto(`${at.served.url}/?lang=es`)
     expect(await page.locator('.trouble').innerText()).toMatch(/necesita: Worker\..*Firefox 115/)
@@ -52,7 +52,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     await page.getByRole('heading', { name: 'The game does not work here yet.' }).waitFor()
   })
 
-  test('what no list foresaw is told by the page that fails, and found by /preflight', async () => {
+  test('reports an unexpected browser failure on the page and in /preflight', async () => {
     const { code } = await openAt(at.served.url)
     const page = await ownLaptop(at.browser)
     const spoil = (): void => void Reflect.deleteProperty(String.prototype, 'normalize')
@@ -69,7 +69,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     expect(await page.locator('.trouble').innerText()).toContain('did not arrive')
   })
 
-  test('in a browser without :has(), the twin of each rule finds the same elements', async () => {
+  test('matches the same elements with each :has() fallback as with the native rule', async () => {
     const { opened, host } = await classOf(at.served.url, 1)
     const page = await ownLaptop(at.browser, () => {
       CSS.supports = (asked: string) => !asked.includes(':has(')
@@ -99,14 +99,14 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     await done(host.command({ kind: 'end' }))
   })
 
-  test('a translated round says what a fresh page says, and its rules are translated', async () => {
-    // Slowly, so that she stands before any bot does.
+  test('keeps an auto-translated round up to date and lets its rules be translated', async () => {
+    // Run slowly, so that Ann becomes a candidate before any bot does.
     const { page, host } = await ann('election', 0.25)
     const shown = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
     await page.evaluate(translate)
     await page.getByRole('button', { name: /Start an election|Stand/ }).click()
     await page.locator('.plate').getByText('Candidate').waitFor()
-    // Message by message: in a world that runs, her votes are gone again within seconds.
+    // Step one message at a time, because her votes would be gone within seconds in a running simulation.
     await done(host.command({ kind: 'pause' }))
     while (factsOf(host, 0).filter(({ kind, node }) => kind === 'delivered' && node === 'A').length < 2)
       await done(host.command({ kind: 'step', cluster: 0 }))
@@ -124,7 +124,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     await done(host.command({ kind: 'end' }))
   })
 
-  test('a paragraph is translated, and so is each sentence that takes its place', async () => {
+  test('translates a paragraph and each text that replaces it', async () => {
     const page = await at.visit('/')
     const error = page.locator('.join-error')
     await page.getByRole('button', { name: 'Join the class' }).click()
@@ -136,7 +136,7 @@ describe.skipIf(needs('chromium'))('browsers that are old, broken or translating
     await expect.poll(() => error.locator('font').allTextContents()).toEqual([sentence])
   })
 
-  test('a code is put together by a Japanese keyboard; of a Russian one the page says so', async () => {
+  test('accepts a code typed with a Japanese IME and warns about a Russian keyboard layout', async () => {
     const { code } = await openAt(at.served.url)
     const page = await at.visit('/')
     const field = page.getByLabel('Code on the wall')

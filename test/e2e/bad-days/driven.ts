@@ -7,14 +7,14 @@ import { openFirefox } from '../../engines/firefox.ts'
 import { insist } from '../../server/harness/classroom.ts'
 import { laptop } from '../laptops.ts'
 
-/** The little that a walk needs of a browser, so that it can be one that Playwright cannot drive. */
+/** Minimal browser interface, so that tests can also use browsers that Playwright cannot drive. */
 export interface Driven {
   goto(url: string): Promise<unknown>
-  /** The text of all that a selector finds, a line each. */
+  /** Returns the text of all matching elements, one per line. */
   read(selector: string): Promise<string>
   click(selector: string): Promise<unknown>
   press(key: string): Promise<unknown>
-  /** As PNG. */
+  /** Returns a PNG. */
   picture(): Promise<Buffer>
 }
 
@@ -30,7 +30,7 @@ export const byPlaywright = (page: Page): Driven => ({
 })
 
 /**
- * Starts a Firefox of any age and drives it by its own protocol: WebDriver's commands as `LENGTH:JSON`.
+ * Starts any version of Firefox and drives it over Marionette, which frames WebDriver commands as `LENGTH:JSON`.
  * https://firefox-source-docs.mozilla.org/testing/marionette/Protocol.html
  */
 export async function byMarionette(program: string): Promise<Driven & { close(): Promise<void> }> {

@@ -5,7 +5,7 @@ import { classOf, openAt } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 import { blockStorage, ownLaptop } from './own-laptop.ts'
 
-describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them', () => {
+describe.skipIf(needs('chromium'))('seat tokens and instructor keys in URLs', () => {
   const at = site('keys')
   const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
   const greeted = (page: Page, name: string): Promise<void> => page.getByText(`${name}, meet your node`).waitFor()
@@ -16,7 +16,7 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
     return page
   }
 
-  test('a pasted address asks first, puts nobody out, and leaves a browser its own seat', async () => {
+  test('asks before using a pasted seat URL, and leaves both students their seats unless confirmed', async () => {
     const { code } = await openAt(at.served.url)
     const ana = await sits(await at.laptop(), code, 'Ana')
     const ben = await at.laptop()
@@ -35,7 +35,7 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
     await ana.getByText('opened in another tab').waitFor()
   })
 
-  test('where storage is blocked the instructor is warned, and class and seat outlive a reload', async () => {
+  test('warns the instructor about blocked storage, and keeps class and seat across a reload', async () => {
     const page = await ownLaptop(at.browser, blockStorage)
     await page.goto(`${at.served.url}/host`)
     await page.getByText('This browser keeps nothing').waitFor()
@@ -51,7 +51,7 @@ describe.skipIf(needs('chromium'))('seats and keys stay with whoever holds them'
     await inCockpit(page)
   })
 
-  test("a link with a wrong key, or the co-instructor's, does not replace the host's", async () => {
+  test("does not replace the stored instructor key with a wrong key or a co-instructor's", async () => {
     const {
       opened: { code, secret },
       host,

@@ -8,7 +8,7 @@ import { byMarionette, byPlaywright } from './driven.ts'
 import type { Driven } from './driven.ts'
 import { wholeRound } from './whole-round.ts'
 
-/** docs/contributors/testing.md says where to get old browsers. */
+/** See docs/contributors/testing.md for where to get old browsers. */
 const { OLDEST_FIREFOX_PATH: firefox = '', OLDEST_CHROMIUM_PATH: chromium = '' } = process.env
 
 describe('real old browsers', () => {

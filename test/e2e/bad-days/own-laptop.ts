@@ -2,7 +2,10 @@ import type { Browser, Page } from 'playwright-core'
 import { onTestFinished } from 'vitest'
 import { newContext } from '../laptops.ts'
 
-/** A laptop that ends with its test, and whose pages may fail. `change` runs in each page before anything of ours. */
+/**
+ * Opens a page in a new context that closes with the test and tolerates page errors. `initScript` runs before the app's
+ * scripts.
+ */
 export async function ownLaptop(browser: Browser, change?: () => void): Promise<Page> {
   const context = await newContext(browser)
   onTestFinished(() => context.close())
@@ -10,7 +13,7 @@ export async function ownLaptop(browser: Browser, change?: () => void): Promise<
   return context.newPage()
 }
 
-/** What browsers do when all cookies are blocked. */
+/** Makes storage access throw, as browsers do when all cookies are blocked. */
 export function blockStorage(): void {
   for (const name of ['localStorage', 'sessionStorage', 'indexedDB'])
     Object.defineProperty(window, name, {

@@ -8,7 +8,7 @@ import { ownLaptop } from './own-laptop.ts'
 import { top } from '../../tools/top.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 
-/** The built pages as after an update: every script has another name. */
+/** Copies the build to `dist` with every script renamed, as after an update. */
 function updated(dist: string): string {
   const renamed = (text: string): string => text.replace(/(-[\w-]{8})\.js\b/g, '$1-new.js')
   cpSync(join(top, 'dist'), dist, { recursive: true, filter: path => !path.endsWith('.gz') })
@@ -20,10 +20,10 @@ function updated(dist: string): string {
   return dist
 }
 
-describe.skipIf(needs('chromium'))('servers that change, and proxies that are set up badly', () => {
+describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', () => {
   const at = site('servers')
 
-  test('tabs that were open during an update load themselves anew, and keep seat and keys', async () => {
+  test('reloads open tabs after an update, keeping their seats and keys', async () => {
     const {
       opened: { code, secret },
       host,
@@ -43,7 +43,7 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     await student.locator('.briefing-text').waitFor()
   })
 
-  test('a page that misses a file loads itself anew, once', async () => {
+  test('reloads once when an asset is missing', async () => {
     const page = await ownLaptop(at.browser)
     let loads = 0
     page.on('request', request => void (loads += Number(request.isNavigationRequest())))
@@ -55,7 +55,7 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     expect(loads).toBe(2)
   })
 
-  test('the reveal is loaded ahead: if it is lost on its way, the round goes on undisturbed', async () => {
+  test('continues the round when preloading the debrief fails', async () => {
     const { opened, host } = await classOf(at.served.url, 0)
     const page = await ownLaptop(at.browser, () => {
       Math.random = () => 0.001234
@@ -68,13 +68,13 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     await startRound(host)
     await until('the reveal to be asked for', () => asked.some(url => url.includes('/in-class-')))
     await page.waitForTimeout(1_000)
-    // A page that misses a file asks for the server, then for itself. The lobby may still ask for her work.
+    // A page with a missing asset would probe the server and then reload. The lobby may still poll the student's work.
     expect(asked.filter(url => ['/api/addresses', '/play'].includes(new URL(url).pathname))).toEqual([])
     expect(await page.locator('.trouble').count()).toBe(0)
     await done(host.command({ kind: 'end' }))
   })
 
-  test('a cockpit follows its laptop into another network, also after a reload in a round', async () => {
+  test("updates the join link when the instructor's laptop changes network, even after a mid-round reload", async () => {
     const { opened, host } = await classOf(at.served.url, 1)
     const page = await at.laptop()
     const addresses = ['10.20.3.4']
@@ -89,7 +89,7 @@ describe.skipIf(needs('chromium'))('servers that change, and proxies that are se
     await done(host.command({ kind: 'end' }))
   })
 
-  test("a proxy's fault is named as such, and costs no seat", async () => {
+  test('reports a proxy error as such and keeps the seat', async () => {
     const { code } = await openAt(at.served.url)
     const page = await ownLaptop(at.browser)
     const proxy = await BlockingProxy.before(at.served.url, 'open')

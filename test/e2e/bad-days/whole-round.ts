@@ -6,9 +6,9 @@ import { WAIT_MS } from '../laptops.ts'
 import type { Driven } from './driven.ts'
 
 /**
- * A student joins, stands for election, sees the reveal with par, and replays the round with its futures; then the
- * report, the wall and the cockpit are opened. No page may report trouble. With `pictures`, a folder, each stop is kept
- * there.
+ * Smoke test of a full round: a student joins, becomes a candidate, sees the debrief and opens the replay with its
+ * forks. Then the report, projector view and instructor view are opened. No page may show an error. Saves a screenshot
+ * of each step if `screenshotDir` is given.
  */
 export async function wholeRound(
   browser: Driven,
@@ -42,7 +42,7 @@ export async function wholeRound(
   await done(host.command({ kind: 'brief' }))
   await sees('.briefing-text')
   await done(host.command({ kind: 'start', chaos: false }))
-  // However slow this browser is, its student hears of no leader before the key is pressed.
+  // Isolate the student, so that even a slow browser learns of no leader before the key is pressed.
   await done(host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }))
   await sees('.stage-host canvas')
   await sees('.plate', /Candidate/, () => browser.press('5'))

@@ -1,15 +1,15 @@
 import type { Page } from 'playwright-core'
 
 /**
- * What would look wrong on a wall, a line for each thing, of all cards on a page: words that leave their card, picture
- * or packet, words that lie on words, and yellow.
+ * Returns one line per visual defect of the cards on a page: text that overflows its card, picture or packet,
+ * overlapping text, and any use of yellow.
  */
 export function blemishes(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = []
     const isIn = (inner: DOMRect, outer: DOMRect): boolean =>
       inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom
-    /** Where the letters are: without the empty room that a font keeps above and below them. */
+    /** Bounding box of the glyphs, without the font's padding above and below. */
     const inkOf = (words: Element): DOMRect => {
       const range = document.createRange()
       range.selectNodeContents(words)

@@ -3,10 +3,10 @@ import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 
-describe('the page of the cards', () => {
+describe('the cards page', () => {
   const here = site('cards-page')
 
-  test('Space and arrows turn the cards, also after a click; the answer is there only with the notes', async () => {
+  test('advances with Space and arrow keys, even after a click, and shows the answer with the notes', async () => {
     const page = await here.visit('/cards#definition')
     const shown = () => page.locator('.concept-card').getAttribute('data-card')
     await page.getByText(`Card 1 of ${CARD_IDS.length}`).waitFor()
@@ -26,20 +26,20 @@ describe('the page of the cards', () => {
       .toMatch(/^A silent node.*for sure\?$/)
   })
 
-  test('an address that names no card says so, above all of them', async () => {
+  test('reports an unknown card id above the overview', async () => {
     const page = await here.visit('/cards#paxos')
     expect(await page.getByRole('alert').textContent()).toContain('There is no card “paxos”')
     expect(await page.locator('.concept-card').count()).toBe(CARD_IDS.length)
   })
 
-  test.each(['Print, or save as PDF', 'The same with notes'])('"%s" gives one page a card', async key => {
+  test.each(['Print, or save as PDF', 'The same with notes'])('"%s" prints one page per card', async key => {
     const page = await here.visit('/cards')
     await page.getByRole('button', { name: key }).click()
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
     expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(CARD_IDS.length)
   })
 
-  test.each(['lang=en', 'lang=es&notes'])('one card is printed on one page, and is seen on it: %s', async query => {
+  test.each(['lang=en', 'lang=es&notes'])('prints a single card visibly on one page: %s', async query => {
     const page = await here.visit(`/cards?${query}#compared`)
     await page.getByRole('table').waitFor()
     await page.emulateMedia({ media: 'print' })
@@ -49,7 +49,7 @@ describe('the page of the cards', () => {
     expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1)
   })
 
-  test('a student comes to a card from a term of the round, and from the debrief', async () => {
+  test('is linked from the glossary during a round and from the debrief', async () => {
     const { url } = here.served
     const { code, secret } = await openAt(url)
     const host = await joinAt(url, code, { role: 'host', secret, device: 'cards' })

@@ -6,7 +6,7 @@ import { blemishes } from './blemishes.ts'
 describe('the concept cards', () => {
   const here = site('cards')
 
-  test('in no language do words leave their place or lie on words, and nothing is yellow', async () => {
+  test('have no overflowing or overlapping text and no yellow, in either language', async () => {
     const page = await here.laptop()
     for (const language of ['es', 'en']) {
       await page.goto(`${here.served.url}/cards?lang=${language}`)
@@ -17,7 +17,7 @@ describe('the concept cards', () => {
       await page.evaluate(() => document.fonts.ready)
       expect(await blemishes(page)).toEqual([])
     }
-    // The same look finds what is spoilt on purpose.
+    // The same check must find planted defects.
     await page.evaluate(() => {
       const [bank, holds, take] = ['Bank', 'holds 100', 'take 80'].map(said =>
         [...document.querySelectorAll('[data-card="cap"] text')].find(words => words.textContent === said),

@@ -10,7 +10,7 @@ import { beginAndSuspect, classWithHomework, endAndWrite, paste, press } from '.
 describe.skipIf(needs('chromium'))('homework', () => {
   const at = site('homework-soak')
 
-  test('round and worksheet outlive reloads; a later code replaces what came online only when asked', async () => {
+  test('keeps round and worksheet across reloads, and replaces an online submission only on confirmation', async () => {
     const { path, tab } = await classWithHomework(at.served.url)
     const [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
     await beginAndSuspect(ana, 'Ana')
@@ -43,7 +43,7 @@ describe.skipIf(needs('chromium'))('homework', () => {
     await lecturer.getByText('You have this already.').waitFor()
   })
 
-  test('of forty codes pasted at once a copy is shown, and a second Ana takes nothing from the first', async () => {
+  test('flags a duplicate among forty pasted codes and keeps two students with the same name apart', async () => {
     const { exercise, tab } = await classWithHomework(at.served.url)
     const task = taskOf('heartbeat', exercise)
     const lecturer = await at.visit(tab)
@@ -66,33 +66,30 @@ describe.skipIf(needs('chromium'))('homework', () => {
     ])
   })
 
-  // One loads another design for its reveal; the other is played at L3.
-  test.each(['sharding', 'latency-budget'])(
-    '%s needs no file either, in Spanish, with its worksheets',
-    async mission => {
-      const sheets = sheetsAfter(mission).slice(0, 3)
-      const { exercise, path } = await classWithHomework(at.served.url, {
-        mission,
-        sheets,
-        level: taskOf(mission).exercise.level,
-      })
-      const ana = await at.visit(`${path}&lang=es`)
-      const files: string[] = []
-      await ana.getByLabel('Tu nombre').fill('Ana')
-      await ana.context().setOffline(true)
-      ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
-      await press(ana, 'Empezar la ronda')
-      await press(ana, 'Saltar el resto')
-      const shown = Number(await ana.locator('.reveal .result strong').innerText())
-      await press(ana, 'Seguir con las hojas')
-      for (const place of sheets.keys()) {
-        await ana.getByRole('radio', { name: `Hoja ${place + 1}` }).click()
-        await ana.locator('.ws-form').waitFor()
-      }
-      await press(ana, '¿Sin red? Obtén un código')
-      const code = await ana.getByLabel('Tu código').inputValue()
-      expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { earned: shown } })
-      expect(files).toEqual([])
-    },
-  )
+  // `sharding` lazily loads a counterfactual for its debrief, and `latency-budget` is played at L3.
+  test.each(['sharding', 'latency-budget'])('%s works offline, in Spanish and with its worksheets', async mission => {
+    const sheets = sheetsAfter(mission).slice(0, 3)
+    const { exercise, path } = await classWithHomework(at.served.url, {
+      mission,
+      sheets,
+      level: taskOf(mission).exercise.level,
+    })
+    const ana = await at.visit(`${path}&lang=es`)
+    const files: string[] = []
+    await ana.getByLabel('Tu nombre').fill('Ana')
+    await ana.context().setOffline(true)
+    ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
+    await press(ana, 'Empezar la ronda')
+    await press(ana, 'Saltar el resto')
+    const shown = Number(await ana.locator('.reveal .result strong').innerText())
+    await press(ana, 'Seguir con las hojas')
+    for (const place of sheets.keys()) {
+      await ana.getByRole('radio', { name: `Hoja ${place + 1}` }).click()
+      await ana.locator('.ws-form').waitFor()
+    }
+    await press(ana, '¿Sin red? Obtén un código')
+    const code = await ana.getByLabel('Tu código').inputValue()
+    expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { earned: shown } })
+    expect(files).toEqual([])
+  })
 })

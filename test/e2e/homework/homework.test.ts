@@ -8,7 +8,7 @@ import { beginAndSuspect, classWithHomework, endAndWrite, paste, press, withTypo
 describe.skipIf(needs('chromium'))('homework', () => {
   const at = site('homework')
 
-  test('it is solved with the network off and handed in by code; a changed code is refused, with the reason', async () => {
+  test('is solved offline and submitted by code, and an altered code is rejected with a reason', async () => {
     const { exercise, path, tab } = await classWithHomework(at.served.url)
     const [ana, lecturer] = await Promise.all([at.visit(path), at.visit(tab)])
     const files: string[] = []

@@ -5,12 +5,15 @@ import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
 import { openAt } from '../../server/harness/classroom.ts'
 
-/** What people do on the pages of homework. */
+/** Shared steps for the homework tests. */
 
 export const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole('button', { name, exact: true }).click()
 
-/** A class that is set a round of `heartbeat`, with its par known. `path`: for students; `tab`: for the lecturer. */
+/**
+ * Creates a class with a `heartbeat` exercise whose par is set. Returns the students' `path` and the instructor's `tab`
+ * path.
+ */
 export async function classWithHomework(url: string, differs: Partial<WantedExercise> = {}) {
   const { code, secret } = await openAt(url, 'Distributed systems, day 1')
   const send = async (method: string, path: string, body: object): Promise<Exercise> => {
@@ -28,19 +31,19 @@ export async function classWithHomework(url: string, differs: Partial<WantedExer
   return { code, exercise, path: exercisePath(code, exercise), tab: `/marks?class=${code}&tab=homework#${secret}` }
 }
 
-/** Begins a round of `heartbeat` under a typed name, and makes one move in it. */
+/** Enters a name, starts a `heartbeat` round and suspects node B. */
 export async function beginAndSuspect(page: Page, name: string): Promise<void> {
   await page.getByLabel('Your name').fill(name)
   await press(page, 'Start the round')
   await page.locator('[data-node="B"]').press('Enter')
   await press(page, /^Suspect/)
-  // Once B has been heard the first press only warns.
+  // If a heartbeat from B has arrived, the first press only shows a warning.
   await page.waitForTimeout(WARNED_MS_LEAST)
   await page.locator('.key-warned').evaluateAll(keys => keys.forEach(key => (key as HTMLElement).click()))
   await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
 }
 
-/** Skips the rest of the round, waits for the reveal, and writes on the worksheet. */
+/** Skips the rest of the round, waits for the debrief and writes on the worksheet. */
 export async function endAndWrite(page: Page, text: string): Promise<void> {
   await press(page, 'Skip the rest')
   await page.locator('.reveal .result').waitFor()
@@ -54,5 +57,5 @@ export async function paste(lecturer: Page, text: string): Promise<void> {
   await press(lecturer, 'Check and put in')
 }
 
-/** A code with one letter in its middle changed. */
+/** Changes one character of a code. */
 export const withTypo = (code: string): string => code.slice(0, 20) + (code[20] === '7' ? '8' : '7') + code.slice(21)

@@ -3,7 +3,10 @@ import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import type { Walk } from '../../shots/tour-class.ts'
 import { beginAndSuspect, classWithHomework, endAndWrite, paste, press, withTypo } from './steps.ts'
 
-/** Homework for `npm run shots`: as a student solves it, and as the lecturer sets it and takes codes in. */
+/**
+ * The homework part of the screenshot tour: a student solves an exercise, and the instructor imports codes and sets
+ * homework.
+ */
 export async function homework({ url, look, visit }: Walk): Promise<void> {
   const { code, exercise, path, tab } = await classWithHomework(url)
   const ana = await visit(path)

@@ -6,11 +6,11 @@ import { classOf, done, startRound } from '../../server/harness/classroom.ts'
 import { fortyAt } from '../../server/harness/forty.ts'
 import { site } from '../browser.ts'
 
-describe.skipIf(needs('chromium'))('who needs the instructor', () => {
+describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => {
   const own = site('attention')
 
-  test('of eight clusters the line names the one where nobody leads, the one with idle students, and the one with two leaders, in this order; mended, it is silent', async () => {
-    // In the third cluster nobody touches a key, in the sixth two do not.
+  test('lists the leaderless, idle and split-brain clusters of eight in order, and clears once they recover', async () => {
+    // All students are idle in the third cluster, and two in the sixth.
     const { code, secret, host, students, bots } = await fortyAt(own.served.url, [
       [],
       [],
@@ -48,7 +48,7 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
     await expect.poll(() => line.textContent()).toBe('Nobody needs you.')
   })
 
-  test('a student reads that a bot plays, and takes the node back with one key; par is there after the round', async () => {
+  test('tells a student that a bot plays, returns the node on a key press, and shows par afterwards', async () => {
     const { opened, host } = await classOf(own.served.url, 0)
     const page = await own.visit(`/?code=${opened.code}`)
     const told = page.getByText('Your node plays by its rules.')
@@ -70,7 +70,7 @@ describe.skipIf(needs('chromium'))('who needs the instructor', () => {
     await page.getByText('earned, par 0').waitFor()
   })
 
-  test('M catches a message, Space then pauses and loses nothing, and what is done to it is said', async () => {
+  test('catches a message with M, keeps it while pausing with Space, and confirms what is done to it', async () => {
     const { opened, host } = await classOf(own.served.url, 1)
     await startRound(host, 7, false, { scenario: 'heartbeat', level: 'L2' })
     await done(host.command({ kind: 'speed', speed: 1 }))

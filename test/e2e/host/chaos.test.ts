@@ -11,20 +11,19 @@ import { joinAt } from '../../server/harness/classroom.ts'
 import { drawCut, laptop, low, site } from '../browser.ts'
 import { firstOf } from '../../draws.ts'
 
-/**
- * Breaking things from the instructor's page, in a real browser: before, during, undone, saved, loaded, refused. Bots
- * play.
- */
+/** Injects, undoes, saves and loads faults from the instructor view in a real browser. Bots play the round. */
 
-/** Two screenshots of the same paused stage differ by fewer pixels. A marked node differs by many more. */
+/**
+ * Two screenshots of the same paused stage differ by fewer pixels than this. A highlighted node differs by many more.
+ */
 const NOISE_PIXELS = 100
 const small = { width: 1024, height: 600 }
 
-describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
+describe.skipIf(needs('chromium'))('fault injection in the instructor view', () => {
   const own = site('chaos')
 
   async function inRound(breaks = 'Only you', students = 0): Promise<Page> {
-    // One renderer from the start: a change of it in the middle would be a change of the picture.
+    // Fix the renderer, since a switch in mid-test would change the screenshots.
     const page = await own.visit('/host?renderer=canvas')
     await page.getByRole('button', { name: 'Open the class' }).click()
     await page.getByLabel('Mission').selectOption('election')
@@ -66,11 +65,11 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
   const key = (page: Page, type: string) => page.locator(`.palette [data-fault="${type}"]`)
   const chip = (page: Page, title: string) => page.locator('.fault-chip', { hasText: title })
 
-  test('a preset says and marks beforehand whom it touches, is started by one press, and is undone', async () => {
+  test("previews a preset's targets, starts it with one click and undoes it", async () => {
     const page = await inRound()
     await page.getByRole('button', { name: 'Pause all' }).click()
     await page.getByText('All clusters stand still.').waitFor()
-    // Nothing moves now, so the picture differs only by what is marked on it.
+    // Nothing moves while paused, so screenshots differ only by the highlights.
     const stage = page.locator('.stage-host')
     const picture = (): Promise<PNG> => drawn(page, () => stage.screenshot())
     const plain = await settled(picture)
@@ -102,7 +101,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
       ?.slice(1)
       .join(' ')
     await page.getByRole('button', { name: 'In halves' }).click()
-    // "Half" is drawn beforehand: what was said is what happens.
+    // The random half is chosen in advance, so the fault matches its preview.
     await chip(page, 'Cut the network')
       .getByText(said ?? 'nothing was said')
       .waitFor()
@@ -110,7 +109,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await page.getByText('Baseline restored').waitFor()
   })
 
-  test('a cut that is being drawn says and marks whom it would part; Escape in the middle cuts nothing', async () => {
+  test('previews a partition while it is drawn, and cancels it on Escape', async () => {
     const page = await inRound()
     await page.getByRole('button', { name: 'Pause all' }).click()
     await page.getByText('All clusters stand still.').waitFor()
@@ -118,7 +117,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await page.getByText('Press, draw a line').waitFor()
     const box = await page.locator('.stage-host').boundingBox()
     if (box === null) throw new Error('no stage')
-    // The nodes on the left, where no line is drawn.
+    // Capture only the nodes on the left, away from the line.
     const clip = { x: box.x, y: box.y + 60, width: box.width * 0.4, height: box.height * 0.5 }
     const left = (): Promise<PNG> => drawn(page, () => page.screenshot({ clip }))
     const plain = await settled(left)
@@ -138,7 +137,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     expect(await page.locator('.fault-chip').count()).toBe(0)
   })
 
-  test('on all clusters a fault, a drawn cut and a plan say so beforehand, and touch all of them', async () => {
+  test('previews and applies a fault, a drawn partition and a plan on all clusters', async () => {
     const page = await inRound('Only you', 6)
     const tiles = (words: RegExp) => page.locator('.tile', { hasText: words })
     await key(page, 'crash').click()
@@ -172,7 +171,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await page.getByText('Baseline restored').waitFor()
   })
 
-  test('a script is saved as a file, a broken file says where, a good one is shown, run, and undone', async () => {
+  test('saves faults as a plan file, locates the error in a broken one, and runs and stops a valid one', async () => {
     const page = await inRound()
     await key(page, 'crash').click()
     await page.getByRole('button', { name: 'Crash a minority' }).click()
@@ -208,7 +207,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await page.getByText('Baseline restored').waitFor()
   })
 
-  test('what is planned is moved by arrows and by hand, taken off, added for later, and taken back; a link carries it to another class', async () => {
+  test('moves, removes, adds and restores planned faults, and shares the plan by link', async () => {
     const page = await inRound('Its plan')
     const planned = page.locator('.band-edit')
     await expect.poll(() => planned.count()).toBe(4)
@@ -221,7 +220,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     const first = await lefts()
     await planned.first().focus()
     await page.keyboard.press('Enter')
-    // The round has drawn when the cut comes.
+    // The partition's start time is random.
     const second = Number(/0:(\d\d)/.exec(await page.getByText(/Cut at 0:\d\d/).innerText())?.[1])
     for (let n = 0; n < 2; n++) await page.keyboard.press('Shift+ArrowLeft')
     await page.getByText(`Cut at 0:${second - 20}`).waitFor()
@@ -244,7 +243,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await page.getByRole('combobox', { name: 'When' }).selectOption('120000')
     await page.getByRole('button', { name: 'Start', exact: true }).click()
     await expect.poll(() => planned.count()).toBe(4)
-    // The room has it, not this page alone.
+    // The edit is stored on the server, so it survives a reload.
     await page.waitForTimeout(700)
     await page.reload()
     await expect.poll(() => planned.count()).toBe(4)
@@ -268,12 +267,12 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await broken.getByText('The link carries no plan').waitFor()
   })
 
-  test('a monkey is chosen before the round: its faults are planned, then they come', async () => {
+  test('plans and then injects random faults when they are chosen before the round', async () => {
     const page = await inRound('A monkey')
     await expect.poll(() => page.locator('.band-planned').count()).toBeGreaterThan(5)
     await page.getByRole('radio', { name: '4x' }).click()
     await page.locator('.fault-chip').first().waitFor()
-    // What runs is the room's to know: a page that is opened anew shows it, whatever this browser remembers.
+    // The server is the source of truth for the running plan, whatever this browser has stored.
     await page.evaluate(() => localStorage.setItem('netsplit-host-plan', 'off'))
     await page.reload()
     await expect.poll(() => page.locator('.band-planned').count()).toBeGreaterThan(2)
@@ -284,7 +283,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     expect(await page.locator('.band-planned').count()).toBe(0)
   })
 
-  test('clocks are not bent in this mission: shown, not startable, and why', async () => {
+  test('disables clock faults, with a reason, in a mission that does not allow them', async () => {
     const page = await inRound()
     for (const type of ['clock-bump', 'clock-strobe', 'clock-drift']) {
       await key(page, type).click()
@@ -295,13 +294,13 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
       }
       await page.keyboard.press('Escape')
     }
-    // Another fault gets through and is the only one: those before it were never sent.
+    // Another fault is the only active one, so the earlier ones were never sent.
     await key(page, 'ring').click()
     await page.getByRole('button', { name: 'Ring of majorities' }).click()
     await page.getByText('1 fault active').waitFor()
   })
 
-  test('the keyboard opens a fault, starts a preset and comes back to where it was', async () => {
+  test('opens a fault and starts a preset by keyboard, then restores focus', async () => {
     const page = await inRound()
     await key(page, 'hold').focus()
     await page.keyboard.press('Enter')
@@ -313,7 +312,7 @@ describe.skipIf(needs('chromium'))("the cockpit's chaos", () => {
     await expect.poll(() => page.evaluate(() => document.activeElement?.getAttribute('data-fault'))).toBe('hold')
   })
 
-  test("every fault's form keeps its presets, its start, its preview and the halt on the page, at every size", async () => {
+  test("keeps each fault form's presets, start, preview and halt visible at every size", async () => {
     const page = await inRound()
     await key(page, 'pause').click()
     await page.getByRole('button', { name: 'A short stall' }).click()

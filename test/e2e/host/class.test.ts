@@ -9,12 +9,9 @@ import { needs } from '../../needs.ts'
 import { drawCut, site } from '../browser.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 
-/**
- * The whole path, by pages alone: a class is opened, plays, sees why its cluster broke, and watches its own round
- * again.
- */
+/** End to end through the pages: a class is opened, plays a round, sees a violation and replays it. */
 
-/** As many students as nodes: a bot would stand for election when its time is up. */
+/** One student per node, because a bot would start an election when its timeout expires. */
 const studentCount = 5
 const clusterSize = 5
 const report = z.object({
@@ -23,7 +20,7 @@ const report = z.object({
   breaches: z.array(z.object({ claim: z.string(), sentence: z.string() })),
 })
 
-describe.skipIf(needs('chromium'))('a class plays', () => {
+describe.skipIf(needs('chromium'))('a full class session', () => {
   const at = site('class')
 
   async function join1(code: string, name: string): Promise<Page> {
@@ -34,21 +31,21 @@ describe.skipIf(needs('chromium'))('a class plays', () => {
     return page
   }
 
-  /** The letter of the page's own node, as its stage says it. */
+  /** Returns the id of the page's own node, read from the stage's accessible list. */
   async function ownNode(page: Page): Promise<string> {
     const own = page.locator('.stage-twin li', { hasText: /^[A-G], you/ })
     await own.waitFor({ state: 'attached' })
     return ((await own.textContent()) ?? '').slice(0, 1)
   }
 
-  test('a cut is drawn, a student leads without a majority, the cockpit says so, and the replay agrees to the last digit', async () => {
+  test('reports a leader without a majority during a partition, and browser and CLI replays agree', async () => {
     const host = await at.visit('/host')
     await host.getByLabel('Name of the class').fill('Thursday group')
     await host.getByRole('button', { name: 'Open the class' }).click()
     await host.getByText('Thursday group').waitFor()
     await host.getByLabel('Mission').selectOption('election')
     const code = new URL(host.url()).hash.slice(1)
-    // The first and the last sit left of the cut. Those in between do nothing, and need no page for it.
+    // The first and last students end up left of the partition. The others are idle and need no browser.
     const pages = [await join1(code, 'Student 1')]
     for (let n = 2; n < studentCount; n++) await joinAt(at.served.url, code, { role: 'student', name: `Student ${n}` })
     pages.push(await join1(code, `Student ${studentCount}`))
@@ -67,7 +64,7 @@ describe.skipIf(needs('chromium'))('a class plays', () => {
       .locator('.stage-label')
       .nth(clusterSize - 1)
       .waitFor()
-    // Nor may rules stand in for the three who do nothing: they would elect a second leader.
+    // Disable stand-in bots, which would elect a second leader among the three idle students.
     await host.getByRole('button', { name: `${studentCount} here` }).click()
     await host.getByRole('radio', { name: 'never' }).click()
     await host.keyboard.press('Escape')
@@ -82,7 +79,7 @@ describe.skipIf(needs('chromium'))('a class plays', () => {
         .map(side => side.split(' ')) ?? []
     const minority = sides.find(side => side.length * 2 < clusterSize) ?? []
     expect(minority.length).toBeGreaterThan(1)
-    // On the small side one student stands, another grants, and the first leads with what it has.
+    // In the minority, one student starts an election, the other grants a vote, and the first leads without a quorum.
     const players = await Promise.all(pages.map(async page => ({ page, node: await ownNode(page) })))
     const [candidate, voter] = players.filter(({ node }) => minority.includes(node))
     if (candidate === undefined || voter === undefined)
@@ -95,14 +92,14 @@ describe.skipIf(needs('chromium'))('a class plays', () => {
     const lead = candidate.page.locator('.dock-keys button', { hasText: 'Lead' })
     await lead.filter({ hasText: '2 of 3 votes' }).click()
     await candidate.page.getByText('You have 2 of 3 votes. Press again to lead anyway.').first().waitFor()
-    // Two presses in one moment count as one.
+    // Two presses in quick succession count as one.
     await candidate.page.waitForTimeout(WARNED_MS_LEAST)
     await lead.click()
     await host.locator('.feed .breach', { hasText: 'quorum-to-lead' }).waitFor()
     const sentence = `${candidate.node} led term 1 with 2 of 5 votes: ${candidate.node} and ${voter.node}. It takes 3.`
     expect(await host.locator('.feed .breach').first().textContent()).toContain(sentence)
     await host.locator('.lamp-broken', { hasText: 'quorum-to-lead' }).waitFor()
-    // The students are told nothing of it while they play.
+    // The students do not see the violation during the round.
     for (const { page } of players) expect(await page.getByText('It takes 3').count()).toBe(0)
 
     await host.getByRole('button', { name: 'End', exact: true }).click()

@@ -8,13 +8,13 @@ import type { TestPage } from '../../server/harness/classroom.ts'
 import { laptop, low, site } from '../browser.ts'
 
 /**
- * The cockpit's eyes, with no mouse at all: a cut by letters, a node's menu, a look through its eyes, a witness; and
- * the lesson around the rounds.
+ * Tests the instructor view by keyboard (partitions, the node menu, viewing as a node, witnesses), its layout and its
+ * session controls.
  */
 
 const small = { width: 1024, height: 600 }
 
-describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
+describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () => {
   const own = site('cockpit')
 
   async function inRound({ scenario = 'election', chaos = false, students: count = 2 } = {}): Promise<{
@@ -39,7 +39,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
   const focused = (page: Page): Promise<string> => page.evaluate(() => document.activeElement?.textContent ?? '')
   const node = (page: Page, letter: string) => page.locator(`.stage-twin [data-node="${letter}"]`)
 
-  test("a cut by letters, a node's menu and a node's eyes need no mouse", async () => {
+  test("partitions, opens a node's menu and views as a node without a mouse", async () => {
     const { page } = await inRound()
     await page.keyboard.press('c')
     await page.getByText('Or choose one side').waitFor()
@@ -73,7 +73,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     await page.keyboard.press('Enter')
     await menu.getByRole('menuitem', { name: 'See as C' }).press('Enter')
     await page.locator('.stage-eyes', { hasText: 'What C knows' }).waitFor()
-    // The cut is no longer in the picture, nor in its list: C cannot know of it.
+    // The partition disappears from the stage and its list, because C cannot know about it.
     await page.locator('.stage-twin li', { hasText: 'C, you' }).waitFor({ state: 'attached' })
     expect(await page.locator('.stage-twin li', { hasText: 'Cut:' }).count()).toBe(0)
     expect(await barriers(page)).toEqual([])
@@ -85,9 +85,9 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     await page.getByText('Heron, as it really is').first().waitFor()
   })
 
-  test('a broken claim opens its witness beside the stage, walked by arrows, with its rule, and gives the keyboard back', async () => {
+  test("opens a violation's witness, steps through it with arrow keys and restores focus", async () => {
     const { page, students } = await inRound()
-    // Both stand before either hears of the other, so both lead the same term.
+    // Both start an election before hearing from the other, so both lead the same term.
     await Promise.all(students.map(student => done(student.act({ kind: 'stand' }))))
     await Promise.all(students.map(student => done(student.act({ kind: 'lead' }))))
     const open = page
@@ -110,12 +110,12 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     await page.keyboard.press('Escape')
     await panel.waitFor({ state: 'detached' })
     await expect.poll(() => focused(page)).toContain('Show the witness')
-    // What a claim says stands behind its lamp.
+    // Expanding an invariant's status shows its statement.
     await page.locator('.lamp-row summary', { hasText: 'one-vote' }).press('Enter')
     await page.getByText('Every node votes for at most one candidate').waitFor()
   })
 
-  test('figures and curves fit at every size, in both languages', async () => {
+  test('fits metrics and charts at every size, in both languages', async () => {
     const { page } = await inRound()
     for (const language of ['en', 'es']) {
       const url = new URL(page.url())
@@ -133,7 +133,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     }
   })
 
-  test("the longest name of a mission, a plan and the session's steps leave every key on the page, to be hit as if it were 44 px high", async () => {
+  test('keeps every button visible with a 44 px hit area despite a long title, a plan and a session', async () => {
     const { page } = await inRound({ scenario: 'quorum-store', chaos: true })
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
@@ -150,7 +150,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
           .toEqual([])
       }
     }
-    // The keys of one node each, where they are smallest.
+    // The per-node buttons, at the size where they are smallest.
     await page.locator('.palette [data-fault="loss"]').click()
     await page.locator('.nodes-field select').first().selectOption('these')
     await page.locator('.node-chips').waitFor()
@@ -167,7 +167,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     ).toHaveLength(6)
   })
 
-  test('N and P go through the clusters, round and round', async () => {
+  test('cycles through the clusters with N and P', async () => {
     const { page } = await inRound({ students: 6 })
     const chosen = (): Promise<string | null> =>
       page.locator('.tile[aria-pressed="true"] .tile-head b').first().textContent()
@@ -183,7 +183,7 @@ describe.skipIf(needs('chromium'))("the cockpit's eyes", () => {
     }
   })
 
-  test("the wall opens from the lobby; the session's timer starts there and goes on in every phase; the runbook is read before the round and knows the plan", async () => {
+  test('opens the projector view from the lobby, times the session in every phase and follows the runbook', async () => {
     const { code, secret } = await openAt(own.served.url)
     const host = await joinAt(own.served.url, code, { role: 'host', secret, device: 'lesson' })
     const student = await own.visit(`/?code=${code}`)

@@ -7,10 +7,10 @@ import { fitsAt, site } from '../browser.ts'
 
 const small = { width: 1024, height: 600 }
 
-describe.skipIf(needs('chromium'))('the map of the course', () => {
+describe.skipIf(needs('chromium'))('the course map', () => {
   const at = site('course')
 
-  test('shows a class what it has played, proposes the next, and sets up what the keyboard takes', async () => {
+  test('shows played missions, proposes the next and sets up the one chosen by keyboard', async () => {
     const { opened, host } = await classOf(at.served.url, 0)
     await startRound(host, 5, false, { scenario: 'quorum-store' })
     await done(host.command({ kind: 'end' }))
@@ -35,7 +35,7 @@ describe.skipIf(needs('chromium'))('the map of the course', () => {
     await opener.and(page.locator(':focus')).waitFor()
   })
 
-  test('practice opens before its rounds are loaded, and remembers what was played', async () => {
+  test('opens solo practice before the round module has loaded, and remembers played missions', async () => {
     const page = await ownLaptop(at.browser)
     let isHeld = true
     await page.route('**/assets/round-parts-*', async route => {

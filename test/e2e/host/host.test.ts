@@ -6,12 +6,12 @@ import type { TestPage } from '../../server/harness/classroom.ts'
 import { WAIT_MS, drawCut, laptop, low, site } from '../browser.ts'
 import { barriers } from '../../shots/axe.ts'
 
-/** The instructor's page in a real browser, against a real server; students come by the SDK. */
+/** Tests the instructor view in a real browser against a real server. Students connect through the SDK. */
 
-describe.skipIf(needs('chromium'))('the cockpit', () => {
+describe.skipIf(needs('chromium'))('the instructor view', () => {
   const own = site('host')
 
-  /** A class opened from the page, and its code. */
+  /** Opens a class from the page and returns the page and the class code. */
   async function openedClass(): Promise<{ page: Page; code: string }> {
     const page = await own.visit('/host')
     await page.getByLabel('Name of the class').fill('Thursday group')
@@ -41,7 +41,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
 
   const clock = async (page: Page): Promise<string> => (await page.locator('.stage-clock').textContent()) ?? ''
 
-  /** What would have to be scrolled to be seen. */
+  /** Returns the elements that need scrolling. */
   const overflowing = (page: Page): Promise<string[]> =>
     page.evaluate(() =>
       [...document.querySelectorAll('*')]
@@ -56,7 +56,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
         .map(element => element.className || element.tagName),
     )
 
-  test('a wrong key, no key and a code without a class each get their sentence', async () => {
+  test('shows an error for a wrong key, a missing key and an unknown class code', async () => {
     const { code } = await openedClass()
     const wrong = await own.visit(`/host#${code}.not-the-key`)
     await wrong.getByText('This browser does not hold the key of the class').waitFor()
@@ -67,7 +67,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
     await nobody.getByRole('button', { name: 'Open another class' }).waitFor({ timeout: 30_000 })
   })
 
-  test('the roster names who is here; a student is renamed, another removed', async () => {
+  test('lists students in the roster, and renames and removes them', async () => {
     const { page, code } = await openedClass()
     const all = await students(code, 4)
     await page.getByText('4 students here').waitFor()
@@ -87,20 +87,19 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
       await page.setViewportSize(size)
       expect(await overflowing(page)).toEqual([])
     }
-    // Behind one address that may be the whole class: how many go is said first. Whoever came before the name that is
-    // taken off stays.
+    // One IP address may cover the whole class, so the count is confirmed first. Students who joined earlier stay.
     await page.getByRole('button', { name: 'And all like it' }).click()
     await page.getByRole('button', { name: 'Remove 2 names, 2 of them here?' }).click()
     await page.getByText('1 student here').waitFor()
     expect(all[0]?.closed).toBeNull()
   })
 
-  test('a cut drawn with the mouse parts the nodes; it heals, is undone, and all chaos halts', async () => {
+  test('draws a partition with the mouse, and stops, undoes and halts faults', async () => {
     const { page } = await inRound(5)
     await drawCut(page)
     await page.locator('.fault-chip', { hasText: 'Cut the network' }).waitFor()
     const cut = await page.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()
-    // Two nodes stand left of the line, three right of it.
+    // Two nodes are left of the line and three are right of it.
     expect(cut).toMatch(/^Cut: (A E from B C D|B C D from A E), cut since \d\d:\d\d, heals in 0:\d\d$/)
     await page.getByRole('button', { name: /^Heron.*1 fault/ }).waitFor()
     await page.getByRole('button', { name: 'Stop: Cut the network' }).click()
@@ -131,7 +130,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
     await page.getByText('Baseline restored').waitFor()
   })
 
-  test('time stands, steps and runs at the speed asked for, by button and by key', async () => {
+  test('pauses, steps and changes speed, by button and by keyboard', async () => {
     const { page } = await inRound(1)
     await page.getByRole('radio', { name: '4x' }).click()
     await expect.poll(() => page.getByRole('radio', { name: '4x' }).getAttribute('aria-checked')).toBe('true')
@@ -153,7 +152,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
     }
   })
 
-  test('a breach stands in the feed, in words that name nodes and votes', async () => {
+  test('describes a violation in the feed, naming nodes and votes', async () => {
     const { page, all } = await inRound(5)
     const first = all[0]
     if (first === undefined) throw new Error('nobody joined')
@@ -167,7 +166,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
     )
     await page.locator('.lamp-broken', { hasText: 'quorum-to-lead' }).waitFor()
     await page.getByRole('button', { name: /^Heron.*1 breach/ }).waitFor()
-    // After the round the debrief leads to that very moment.
+    // After the round, the debrief links to that moment in the replay.
     await page.getByRole('button', { name: 'End' }).click()
     await page.getByRole('button', { name: 'Really end' }).click()
     const [replay] = await Promise.all([
@@ -181,7 +180,7 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
     await expect.poll(() => replay.getByRole('slider').first().getAttribute('aria-valuenow')).not.toBe('0')
   })
 
-  test('a server that is gone is said; when it is back, so is the page, by itself, and the world stands', async () => {
+  test('reports a server outage, reconnects automatically and finds the round paused', async () => {
     const { page } = await inRound(1)
     await page.getByRole('button', { name: 'Lossy links' }).click()
     await page.getByLabel('Lasts').selectOption('until healed')
@@ -192,13 +191,13 @@ describe.skipIf(needs('chromium'))('the cockpit', () => {
     await page.getByRole('alert').getByText('The server does not answer.').waitFor()
     await page.getByText('as it really is').waitFor()
     own.served = await serve({ folder: own.folder, port })
-    // Said at once above the page, and by the stage for as long as it stands still.
+    // The restart appears briefly in a banner, and above the stage for as long as the round is paused.
     await page.locator('.stage-head').getByText('The server restarted.').waitFor()
     await page.getByRole('alert').waitFor({ state: 'detached' })
     await page.locator('.fault-chip', { hasText: 'until healed' }).waitFor()
     await page.getByRole('button', { name: 'Go on' }).click()
     await page.getByRole('button', { name: 'Pause all' }).waitFor()
-    // After the round too: the table of the debrief is read from the recording.
+    // A restart also works after the round, when the debrief is read from the recording.
     await page.getByRole('button', { name: 'End', exact: true }).click()
     await page.getByRole('button', { name: 'Really end' }).click()
     await page.getByRole('rowheader', { name: 'Heron' }).waitFor()

@@ -9,10 +9,10 @@ import { site } from '../browser.ts'
 
 const STUDENTS = 40
 
-describe.skipIf(needs('chromium'))('marking a whole class', () => {
+describe.skipIf(needs('chromium'))('grading a whole class', () => {
   const at = site('marks-class')
 
-  test('forty sheets take forty keys, and each mark is on the sheet that was shown', async () => {
+  test('grades forty sheets with forty key presses, each applied to the displayed sheet', async () => {
     pagesAsk(() => at.served.url)
     const { host, students } = await classAtWork(at.served.url, STUDENTS)
     for (const [n, student] of students.entries())
@@ -33,7 +33,7 @@ describe.skipIf(needs('chromium'))('marking a whole class', () => {
     )
   })
 
-  test('after the end of a class a seat is given back, and its new laptop finds the sheet and its mark', async () => {
+  test('restores a seat after the class has ended, with its sheet and grade on the new laptop', async () => {
     pagesAsk(() => at.served.url)
     const { host, students } = await classAtWork(at.served.url, 1)
     const { code } = host
@@ -55,7 +55,7 @@ describe.skipIf(needs('chromium'))('marking a whole class', () => {
     await laptop.getByText('Well put').waitFor()
   })
 
-  test('a list that invented names have filled is cleared from the first of them on', async () => {
+  test('removes a flood of fake names from the roster, from a given one onwards', async () => {
     pagesAsk(() => at.served.url)
     const { host } = await classAtWork(at.served.url, STUDENTS_MAX)
     const page = await at.visit(`/marks?class=${host.code}&tab=students#${host.key}`)

@@ -4,10 +4,10 @@ import { classOf, done, startRound } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 import { barriers } from '../../shots/axe.ts'
 
-describe.skipIf(needs('chromium'))('the wall', () => {
+describe.skipIf(needs('chromium'))('the projector view', () => {
   const at = site('wall')
 
-  test('while the server is away, the bar that says so covers nothing of an open question', async () => {
+  test('does not cover an open question with the disconnection banner', async () => {
     const { opened, host } = await classOf(at.served.url, 2)
     const { links } = await host.first('hostWelcome')
     await startRound(host, 3)

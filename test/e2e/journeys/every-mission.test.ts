@@ -9,7 +9,7 @@ import { takeUp } from '../student/played-so-far.ts'
 
 const ROUND_MS = 120_000
 const SHOWN_MS = 50_000
-/** What a page shows of a value that nobody put into words. */
+/** Matches a value that was rendered without formatting. */
 const RAW = /undefined|NaN|\[object/
 
 describe('the mission', () => {

@@ -34,7 +34,7 @@ describe('the grading page', () => {
     await handIn(1, 'Better now')
     await handIn(2, 'The third text')
     await page.getByText('Handed in: 3 of 3').waitFor()
-    // What is on the screen is no longer what was handed in: the key does nothing.
+    // The displayed version is no longer the submitted one, so the key does nothing.
     await press('1', 'The second text')
     await page.getByRole('button', { name: 'Read the new one' }).click()
     await page.getByText('Better now').waitFor()

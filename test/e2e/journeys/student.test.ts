@@ -106,7 +106,7 @@ describe('a student', () => {
     expect(await barriers(wrong)).toEqual([])
     await wrong.getByRole('button', { name: 'Join the class' }).click()
     expect(new URL(wrong.url()).pathname).toBe('/')
-    // Said once, and the code is ready to be typed again.
+    // The error appears once, and the code field has the focus again.
     expect(await wrong.getByText('This code has no class.').count()).toBe(1)
     expect(await wrong.getByLabel('Code on the wall').evaluate(field => field === document.activeElement)).toBe(true)
     const page = await joinFromStartPage(await wrong.context().newPage(), at.served.url, code, 'Brisk Otter')

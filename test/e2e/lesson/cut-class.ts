@@ -19,7 +19,7 @@ export interface CutClass {
   token: string
 }
 
-/** A class that has played `quorum-store` through a cut. At L3 the rules play, ten times as fast. */
+/** Creates a class and plays `quorum-store` through a partition, at L3 and ten times the normal speed. */
 export async function cutClass(url: string): Promise<CutClass> {
   const { code, secret } = await openAt(url)
   const host = await joinAt(url, code, { role: 'host', secret })
@@ -38,7 +38,7 @@ export async function cutClass(url: string): Promise<CutClass> {
   return { code, secret, token }
 }
 
-/** Makes the browser of a page one that holds Ana's seat. */
+/** Stores Ana's seat in the page's browser. */
 export async function holdSeat(page: Page, { code, token }: CutClass): Promise<void> {
   await page.evaluate(([key, seat]) => localStorage.setItem(key, seat), [
     `netsplit-seat-${code}`,

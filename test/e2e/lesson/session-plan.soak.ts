@@ -6,7 +6,7 @@ import { site } from '../browser.ts'
 describe.skipIf(needs('chromium'))('a session plan', () => {
   const at = site('session-plan')
 
-  test('is changed, goes to a colleague as a link, and is led by keys on one screen; a bad file is told why', async () => {
+  test('is edited, shared by link and run by keyboard on one screen, and an invalid file is rejected', async () => {
     const [mine, theirs] = [await openAt(at.served.url), await openAt(at.served.url)]
     const page = await at.visit(`/host#${mine.code}.${mine.secret}`)
     await page.getByRole('button', { name: 'Session', exact: true }).click()

@@ -8,10 +8,10 @@ import { site } from '../browser.ts'
 import { takeUp } from '../student/played-so-far.ts'
 import { cutClass, holdSeat } from './cut-class.ts'
 
-describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class', () => {
+describe.skipIf(needs('chromium'))('worksheets offline and without a class', () => {
   const at = site('sheet-days')
 
-  test('the debrief leads to a sheet; what is typed without a line outlives a reload, and is handed in when it is back', async () => {
+  test('opens a sheet from the debrief, keeps an offline draft across a reload and submits it on reconnect', async () => {
     const played = await cutClass(at.served.url)
     const play = await at.visit('/sheet')
     await holdSeat(play, played)
@@ -38,7 +38,7 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await page.close()
   })
 
-  test('a round of practice fills a sheet, and a second tab follows what is typed in the first', async () => {
+  test('fills a sheet from a solo round and syncs typing to a second tab', async () => {
     const mission = missionOf({ scenario: 'quorum-store' })
     const solo = await at.visit('/solo')
     await takeUp(solo, mission, sit(mission, { seed: 1, seats: [0], durationMs: 120_000 }).recording, 120_000)
@@ -55,7 +55,7 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await page.close()
   })
 
-  test('the debrief stays with the mission that was played when the next is chosen, and asks once for the work', async () => {
+  test('keeps the debrief on the played mission after the next is chosen, and fetches the work once', async () => {
     const { url } = at.served
     const played = await cutClass(url)
     const host = await joinAt(url, played.code, { role: 'host', secret: played.secret })
@@ -70,7 +70,7 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await host.leave()
   })
 
-  test('a reload in the middle of a sentence comes back to its end, and one after Enter to the next row', async () => {
+  test('restores the cursor after a reload, in mid-sentence and after Enter', async () => {
     const page = await at.visit('/sheet?sheet=partition-table')
     const reload = async (row: number): Promise<void> => {
       await page.getByText('Saved in this browser only.').waitFor()
@@ -85,7 +85,7 @@ describe.skipIf(needs('chromium'))('worksheets on a bad day, and without a class
     await page.locator('.is-done').getByText('Every read meets it.').waitFor()
   })
 
-  test.each(['en', 'es'])('the list prints every sheet blank, on one page of A4 each: %s', async language => {
+  test.each(['en', 'es'])('prints every sheet blank on one A4 page each: %s', async language => {
     const page = await at.visit(`/sheet?lang=${language}`)
     await page.getByRole('listitem').first().waitFor()
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')

@@ -11,13 +11,16 @@ import { ask } from '../../server/harness/shared-class.ts'
 import { barriers } from '../../shots/axe.ts'
 import { site } from '../browser.ts'
 
-/** With `LESSON_SHOTS=FOLDER` a picture of the cockpit, the wall and a student's page is saved there at each step. */
+/**
+ * With `LESSON_SHOTS=FOLDER`, saves screenshots of the instructor view, the projector view and a student's page at each
+ * step.
+ */
 const SHOTS = process.env['LESSON_SHOTS']
 
 const DELIVERABLES = ['partition-table', 'reflection', 'time-budget', 'explain'] as const satisfies SheetId[]
 const LEVELS = ['target', 'excellent'] as const
 
-/** Types into the fields of a sheet from its first one on; a tab goes to the next. */
+/** Fills a sheet's fields in tab order. */
 async function typeInto(page: Page, ...fields: string[]): Promise<void> {
   await page.locator('.ws-form .ws-input').first().focus()
   for (const field of fields) {
@@ -43,10 +46,10 @@ const WRITE: { readonly [Id in (typeof DELIVERABLES)[number]]: (page: Page) => P
     typeInto(page, 'A photo service', 'Replication keeps each photo three times. Sharding splits the photos by user.'),
 }
 
-describe.skipIf(needs('chromium'))('the lesson', () => {
+describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
   const at = site('sixty-minutes')
 
-  test('is walked with the space bar; each deliverable of two students is handed in, marked, and in the table of the term', async () => {
+  test("runs with the space bar, and two students' worksheets are submitted, graded and in the gradebook", async () => {
     const { url } = at.served
     const { code, secret } = await openAt(url)
     const cockpit = await at.visit(`/host?renderer=canvas#${code}.${secret}`)
@@ -68,7 +71,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
       for (const [who, page] of Object.entries(pages))
         await page.screenshot({ path: join(SHOTS, `${number}-${name}-${who}.png`) })
     }
-    /** Presses the space bar once the cockpit says that it will do this. */
+    /** Presses Space once the instructor view announces `label` as the next step. */
     async function next(words: string | RegExp): Promise<void> {
       await cockpit.locator('.session-next', { hasText: words }).waitFor()
       await cockpit.keyboard.press('Space')
@@ -87,7 +90,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
         await shoot(id)
       }
     }
-    /** The key closes the sheet's tab, maybe before the click is over. */
+    /** The button closes the sheet's tab, possibly before the click resolves. */
     const leave = async (page: Page): Promise<void> => {
       const key = page.getByRole('button', { name: 'Back to the class' })
       await key.waitFor()
@@ -120,7 +123,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     await wall.getByText('1 of 5 here').waitFor()
     await shoot('code')
     await cockpit.keyboard.press('Space')
-    // Ben is late: he finds the code below the card, and the card on his screen.
+    // Ben joins late: the code is below the card in the projector view, and he then sees the card too.
     await wall.locator('.wall-slide > p', { hasText: code.slice(0, 3) }).waitFor()
     await ben.getByRole('button', { name: 'Join the class' }).click()
     await onScreens('[data-card="definition"]', [cockpit, wall, ...students])
@@ -175,7 +178,7 @@ describe.skipIf(needs('chromium'))('the lesson', () => {
     await shoot('sheet')
     for (const page of [cockpit, wall, ada]) expect(await barriers(page)).toEqual([])
 
-    // Ada is still in her sheet when the class goes on.
+    // Ada still has her sheet open when the class moves on.
     const behind = await openSheet(ada, 'Open the sheet')
     await behind.getByRole('timer').waitFor()
     await cards('Concepts 2', 'clocks')

@@ -1,7 +1,10 @@
 import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import type { Walk } from '../../shots/tour-class.ts'
 
-/** Session plans: choosing and changing one, the presenter's view, the dock below other pages, and one screen. */
+/**
+ * The session part of the screenshot tour: choosing and editing a plan, the presenter view, the session bar and
+ * single-screen mode.
+ */
 export async function session({ url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url)
   const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
@@ -38,7 +41,7 @@ export async function session({ url, look, visit }: Walk): Promise<void> {
   await cockpit.getByText('Ahora en el muro').waitFor()
   await cockpit.keyboard.press('w')
   await cockpit.locator('.one-screen canvas').waitFor()
-  // A window that fills the screen cannot be given another size.
+  // A fullscreen window cannot be resized.
   await cockpit.evaluate(() => document.fullscreenElement && document.exitFullscreen())
   await look('session-one-screen-demo-es', cockpit, true)
   await host.leave()

@@ -3,13 +3,13 @@ import { needs } from '../../needs.ts'
 import { site } from '../browser.ts'
 import { answerTerm, TERM_PATH } from './long-term.ts'
 
-/** Par is timed over one round's clusters: all of it takes minutes. */
+/** Par is timed for only one round's clusters, because the whole term takes minutes. */
 const PARS_TIMED = 8
 
 describe.skipIf(needs('chromium'))('a term of 40 students and 30 rounds of 8 clusters, five minutes each', () => {
   const at = site('long-term')
 
-  test('is worked out once, can be used meanwhile, and prints with all its columns', async () => {
+  test('is computed once, stays responsive meanwhile and prints all its columns', async () => {
     const page = await at.laptop()
     const lastCell = page.locator('.term tr:last-child td:last-child')
     const timesMs: { [what: string]: number } = {}

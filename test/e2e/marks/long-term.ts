@@ -7,7 +7,7 @@ import type { ClassWork, Item } from '#shared/wire/work.ts'
 import { play } from '../../shared/analysis/decisions.ts'
 import { exercise, homework, piece, sheet } from '../../shared/lesson/term/small-term.ts'
 
-/** A term of 40 students in eight clusters, as the server would answer for it. */
+/** Mock API data for a term with 40 students in eight clusters. */
 
 const FIRST = ['Ana', 'Jürgen', 'Mei', 'Olu', 'Sofía', 'Tomasz', 'Priya', 'Jan']
 const LAST = ['García López', 'Müller', 'Okafor', 'Nguyen', 'Lindqvist']
@@ -15,7 +15,7 @@ const PEOPLE = LAST.flatMap(last => FIRST.map(first => ({ first, last })))
 const CLUSTERS = ['Heron', 'Plover', 'Osprey', 'Tern', 'Wren', 'Swift', 'Crane', 'Finch']
 const MISSIONS = ['heartbeat', 'logical-clocks', 'quorum-store', 'election']
 
-/** Most type their whole name, some less of it, and one something else. */
+/** Most students enter their full name, some a shortened one, and one a pseudonym. */
 const students = PEOPLE.map(({ first, last }, at) => ({
   id: `s${at}`,
   name: at === 7 ? 'Calm Badger' : at === 8 ? first : at % 6 === 0 ? `${first} ${last.charAt(0)}.` : `${first} ${last}`,
@@ -45,13 +45,13 @@ const work: ClassWork = {
   ),
 }
 
-/** The path of its table, for a page that `answerTerm` answers. */
+/** Path of the gradebook, for a page mocked by `mockTermApi`. */
 export const TERM_PATH = '/marks?class=ABCDEF&tab=term#key'
 
 /**
- * Answers a page's questions about a term of so many rounds. Each mission is played twice, by five students who decide
- * well and by five with a wrong idea; the clusters share these recordings under ids of their own, which the page
- * cannot know. Returns the ids that were asked for, as they come.
+ * Mocks the API for a term of `roundCount` rounds. Each mission is recorded twice, once with correct students and once
+ * with a misconception; the clusters reuse these recordings under distinct ids. Returns a live list of the requested
+ * recording ids.
  */
 export async function answerTerm(page: Page, count: number, minutes: number): Promise<string[]> {
   const recordings = MISSIONS.map(id => {

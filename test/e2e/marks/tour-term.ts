@@ -1,7 +1,7 @@
 import type { Walk } from '../../shots/tour-class.ts'
 import { answerTerm, MOODLE_LIST, TERM_PATH } from './long-term.ts'
 
-/** The table of the term, and the ways from it into other programs. */
+/** The gradebook part of the screenshot tour, including its exports. */
 export async function term({ url, look, visit }: Walk): Promise<void> {
   const page = await visit('/privacy')
   const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click()

@@ -6,7 +6,7 @@ import { takeUp } from '../student/played-so-far.ts'
 
 const here = site('position-alone')
 
-test('alone, a position is chosen, stands in the address, seats the student, and outlives a reload', async () => {
+test('solo play seats the student at a chosen start position, which is in the URL and survives a reload', async () => {
   const page = await here.visit('/solo?mission=replicated-log')
   await page.getByLabel('Start from').selectOption('figure-7')
   await page.getByText('You are F, one of 7 nodes.').waitFor()
@@ -19,7 +19,7 @@ test('alone, a position is chosen, stands in the address, seats the student, and
   await page.getByRole('heading', { name: /Who can be elected/ }).waitFor()
 })
 
-test('who committed the old entry of Figure 8 cuts it from the own log, and the end says so', async () => {
+test('a student who committed the old entry in Figure 8 truncates it, and the debrief says so', async () => {
   const { recording, cutAtMs } = countedInFigure8()
   const page = await here.visit('/solo')
   const cut = page.getByRole('button', { name: /Cut/ })

@@ -4,10 +4,10 @@ import { needs } from '../../needs.ts'
 import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
 import { fitsAt, low, site } from '../browser.ts'
 
-describe.skipIf(needs('chromium'))('a class plays a start position', () => {
+describe.skipIf(needs('chromium'))('a start position in a class', () => {
   const at = site('position', () => ({ newSeed: () => 1 }))
 
-  test('the cockpit chooses Figure 8, A commits by counting, and laptop and cockpit answer its question with that', async () => {
+  test('explains Figure 8 in both debriefs after A commits by counting replicas', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     await done(host.command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3 }))
@@ -19,7 +19,7 @@ describe.skipIf(needs('chromium'))('a class plays a start position', () => {
     await until('Ada, and five nodes', () => host.lobby.here === 1 && host.lobby.clusterSize === 5)
     await done(host.command({ kind: 'brief' }))
     await ada.getByRole('heading', { name: /Figure 8/ }).waitFor()
-    // So slowly that E is still away when the round is ended, however slow the page is.
+    // Run slowly, so that E is still down when the round ends, however slow the page is.
     await done(host.command({ kind: 'start', chaos: true }))
     await done(host.command({ kind: 'speed', speed: 0.25 }))
 

@@ -6,7 +6,7 @@ import { takeUp } from '../student/played-so-far.ts'
 
 const here = site('silent-till')
 
-test('a till to which nothing at all has come is asked to bet, before its first customer', async () => {
+test('a till that has received nothing is offered a bet before its first client request', async () => {
   const mission = scenarios['exactly-once']!
   const { recording } = sit(mission, { seed: 1, seats: [0], durationMs: 120_000, slips: 'idle' })
   const page = await here.visit('/solo')

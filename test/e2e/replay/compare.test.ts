@@ -9,13 +9,12 @@ import { play } from '../../shared/analysis/decisions.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
 
-/** Two clusters side by side, in a real browser. */
-describe.skipIf(needs('chromium'))('clusters are compared', () => {
+describe.skipIf(needs('chromium'))('comparing clusters', () => {
   const at = site('compare')
   const small = { width: 1024, height: 600 }
   const wide = { width: 1920, height: 1080 }
 
-  test('by keyboard alone: two recordings side by side, where they part, and back; what cannot be compared is said', async () => {
+  test('compares two recordings by keyboard, finds where they diverge and rejects another mission', async () => {
     const page = await at.visit('/replay')
     const { keyboard } = page
     const election = scenarios['election']!
@@ -64,7 +63,7 @@ describe.skipIf(needs('chromium'))('clusters are compared', () => {
     await page.locator('.replay-branch').waitFor({ state: 'detached' })
   })
 
-  test('a class with the same luck: its clusters have one seed, and the instructor lays one beside the other', async () => {
+  test("gives a class's clusters the same seed on request, and compares them side by side", async () => {
     const { opened, host } = await classOf(at.served.url, 6)
     await startRound(host, 3, false, { sameLuck: true })
     await done(host.command({ kind: 'end' }))

@@ -32,7 +32,7 @@ const round = runThrough(
 )
 const chart = chartOf(round, 'true')
 const logical = chartOf(round, 'logical')
-/** B goes to the first breach; the page opens at the worst. */
+/** The B key jumps to the first violation, whereas the page opens at the worst. */
 const walk = round.breaches[0]!
 const worst = round.breaches[byWorst(round)[0]!]!
 
@@ -53,7 +53,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const said = ({ from, to }: { from: number; to: number }): string => `${Math.round(from)} ${Math.round(to)}`
   const fact = (page: Page): Promise<string | null> => page.locator('.scrub-fact').textContent()
 
-  test('by keyboard alone it zooms, moves, shows the whole round and comes back to the breach; what is drawn is what the facts have there', async () => {
+  test('zooms, pans and resets by keyboard, and draws the messages in the visible range', async () => {
     const page = await opened()
     const view = fitted(chart.axis, walk, walk.atMs)
     await page.keyboard.press('b')
@@ -80,14 +80,14 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await expect.poll(() => stretch(page)).toBe(said(whole(chart.axis)))
     await page.keyboard.press('0')
     await expect.poll(() => stretch(page)).toBe(said(view))
-    // A plain arrow still steps, and where the cursor leaves the page turns.
+    // An unmodified arrow key still steps, and the view follows the cursor.
     await page.keyboard.press('ArrowLeft')
     await expect.poll(() => fact(page)).toBe(`fact ${walk.n - 1}`)
     await page.keyboard.press('Home')
     await expect.poll(() => stretch(page)).toBe(said(following(chart.axis, view, 0)))
   })
 
-  test('the axis turns to logical time, and what the fact at the cursor depends on and leads to is lit up', async () => {
+  test('switches to logical time and highlights the causal past and future of the current fact', async () => {
     const page = await opened()
     await page.keyboard.press('b')
     await page.locator('.diagram-plot').focus()
@@ -108,7 +108,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     expect(await barriers(page)).toEqual([])
   })
 
-  test('by keyboard alone it is filtered by node and by message, and searched', async () => {
+  test('filters by node and message type, and searches, by keyboard', async () => {
     const page = await opened()
     const view = fitted(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(said(view))
@@ -140,12 +140,12 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     expect(await barriers(page)).toEqual([])
     await page.keyboard.press('Escape')
     await expect.poll(() => page.locator('.diagram-search input').inputValue()).toBe('')
-    // Back in the diagram, whose keys go on.
+    // Focus returns to the diagram, so its shortcuts work again.
     await page.keyboard.press('9')
     await expect.poll(() => stretch(page)).toBe(said(whole(chart.axis)))
   })
 
-  test('with the mouse: the wheel zooms at the pointer, a drag moves, and a dot tells its fact and is chosen by a press', async () => {
+  test('zooms at the pointer, pans by dragging, and shows and selects a fact with the mouse', async () => {
     const page = await opened()
     const view = fitted(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(said(view))
@@ -156,7 +156,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     const step = walk.steps.at(-1)!.fact
     const seat = chart.nodes.indexOf(step.node!)
     await page.mouse.move(x(step.atMs), box.y + 62 + ((seat + 0.5) * (box.height - 92)) / chart.nodes.length)
-    // Of several at one place the first is told.
+    // Where several facts coincide, the tooltip shows the first.
     await expect.poll(() => page.locator('.diagram-tip').innerText()).toContain(clockText(step.atMs))
     await page.mouse.down()
     await page.mouse.up()
@@ -179,7 +179,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     expect(await page.locator('.scrub-clock time').innerText()).toBe(at)
   })
 
-  test('it fits at every size; on a small page its bar is behind one button', async () => {
+  test('fits at every size and collapses its toolbar on a small page', async () => {
     const page = await opened(
       recordRound(scenarios['election']!, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
     )
@@ -207,7 +207,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     expect(await barriers(page)).toEqual([])
   })
 
-  test('who cannot see it is told what the stretch holds', async () => {
+  test('describes the visible range for screen readers', async () => {
     const page = await opened()
     const view = fitted(chart.axis, worst, 0)
     const lines = chart.lines(view, NO_FILTER, Infinity) ?? []

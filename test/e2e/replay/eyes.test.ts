@@ -7,13 +7,13 @@ import { seatedIn } from '../student/seated.ts'
 import { done } from '../../server/harness/classroom.ts'
 import { firstOf } from '../../draws.ts'
 
-/** A node's own screen in the replay, beside the truth. */
+/** Tests a node's own screen in the replay, displayed beside the true state. */
 describe.skipIf(needs('chromium'))("a node's screen", () => {
   const at = site('eyes')
   const small = { width: 1024, height: 600 }
   const wall = { width: 1920, height: 1080 }
 
-  /** What a student reads on their page, part by part. */
+  /** Returns the text of a student's screen, by selector. */
   const read = async (page: Page, within = ''): Promise<Record<string, string[]>> =>
     Object.fromEntries(
       await Promise.all(
@@ -30,8 +30,8 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
     )
 
   /**
-   * Where two readings differ in more than half a second of some age or clock, or one of those that are told in whole
-   * ones; nothing where they are alike.
+   * Returns the differences between two sets of texts, or an empty string. Numbers may differ by up to 0.5, or by
+   * exactly 1 to allow for ages rounded to whole seconds.
    */
   function alike(one: Record<string, string[]>, other: Record<string, string[]>): string {
     const [a, b] = [one, other].map(texts => JSON.stringify(texts)) as [string, string]
@@ -46,17 +46,17 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
       .join(' ')
   }
 
-  test('is the one that the student had when the world stood still, to the word; nothing on it takes the keyboard', async () => {
+  test('matches what the student saw at the pause, and takes no keyboard focus', async () => {
     const {
       host,
       pages: [ada],
     } = await seatedIn(at, ['Ada'], { scenario: 'heartbeat', level: 'L2', clusterSize: 3 })
-    // Some heartbeats have come, and something was done by hand.
+    // Wait until some heartbeats have arrived.
     await ada.locator('.side-list .slip, .view-panel tbody tr').first().waitFor({ timeout: 60_000 })
     await ada.waitForTimeout(4_000)
     await done(host.command({ kind: 'pause' }))
     await ada.getByText('has stopped the world').first().waitFor()
-    // Rings and ages are drawn a few times a second.
+    // Timer rings and ages update only a few times a second.
     await ada.waitForTimeout(800)
     const had = await read(ada)
     const node = (had['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
@@ -69,14 +69,14 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
     await replay.keyboard.press('v')
     await replay.keyboard.press('v')
     await replay.locator('.eyes-screen .plate').waitFor()
-    // What is not in a recording: the student's name, and that the instructor stopped the world.
+    // A recording contains neither the student's name nor the instructor's pause.
     const known = (texts: Record<string, string[]>): Record<string, string[]> => ({
       ...texts,
       '.plate': (texts['.plate'] ?? []).map(text => text.replace('Ada', '')),
     })
-    // The page's clock ran on until it was told that the world stood: ages may differ by what a message takes.
+    // The live page's clock ran until it learned of the pause, so ages may differ by the network latency.
     await expect.poll(async () => alike(known(await read(replay, '.eyes-screen')), known(had))).toBe('')
-    // Keys of the student's page do nothing here, and Tab goes past it.
+    // The embedded screen is inert, so Tab skips it.
     for (let n = 0; n < 30; n++) {
       await replay.keyboard.press('Tab')
       expect(await replay.evaluate(() => document.activeElement?.closest('.eyes-screen') ?? null)).toBeNull()
@@ -89,7 +89,7 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
       expect((screen?.width ?? 0) - (place?.width ?? 0)).toBeLessThanOrEqual(2)
     }
     expect(await barriers(replay)).toEqual([])
-    // Back to the start: the same screen as it was then.
+    // At the start of the replay, the screen shows the earlier state.
     await replay.keyboard.press('Home')
     await expect.poll(async () => (await read(replay, '.eyes-screen'))['.plate']).not.toEqual(had['.plate'])
   })

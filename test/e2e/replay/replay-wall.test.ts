@@ -13,8 +13,8 @@ import { fitsAt, laptop, low, site } from '../browser.ts'
 /** A leads and is paused; meanwhile B leads without a majority. */
 const chaos = plan([{ do: 'fault', atMs: 40_000, type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 }])
 
-/** The replay on a projector: large, bright, by keyboard alone. */
-describe.skipIf(needs('chromium'))('the replay on the wall', () => {
+/** Tests the replay in projector mode: large text, light theme and keyboard only. */
+describe.skipIf(needs('chromium'))('the replay in projector mode', () => {
   const at = site('replay-wall')
   const wide = { width: 1920, height: 1080 }
   const small = { width: 1024, height: 600 }
@@ -37,7 +37,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     await page.setViewportSize(laptop)
   }
 
-  test('by keyboard alone: to the breach, through its facts, a node, another view, what if, and back; all fits and is large', async () => {
+  test('navigates violations, nodes, views and what-if by keyboard, in large text that fits', async () => {
     const page = await opened()
     const { keyboard } = page
     expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('light')
@@ -53,7 +53,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
       ).toBeGreaterThanOrEqual(28)
     }
     expect(await barriers(page)).toEqual([])
-    // Nothing is left to be pressed but what the timeline, the stage and the walk are made of.
+    // The toolbars' buttons are hidden.
     expect(
       await page.locator('.topbar button:visible, .scrub-keys button:visible, .replay-views button:visible').count(),
     ).toBe(0)
@@ -74,7 +74,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     await expect.poll(() => new URL(page.url()).searchParams.has('wall')).toBe(true)
   })
 
-  test('by keyboard alone through the facts of a breach, at another speed, and to a word that is searched for; what is typed there is no key of the page', async () => {
+  test('steps through a witness, changes speed and searches without triggering shortcuts', async () => {
     const page = await opened()
     const { keyboard } = page
     const fact = page.locator('.wall-caption p')
@@ -97,7 +97,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     expect(await field.isVisible()).toBe(false)
     await keyboard.press('/')
     await field.waitFor()
-    // Each of these letters would do something to the page.
+    // Each of these letters is a page shortcut.
     await keyboard.type('vwpbo')
     expect(await field.inputValue()).toBe('vwpbo')
     await field.fill('leads term 2')
@@ -112,7 +112,7 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     expect(await page.locator('.replay.is-wall .diagram').count()).toBe(1)
   })
 
-  test("by keyboard alone from a node's screen to what if, to another history, to where it parts, and back; the keys that work are told", async () => {
+  test("goes from a node's screen to a fork and its divergence by keyboard, listing the shortcuts", async () => {
     const page = await opened()
     const { keyboard } = page
     const keys = page.getByRole('list', { name: 'Keys' })
@@ -127,14 +127,14 @@ describe.skipIf(needs('chromium'))('the replay on the wall', () => {
     await page.locator('.eyes-screen').waitFor({ state: 'detached' })
     await expect.poll(() => keys.innerText()).toContain('show this history')
     await fits(page)
-    // The choice has the focus, and what is chosen there is what O shows.
+    // The selected option has focus, and O opens its history.
     const chosen = page.locator('.what-if label', { has: page.locator('input:checked') }).locator('span')
     await keyboard.press('ArrowDown')
     await expect.poll(() => chosen.innerText()).toBe('No more: pause A')
     await keyboard.press('o')
     await page.locator('.replay-branch').waitFor()
     await keyboard.press('n')
-    // A wakes there and did not: in the round itself the next thing that happens is another one.
+    // A resumes in the fork but not in the original, so their next facts differ.
     await expect.poll(() => page.locator('.fact-list .is-parting.is-current').innerText()).toContain('A')
     expect(await page.locator('.fact-list .is-parting').count()).toBe(2)
     expect(await page.locator('.replay-branch button.button:visible').count()).toBe(0)

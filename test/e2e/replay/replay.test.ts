@@ -20,7 +20,7 @@ import { classOf, done, startRound, until } from '../../server/harness/classroom
 import { memoryStore } from '../../server/store/memory.ts'
 import { laptop, low, site } from '../browser.ts'
 
-/** The replay page in a real browser, against a real server and against files of this computer. */
+/** Tests the replay page in a real browser, with recordings from a real server and from local files. */
 
 const small = { width: 1024, height: 600 }
 const report = z.object({
@@ -42,7 +42,7 @@ if (election === undefined) throw new Error('the mission election is gone')
 const record = (plan: Partial<RoundPlan>): Recording =>
   recordRound(election, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default', ...plan })
 
-/** A mistaken bot, so that there is something to walk through; and one who plays well. */
+/** One recording with a misconception, which has violations to inspect, and one with correct bots. */
 const eager = record({})
 const good = record({ rules: 'good', chaos: 'none', durationMs: 60_000 })
 
@@ -69,8 +69,8 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
       )
       seq = lastSeq + 1
     }
-    // Made by another version: one that comes out differently here with its facts kept, one without, and one that comes
-    // out the same.
+    // Recordings from another version: one that diverges here and has stored facts, one that diverges and has none, and
+    // one that replays identically.
     for (const [at, [id, seed]] of (
       [
         ['older', 99],
@@ -101,7 +101,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     return { store }
   })
 
-  /** Where the first breach is, as the page's clock shows it. */
+  /** Returns the time of the first violation, formatted like the page's clock. */
   const breachAt = (): string => clockText(replay(eager).breaches[0]?.atMs ?? -1)
   const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
   const digestOf = (page: Page): Promise<string | null> => page.locator('.replay-digest').getAttribute('data-digest')
@@ -114,7 +114,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await page.locator('input[type="file"]').first().setInputFiles(path)
   }
 
-  /** What `netsplit replay --json` says of a file. */
+  /** Returns the output of `netsplit replay --json` for a file. */
   async function netsplitReplay(path: string): Promise<z.infer<typeof report>> {
     const child = spawn(process.execPath, [join('server', 'cli.ts'), 'replay', path, '--json'], {
       stdio: ['ignore', 'pipe', 'inherit'],
@@ -129,7 +129,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     return report.parse(JSON.parse(out))
   }
 
-  test('a recording of the server replays to the same digest in the browser and in `netsplit replay`', async () => {
+  test('replays a stored recording to the same digest as `netsplit replay`', async () => {
     const text = await (await fetch(`${own.served.url}/api/recordings/recording-0`)).text()
     const said = await netsplitReplay(await file('served.jsonl', text))
     const page = await own.visit('/replay/recording-0')
@@ -144,7 +144,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
       .toEqual(worstFirst(said.breaches).map(breach => breach.sentence))
   })
 
-  test('a round that a class played, with clicks, a cut, a pause and a student who left, replays to the digest of its own server', async () => {
+  test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
     const { host, students } = await classOf(own.served.url, 3)
     await startRound(host, 3)
     await done(students[0]?.act({ kind: 'stand' }) ?? Promise.reject(new Error('no student')))
@@ -174,7 +174,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await host.leave()
   })
 
-  test('choosing a breach jumps to it, its witness is told in sentences and marked on the stage', async () => {
+  test('jumps to a selected violation, and describes and highlights its witness', async () => {
     const page = await own.visit('/replay/recording-0')
     const [breach] = replay(eager).breaches
     if (breach === undefined) throw new Error('this round has no breach')
@@ -193,7 +193,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await expect.poll(() => page.locator('.replay-stage .witness-mark.is-current').count()).toBe(1)
   })
 
-  test('a link may name the breach to begin with; the space-time diagram shows it, and a press into it goes to that moment', async () => {
+  test('opens at the violation named in the URL, and seeks on a click in the space-time diagram', async () => {
     const [breach] = replay(eager).breaches
     const page = await own.visit(`/replay/recording-0#breach=${breach?.n}`)
     const diagram = page.locator('.diagram-plot')
@@ -212,7 +212,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await expect.poll(() => page.locator('.scrub-fact').textContent()).not.toBe(`fact ${breach?.n}`)
   })
 
-  test('the keyboard: Space plays and pauses, arrows step a fact, Home and End, B the next breach', async () => {
+  test('supports Space, the arrow keys, Home, End and B as shortcuts', async () => {
     const page = await own.visit('/replay/recording-0')
     await page.locator('.scrub').waitFor()
     await page.keyboard.press('End')
@@ -235,7 +235,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await page.getByRole('button', { name: 'Play, Space' }).waitFor()
   })
 
-  test('a key a step: B goes to a breach, the full stop from there through each fact that shows it and round again, the comma back; < and > set the speed', async () => {
+  test('cycles through a witness with . and , and changes speed with < and >', async () => {
     const page = await own.visit('/replay/recording-0')
     const { keyboard } = page
     const [breach] = replay(eager).breaches
@@ -255,7 +255,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await keyboard.press('.')
     await keyboard.press(',')
     await expect.poll(() => fact.textContent()).toBe(`fact ${breach.because[0]}`)
-    // Before the first there is none.
+    // Stepping back stops at the first fact.
     await keyboard.press(',')
     expect(await fact.textContent()).toBe(`fact ${breach.because[0]}`)
     expect(await page.getByRole('button', { name: 'Next step' }).getAttribute('title')).toContain('Key .')
@@ -272,7 +272,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     }
   })
 
-  test('after a click the keys still play and step; reached by keyboard, a button keeps its own', async () => {
+  test('keeps its shortcuts after a click, but leaves keys to a control focused by keyboard', async () => {
     const page = await own.visit('/replay/recording-0')
     await page.getByRole('radio', { name: 'C', exact: true }).click()
     await page.keyboard.press('ArrowRight')
@@ -290,7 +290,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
       .toBe('true')
   })
 
-  test('a picked node shows what it knew at the cursor, by its own clock', async () => {
+  test('shows what a selected node knew at the cursor, by its own clock', async () => {
     const page = await own.visit('/replay/recording-0')
     await page.locator('.replay-digest').waitFor()
     await page.keyboard.press('b')
@@ -304,7 +304,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await known.waitFor({ state: 'detached' })
   })
 
-  test('a click into the line of time goes there, and on the stage a node can be picked', async () => {
+  test('seeks on a timeline click and selects a node on the stage', async () => {
     const page = await own.visit('/replay/recording-0')
     await page.locator('.stage-host canvas').waitFor()
     const box = await page.locator('.timeline').boundingBox()
@@ -319,7 +319,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await page.getByRole('region', { name: 'What B knew' }).waitFor()
   })
 
-  test('a recording of another version that comes out differently here is shown from its kept facts, and says so; without them it is played again, with a warning', async () => {
+  test('shows a diverging older recording from its stored facts, or replays it with a warning', async () => {
     const page = await own.visit('/replay/older')
     await page.getByText('shown from the facts that were kept').waitFor()
     await expect.poll(() => digestOf(page)).toBe(replay(eager).digest)
@@ -335,7 +335,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     }
   })
 
-  test('a recording of another version that replays to the same digest is shown like any other; what if names both versions, and is off', async () => {
+  test('shows an older recording with a matching digest normally, but disables what-if', async () => {
     const page = await own.visit('/replay/older-alike')
     const { simVersion, scenarioVersion } = eager.header
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
@@ -352,12 +352,12 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     expect(await page.locator('.what-if').count()).toBe(0)
   })
 
-  test('a good round says that no claim is broken', async () => {
+  test('reports no violations for a correct round', async () => {
     const page = await own.visit('/replay/recording-1')
     await page.getByText('No claim is broken.').waitFor()
   })
 
-  test('an unknown address has a clear page, and a file can be opened from there', async () => {
+  test('explains an unknown recording id and offers to open a file', async () => {
     const page = await own.visit('/replay/nothing-here')
     await page.getByText('There is no recording under this address.').waitFor()
     await openFile(page, await file('good.jsonl', encodeRecording(good)))
@@ -365,7 +365,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await expect.poll(() => digestOf(page)).toBe(replay(good).digest)
   })
 
-  test('without an address it opens a file of this computer, chosen or dropped', async () => {
+  test('opens a local file that is chosen or dropped', async () => {
     const page = await own.visit('/replay/')
     await openFile(page, await file('eager.jsonl', encodeRecording(eager)))
     await page.locator('.replay-digest').waitFor()
@@ -382,7 +382,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     )
   })
 
-  test('the round can be saved: the recording as it was served, and each form that other tools read', async () => {
+  test('exports the recording unchanged, and in each format for other tools', async () => {
     const page = await own.visit('/replay/recording-0')
     const played = replay(eager)
     await page.getByRole('button', { name: 'Export' }).click()
@@ -405,7 +405,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
       )
       expect(await saved(name)).toEqual([file, written.ok ? [...written.parts].join('') : ''])
     }
-    // Stamps of parcels are no operations on objects.
+    // The mission's client requests are not operations on objects.
     await page.getByRole('button', { name: 'Elle', exact: true }).click()
     await expect
       .poll(() => page.getByRole('alert').innerText())
@@ -414,7 +414,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await page.locator('dialog').waitFor({ state: 'detached' })
   })
 
-  test('a damaged recording shows what precedes the damage, and names it', async () => {
+  test('shows a damaged recording up to the damage and names the line', async () => {
     const lines = encodeRecording(eager).split('\n')
     lines[lines.length - 3] = 'scratched'
     const page = await own.visit('/replay/')
@@ -423,7 +423,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await expect.poll(() => page.locator('.replay-digest').getAttribute('data-digest-ok')).toBe('true')
   })
 
-  test('a recording that does not fit its digests says so, and at which fact', async () => {
+  test('reports a digest mismatch and the fact where it starts', async () => {
     const page = await own.visit('/replay/')
     await openFile(
       page,
@@ -435,14 +435,14 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await expect.poll(() => page.locator('.replay-digest').getAttribute('data-digest-ok')).toBe('false')
   })
 
-  test('what is no recording is refused in one sentence', async () => {
+  test('rejects a file that is not a recording', async () => {
     const page = await own.visit('/replay/')
     await openFile(page, await file('letter.txt', '<script>alert(1)</script>'))
     await page.getByText('This recording cannot be replayed.').waitFor()
     expect(await page.locator('script:not([src])').count()).toBe(0)
   })
 
-  test('1366x768, 1366x600 and 1024x600: nothing is cut off, no scroll bars', async () => {
+  test('fits without clipping or scrolling at 1366x768, 1366x600 and 1024x600', async () => {
     const page = await own.visit('/replay/recording-0')
     await page.locator('.replay-digest').waitFor()
     await page.keyboard.press('b')

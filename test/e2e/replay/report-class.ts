@@ -4,10 +4,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { AboutViewer, RecordingAbout } from '#shared/wire/about.ts'
 import { play } from '../../shared/analysis/decisions.ts'
 
-/**
- * A round of a class of three clusters, as the server would answer for it. In each a student sits at A, and bots at the
- * others.
- */
+/** Mock API data for one round with three clusters. In each, a student plays A and bots play the rest. */
 const CLUSTERS = [
   ['heron', 'Heron', 'eager', 4],
   ['osprey', 'Osprey', 'overconfident', 4],
@@ -19,7 +16,7 @@ export const NAMES: { readonly [cluster: string]: string } = {
   plover: 'Zoë with quite a long name',
 }
 
-/** The recordings, by id. */
+/** Returns the encoded recordings by id. */
 export function classTexts(): { readonly [id: string]: string } {
   const mission = scenarios['election']
   if (mission === undefined) throw new Error('there is no election')
@@ -43,7 +40,7 @@ export function classTexts(): { readonly [id: string]: string } {
   )
 }
 
-/** What the server tells one who asks. A student is told all that is theirs: the name of A. */
+/** Returns a recording's metadata for a viewer. A student sees their own name, at A. */
 function aboutOf(id: string, viewer: AboutViewer): RecordingAbout {
   const name = viewer === 'anyone' ? null : (NAMES[id] ?? null)
   return {
@@ -57,7 +54,7 @@ function aboutOf(id: string, viewer: AboutViewer): RecordingAbout {
   }
 }
 
-/** Answers a page's questions about the class. `viewer`: null for a server that tells nothing about recordings. */
+/** Mocks the recordings API. If `viewer` is null, the metadata endpoint returns 404. */
 export async function answerFor(
   page: Page,
   texts: { readonly [id: string]: string },

@@ -28,7 +28,7 @@ const ada = NAMES['heron'] ?? ''
 
 describe.skipIf(needs('chromium'))('the report page', () => {
   const at = site('report')
-  /** `used`: a page that has shown a report, and would go on reckoning its par. */
+  /** `reusedPage` already shows a report. Reusing it stops it from computing par in the background. */
   async function opened(viewer: AboutViewer | null, recordings = texts, used?: Page): Promise<Page> {
     const page = used ?? (await at.laptop())
     await answerFor(page, recordings, viewer)
@@ -49,17 +49,16 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await page.keyboard.press('Escape')
     return text
   }
-  /** Pages of a PDF, as the browser would print. */
   const printed = async (page: Page): Promise<number> =>
     (await page.pdf({ preferCSSPageSize: true })).toString('latin1').split(/\/Type\s*\/Page\b(?!s)/).length - 1
   const names = (page: Page): Promise<string[]> => page.locator('.report-name').allInnerTexts()
 
-  test("shows the instructor the figures, the breach with the way into its replay, every name, and each node's report by keyboard; no barrier", async () => {
+  test("shows the instructor metrics, violations, names and each node's report, accessibly", async () => {
     const page = await opened('instructor')
     const line = (label: string): Promise<string> =>
       page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
     expect(await line('Requests asked')).toBe(String(heron.figures.customers?.asked))
-    // What bots earn in this round stands beside, and how it is reckoned below.
+    // Par appears beside the score, and the score's breakdown below.
     const { right, wrong, total } = heron.figures.earned
     expect(await page.locator('.report-glance').innerText()).toMatch(
       new RegExp(`Earned\\s+${total}\\s+par \\d+, by luck \\d+ to \\d+`),
@@ -95,7 +94,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(await page.locator('.decisions').innerText()).toContain('no student played here')
   })
 
-  test('saves a table in which names are text, and JSON that is the report', async () => {
+  test('exports CSV with names escaped as text, and the report as JSON', async () => {
     const page = await opened('instructor')
     const rows = readCsv(await savedSeats(page))
     expect(rows.find(row => row[0] === 'Heron' && row[1] === 'A')?.[2]).toBe(`'${ada}`)
@@ -109,7 +108,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     )
   })
 
-  test('a student reads of their own seat alone, with their name; others read no name; neither looks at the class', async () => {
+  test('shows a student only their own seat, and other viewers no names or class view', async () => {
     const student = await opened('student')
     expect(await names(student)).toEqual([ada])
     expect(await student.locator('.report-seats tbody tr').allInnerTexts()).toEqual([expect.stringContaining('you')])
@@ -134,7 +133,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     }
   })
 
-  test('the whole class: a row for each cluster, percentiles over all answers, every student; what cannot be loaded is named', async () => {
+  test('shows the whole class with combined percentiles, and names clusters that fail to load', async () => {
     const page = await opened('instructor')
     const together = classOf(['heron', 'osprey', 'plover'].map(reportOn))
     await page.getByRole('radio', { name: 'The cluster' }).focus()
@@ -157,7 +156,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await expect.poll(() => part.locator('.report-class tbody th').allInnerTexts()).toEqual(['Heron', 'Plover'])
   })
 
-  test('prints on white without bars, and each student on a page of their own when asked', async () => {
+  test('prints on white without toolbars, optionally with one page per student', async () => {
     const page = await opened('instructor')
     const plain = await printed(page)
     expect(plain).toBe(2)
@@ -183,7 +182,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
         .locator('.report-each-pages > .report-paper')
         .evaluateAll(all => all.map(one => getComputedStyle(one).breakBefore)),
     ).toEqual(['page', 'page', 'page'])
-    // As wide as the paper: nothing sticks out, and nothing is hidden to be scrolled to.
+    // At paper width, nothing overflows.
     await page.setViewportSize({ width: 688, height: 1_000 })
     expect(
       await page.evaluate(() =>
@@ -194,7 +193,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     ).toEqual([])
   })
 
-  test('reports on a file of this computer, which belongs to no class; what is no recording is refused in a sentence', async () => {
+  test('reports on a local file and rejects one that is not a recording', async () => {
     const page = await at.visit('/report')
     const file = join(at.folder, 'osprey.jsonl')
     const none = join(at.folder, 'none.jsonl')
@@ -209,7 +208,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await gone.getByText('no recording under this address').waitFor()
   })
 
-  test("both debriefs lead to it; a marked moment is on the cockpit's line and in the replay; what was played is found again in the lobby, in the next debrief, and when the class is over", async () => {
+  test('is linked from both debriefs, the lobby and a closed class, and bookmarks reach the replay', async () => {
     const {
       opened: { code, secret },
       pages: [student],
@@ -247,7 +246,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await expect.poll(() => other.getByRole('button', { name: /^Bookmark at / }).count()).toBe(2)
     await other.goto('about:blank')
 
-    // Back from the briefing to the lobby: the debrief with its links is gone.
+    // Go from the briefing back to the lobby, where the debrief's links are gone.
     await host.getByRole('button', { name: 'Brief the class' }).click()
     await host.getByRole('button', { name: 'Change the set-up' }).click()
     const report = (page: Page) => page.getByRole('link', { name: 'Report on Heron, round 1' })
@@ -277,7 +276,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
       expect(await report(page).getAttribute('href')).toBe(way)
       expect(await page.getByRole('link', { name: /^Replay of Heron/ }).count()).toBe(2)
       await fits(page)
-      // The next day, in the same browser.
+      // The links survive a reload.
       await page.reload()
       expect(await report(page).getAttribute('href')).toBe(way)
     }

@@ -36,8 +36,8 @@ const long = recordRound(scenarios['quorum-store']!, {
   chaos: 'monkey',
 })
 
-/** The line of time of the replay: bookmarks, questions, and the whole of a long round. */
-describe.skipIf(needs('chromium'))('the line of time', () => {
+/** Tests the replay's timeline: bookmarks, questions and the overview of a long round. */
+describe.skipIf(needs('chromium'))('the replay timeline', () => {
   const at = site('timeline')
   const small = { width: 1024, height: 600 }
   const wide = { width: 1920, height: 1080 }
@@ -51,7 +51,7 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
   }
   const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
 
-  test('a key is heard from the moment at which the round is shown', async () => {
+  test('handles shortcuts as soon as the round is rendered', async () => {
     const path = join(at.folder, 'early.jsonl')
     const page = await at.visit('/replay')
     writeFileSync(path, encodeRecording(short))
@@ -66,7 +66,7 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
     await expect.poll(() => clock(page)).toBe('01:00.0')
   })
 
-  test('by keyboard alone: a moment is marked, found again, named, and still there when the page is opened anew', async () => {
+  test('adds, finds and names a bookmark by keyboard, and keeps it across a reload', async () => {
     const page = await opened('short.jsonl', short)
     const { keyboard } = page
     await page.getByRole('button', { name: 'Asked at 00:20.0: Who leads in ten seconds?' }).waitFor()
@@ -97,7 +97,7 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
     await expect.poll(() => page.getByRole('button', { name: /^Bookmark at 01:00/ }).count()).toBe(0)
   })
 
-  test('a long round shows a part of it, and all of it below; a press there goes there, keys go on into the next part', async () => {
+  test('shows a window of a long round above an overview, and moves it by click and keyboard', async () => {
     const page = await opened('long.jsonl', long)
     const slider = page.getByRole('slider', { name: 'Time of the round' })
     await expect.poll(() => slider.getAttribute('aria-valuemax')).toBe('300')
@@ -116,7 +116,7 @@ describe.skipIf(needs('chromium'))('the line of time', () => {
     expect(await barriers(page)).toEqual([])
   })
 
-  test('a link may name a moment', async () => {
+  test('opens at the time given in the URL', async () => {
     const page = await at.visit('/replay#t=41500')
     writeFileSync(join(at.folder, 'linked.jsonl'), encodeRecording(short))
     await page.locator('input[type="file"]').first().setInputFiles(join(at.folder, 'linked.jsonl'))

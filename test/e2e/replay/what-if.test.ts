@@ -17,15 +17,15 @@ import { firstOf } from '../../draws.ts'
 
 const election = scenarios['election']!
 /**
- * A student at A who votes twice in a term. The rounds are short: what if plays thousands of their futures, each to the
- * end.
+ * Replays a round in which the student at A votes twice in a term. Keep it short, because what-if simulates thousands
+ * of futures to the end.
  */
 const voted = (minutes: number) =>
   replay(play(election, { seed: 68, minutes, level: 'L1', who: 'double-voter' }).recording)
 const played = voted(1)
 const breach = played.breaches[0]!
 
-describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
+describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   const own = site('what-if')
   async function opened({ recording } = played): Promise<Page> {
     const path = join(own.folder, 'double-voter.jsonl')
@@ -37,7 +37,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
   }
   const chosen = (page: Page) => page.locator('.what-if label', { has: page.locator('input:checked') })
 
-  test('by keyboard alone: to the breach, what if, another choice, its history beside the round, and back', async () => {
+  test("opens a fork's history beside the original by keyboard, and returns", async () => {
     const page = await opened()
     await page.keyboard.press('b')
     await page.keyboard.press('ArrowLeft')
@@ -54,7 +54,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     const other = page.getByRole('region', { name: 'What if: All play by the rules', exact: true })
     await other.first().waitFor()
     expect(await page.getByText(/^They part at \d\d:\d\d\.\d$/).count()).toBe(1)
-    // The first thing that happens otherwise is marked in both lists and on the line of time.
+    // The first difference is highlighted in both fact lists and on the timeline.
     await page.keyboard.press('n')
     await expect
       .poll(() => page.locator('.fact-list .is-parting').getByRole('img', { name: 'First difference' }).count())
@@ -69,7 +69,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await page.locator('.fact-list').waitFor()
   })
 
-  test('by keyboard alone a fault and a wrong idea are put together, weighed, shown, and saved as a recording that replays', async () => {
+  test('composes a fork from faults and a misconception, and saves it as a recording that replays', async () => {
     // All faults are still to come at 00:30.
     const page = await opened(voted(3.5))
     const { keyboard } = page
@@ -88,7 +88,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await sheet.getByRole('button', { name: 'Add this' }).focus()
     await keyboard.press('Enter')
     await sheet.getByText(/^Also: Pause/).waitFor()
-    // Two recorded faults that are still to come are taken away together.
+    // Remove two recorded future faults at once.
     await sheet.getByRole('radio', { name: 'A fault', exact: true }).focus()
     await keyboard.press('ArrowRight')
     const recorded = sheet
@@ -135,7 +135,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await expect.poll(() => other.locator('.replay-name').textContent()).toContain('What if, from 00:30.0: Also: Pause')
   })
 
-  test('by keyboard alone: the curve is stopped and goes on, and the claim that is asked about is chosen, each with its share', async () => {
+  test('pauses and resumes the curve, and shows the share of violating futures per invariant', async () => {
     const page = await opened()
     const { keyboard } = page
     const button = page.locator('.what-if-stop')
@@ -154,7 +154,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
         (await page.locator('.what-if-grid p').innerText()).match(/\d+/g)?.reduce((sum, one) => sum + Number(one), 0),
       )
       .toBe(100)
-    // The claim whose breach is walked through: the worst.
+    // The initial selection is the inspected violation's invariant, which is the worst.
     const walked = await page.locator('.walk-steps code').innerText()
     await expect.poll(said).toBe(`${walked}: ${await broken()}%`)
     const ofVote = await broken()
@@ -171,13 +171,13 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     ).toBe(drawn?.split('L').length)
     await button.focus()
     await keyboard.press('Enter')
-    // The test of the hundred futures lets it finish.
+    // The test of the hundred futures below waits for the curve to finish.
     await expect
       .poll(async () => (await page.locator('.future-path').getAttribute('d'))!.split('L').length, { timeout: 60_000 })
       .toBeGreaterThan(drawn!.split('L').length)
   })
 
-  test("by keyboard alone: a student's quorum is set to other values, refused in words where it cannot be, and the claim that then breaks is a way to its moment", async () => {
+  test("changes a student's quorum sizes, rejects invalid ones and links to the resulting violation", async () => {
     const sets = { kind: 'act' as const, atMs: 20_000, seat: 0, action: { kind: 'set-quorum', read: 3, write: 3 } }
     const page = await own.visit('/replay')
     const { keyboard } = page
@@ -189,7 +189,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.getByRole('slider').first().waitFor()
     await keyboard.press('w')
-    // Of the node that is looked at: C is a bot's.
+    // Changes apply to the selected node, and C is played by a bot.
     await keyboard.press('3')
     const compose = async () => {
       await page.getByRole('button', { name: 'Another change' }).focus()
@@ -229,14 +229,14 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clock)
   })
 
-  test('the hundred futures of the page are those of the simulation, and the curve fills in and names the point of no return', async () => {
+  test("matches the simulation's hundred futures, completes the curve and shows the point of no return", async () => {
     const page = await opened()
     const atMs = breach.atMs - 15_000
     await page.keyboard.press('b')
     await page.keyboard.press('w')
     await page.locator('.what-if').waitFor()
-    // Fifteen seconds before the breach, to the millisecond: by the line of time's own keys it is a matter of luck, by
-    // the curve it is a press.
+    // Seek to 15 seconds before the violation by clicking the curve, since the timeline's shortcuts cannot reach that
+    // time reliably.
     const box = (await page.locator('.future-curve svg').boundingBox())!
     const share = atMs / played.endMs
     await page.mouse.click(box.x + 30 + share * (box.width - 42), box.y + box.height / 2)
@@ -251,7 +251,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
         ?.slice(1)
         .map(Number) ?? []
     await expect.poll(async () => (await sums()).reduce((sum, one) => sum + one, 0)).toBe(100)
-    // The cursor is between two milliseconds of the clock's tenth; no draw of this fork depends on which.
+    // The clock shows tenths of a second, so try several times within that tenth.
     const [broken = -1] = await sums()
     const near = await nowMs()
     const counts = new Set(
@@ -261,7 +261,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
       }),
     )
     expect([...counts].some(count => Math.abs(count - broken) <= 3)).toBe(true)
-    // It has its shape long before all of its 6,000 futures are played.
+    // The curve has all its points long before its 6,000 futures are simulated.
     await expect
       .poll(async () => (await page.locator('.future-path').getAttribute('d'))!.split('L').length, { timeout: 60_000 })
       .toBe(60)
@@ -269,7 +269,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     expect(await page.locator('.future-grid .is-broken').count()).toBe(broken)
   })
 
-  test('could this node have known: of the fact at the cursor, as the causes have it', async () => {
+  test('shows when a node could first have known the current fact', async () => {
     const page = await opened()
     const knowledge = new Knowledge(played.facts, played.recording.header.nodes)
     const fact = played.facts[breach.because.at(-1)!]!
@@ -293,7 +293,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     }
   })
 
-  test('of a breach it is asked whether a node could have known every fact that shows it; the whole way of the last is listed, and lit in the diagram', async () => {
+  test('shows when a node could have known a whole witness, and lists and highlights the causal path', async () => {
     const page = await opened()
     const { facts } = played
     const knowledge = new Knowledge(facts, played.recording.header.nodes)
@@ -306,7 +306,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
       await expect
         .poll(() => says.locator('p').innerText())
         .toContain(`every fact that shows it ${all.at <= breach.n ? 'from' : 'at'} ${clockText(facts[all.at]!.atMs)}`)
-      // All that changed hands on the way.
+      // The list includes every message on the path.
       expect(await says.getByRole('listitem').count()).toBeGreaterThan(
         way.filter(n => facts[n]!.kind === 'delivered').length,
       )
@@ -316,7 +316,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     await expect.poll(() => page.locator('.diagram-upper').getAttribute('data-way')).toBe('0')
   })
 
-  test('what if, its history and the horizon fit at every size', async () => {
+  test("fits what-if, a fork's history and the causal horizon at every size", async () => {
     const page = await opened()
     await page.keyboard.press('b')
     await page.getByRole('radio', { name: 'C', exact: true }).click()
@@ -333,7 +333,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
     }
   })
 
-  test('the rule that would have prevented it is tried: from before its first fact, with all who play by the rules, it holds', async () => {
+  test('shows that the preventing rule holds in all futures forked before the witness', async () => {
     const page = await opened()
     const first = played.facts[breach.because[0]!]!
     await page.keyboard.press('b')
@@ -345,7 +345,7 @@ describe.skipIf(needs('chromium'))('what if, and what could be known', () => {
       .toContain('0 break, 100 hold')
   })
 
-  test('a fork that was saved replays: what a fork puts in is a recording like any other', async () => {
+  test('replays a saved fork like any other recording', async () => {
     const origin = originOf(election, played, 20_000)
     const changes = [{ kind: 'play' as const, seat: 1, belief: 'double-voter' }]
     const path = join(own.folder, 'fork.jsonl')

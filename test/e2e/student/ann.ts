@@ -6,7 +6,7 @@ import type { TestPage } from '../../server/harness/classroom.ts'
 import { visit } from '../browser.ts'
 import type { Site } from '../browser.ts'
 
-/** Ann, whose laptop has air of its own around it, in the middle of a round. */
+/** A student, Ann, in a running round and connected through her own `FlakyProxy`. */
 export interface Ann {
   page: Page
   air: Air
@@ -15,7 +15,10 @@ export interface Ann {
   secret: string
 }
 
-/** Starts rounds that Ann plays in, for the tests of the `describe` that calls this; her pages go with their tests. */
+/**
+ * Returns a function that starts a round with Ann in it. Her pages and proxies are closed after each test of the
+ * enclosing `describe`.
+ */
 export function annAt(at: Site): (scenario?: string, speed?: 0.25) => Promise<Ann> {
   const airs: Air[] = []
   const open: Page[] = []
@@ -36,7 +39,7 @@ export function annAt(at: Site): (scenario?: string, speed?: 0.25) => Promise<An
     await done(host.command({ kind: 'start', chaos: false }))
     if (speed !== undefined) await done(host.command({ kind: 'speed', speed }))
     await inRound(page)
-    // A page that loses its picture on the way loads itself anew.
+    // Wait for the stage, because a page reloads itself if its stage bundle fails to load.
     await page.locator('.stage-host canvas').waitFor()
     return { page, air, host, code, secret }
   }
@@ -44,7 +47,7 @@ export function annAt(at: Site): (scenario?: string, speed?: 0.25) => Promise<An
 
 export const inRound = (page: Page): Promise<void> => page.getByRole('region', { name: 'Peers tell you' }).waitFor()
 
-/** Who has the first seat of the first cluster, and who plays there. */
+/** Describes the first seat of the first cluster: student, node, presence and player. */
 export function seatOf(host: TestPage): string {
   const seat = host.lobby.clusters[0]?.seats[0]
   return `${seat?.name} ${seat?.node} ${seat?.here === true ? 'here' : 'away'} ${seat?.playedBy}`

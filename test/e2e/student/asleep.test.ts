@@ -6,14 +6,14 @@ import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site, visit } from '../browser.ts'
 import { annAt, back, inRound, seatOf } from './ann.ts'
 
-/** Ten minutes pass in which no timer of the page runs, and no event tells it so. Its clock must be a faked one. */
+/** Simulates ten minutes of laptop sleep, during which no timer or event fires. Requires a fake clock. */
 const sleep = (page: Page): Promise<void> => page.clock.fastForward('10:00')
 
-describe.skipIf(needs('chromium'))('a node that stands still', () => {
+describe.skipIf(needs('chromium'))('a paused node', () => {
   const at = site('asleep', () => ({ newSeed: () => 1, dropMs: 1_000 }))
   const ann = annAt(at)
 
-  test('a key stays down through a lost network and a reload, and acts once on waking', async () => {
+  test('keeps an action pending across a disconnect and a reload, and performs it once on resume', async () => {
     const { page, host } = await ann()
     const words = page.locator('.asleep')
     const screen = (): Promise<string[]> => page.locator('.own-clock time, .now').allTextContents()
@@ -49,7 +49,7 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
     ])
   })
 
-  test('a practice round is there after a reload, and waits', async () => {
+  test('restores a solo round, paused, after a reload', async () => {
     const page = await at.visit('/solo?mission=election&seed=1')
     const role = page.locator('.plate').getByText('Candidate')
     await page.locator('button[type=submit]').click()
@@ -61,7 +61,7 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
     await role.waitFor()
   })
 
-  test('a key stays down while the laptop sleeps and a bot has the seat, and acts once', async () => {
+  test('keeps an action pending while the laptop sleeps and a bot has the seat, and performs it once', async () => {
     const { page, air, host } = await ann()
     const facts = () => host.all('facts').flatMap(told => told.facts)
     await page.clock.install()
@@ -88,8 +88,8 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
     ])
   })
 
-  test('a practice round waits while the laptop sleeps, and the key acts once', async () => {
-    // A faked clock stays with its laptop, so this one is not used again.
+  test('does not advance a solo round while the laptop sleeps, and performs the pending action once', async () => {
+    // A fake clock cannot be uninstalled, so do not use a pooled page.
     const page = await visit(at.browser, 'about:blank')
     const words = page.locator('.asleep')
     const beats = page.locator('.plate > div', { hasText: 'Beats sent' }).locator('dd b')
@@ -98,7 +98,7 @@ describe.skipIf(needs('chromium'))('a node that stands still', () => {
       while ((await words.isVisible()) !== isAsleep) await page.clock.fastForward(3_000)
     }
     await page.clock.install()
-    // With this seed the mission's plan pauses A. At L0 only the key sends a heartbeat.
+    // With this seed the fault plan pauses A. At L0, heartbeats are sent only by hand.
     await page.goto(`${at.served.url}/solo?mission=heartbeat&level=L0&minutes=10&seed=1&chaos=yes`)
     await page.locator('button[type=submit]').click()
     await beats.waitFor()

@@ -6,21 +6,19 @@ import { site, WAIT_MS } from '../browser.ts'
 import { annAt, back, inSeat, seatOf } from './ann.ts'
 import { firstOf } from '../../draws.ts'
 
-/**
- * What a page shows, and what becomes of its seat, while its line is silent. `speed.test.ts` has how soon it is back.
- */
+/** Tests the page and its seat while the connection is silent. `speed.test.ts` covers how quickly it recovers. */
 
-/** No line that is silent lives so long, in ms: the server has asked it three times by then. */
+/** Longer than a silent connection survives: the server has pinged it three times by then. */
 const SILENT_MS = 12_000
 
-describe.skipIf(needs('chromium'))('a page is away', () => {
+describe.skipIf(needs('chromium'))('a disconnected or backgrounded page', () => {
   const all = site('away', () => ({ dropMs: 1_000 }))
   const playing = annAt(all)
   const isGone = (page: Page): Promise<void> => page.getByText('Your network is gone', { exact: true }).waitFor()
 
-  test('a page in the background keeps its seat even when none of its timers runs', async () => {
+  test('keeps its seat in the background even when its timers are frozen', async () => {
     const { page, host } = await playing()
-    // So little happens in its node's world meanwhile that she can still stand for election.
+    // Run slowly, so that she can still start an election afterwards.
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     const browser = await page.context().newCDPSession(page)
     await browser.send('Page.setWebLifecycleState', { state: 'frozen' })
@@ -42,7 +40,7 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
   })
 
   test.each(firstOf(['crash', 'pause', null], 2))(
-    'a lost line is no fault of the game, whatever the node does meanwhile: %s',
+    'distinguishes a real disconnect from a simulated fault: %s',
     async type => {
       const { page, air, host } = await playing()
       if (type !== null)
@@ -50,14 +48,14 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
       const crashed = page.getByRole('heading', { name: 'You have crashed.' })
       if (type === 'crash') await crashed.waitFor()
       if (type === 'pause') await page.locator('.asleep').waitFor()
-      // The node's own trouble is never told as the network's.
+      // A simulated fault is never reported as a network problem.
       expect(await page.getByText(/^Your network is (?:fine|slow)$/).count()).toBe(1)
       const alert = page.getByRole('alert').filter({ hasNotText: 'stands still' })
       expect(await alert.count()).toBe(0)
       air.leaveRange()
       await isGone(page)
       expect(await alert.textContent()).toContain('That is real, and no part of the game.')
-      // Both can be read: neither lies over the other.
+      // The two notices do not overlap.
       expect(await crashed.count()).toBe(type === 'crash' ? 1 : 0)
       const [one, other] = [await alert.boundingBox(), type === 'crash' ? await crashed.boundingBox() : null]
       expect(one === null || (other !== null && one.x < other.x + other.width && one.y < other.y + other.height)).toBe(
@@ -67,13 +65,13 @@ describe.skipIf(needs('chromium'))('a page is away', () => {
         await page.getByText('You will see your restart when your network is back.').waitFor({ timeout: WAIT_MS })
       expect(/pause|frozen/i.test((await page.locator('body').textContent()) ?? '')).toBe(type === 'pause')
       air.comeBack()
-      // What the restart has to say may take the place of a word of welcome.
+      // The restart notice may replace the reconnection notice.
       await alert.waitFor({ state: 'detached' })
       await back(host)
     },
   )
 
-  test('somebody who teaches opens a class from the start page, and finds the way back there after closing it', async () => {
+  test('lets an instructor open a class from the start page and find it there again later', async () => {
     const page = await all.visit('/')
     await page.getByRole('button', { name: 'I teach: open a class' }).click()
     await page.getByLabel('What do you call your class?').fill('Thursday group')

@@ -6,13 +6,13 @@ import { BlockingProxy } from './blocking-proxy.ts'
 import { site, visit } from '../browser.ts'
 
 /**
- * The page must say what is wrong within this, in ms, its own loading included. A line that hangs is given up after
- * eight seconds, and only the second one tells a blocked network from a slow one.
+ * Deadlines for the page to report the problem, including its load time. A hanging connection is abandoned after eight
+ * seconds, and it takes a second attempt to distinguish a blocked network from a slow one.
  */
 const SAID_MS_MAX = 8_000
 const HANGS_MS_MAX = 16_000
 
-describe.skipIf(needs('chromium'))('a network that blocks the line', () => {
+describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
   const at = site('blocked')
   let proxy: BlockingProxy | null = null
   afterEach(() => {
@@ -20,7 +20,7 @@ describe.skipIf(needs('chromium'))('a network that blocks the line', () => {
   })
 
   test.each(['refused', 'swallowed'] as const)(
-    '%s at first: the student reads what to ask for, and comes in when it ends',
+    '%s: tells the student what to ask for, and joins once the block is lifted',
     async lines => {
       const { code, secret } = await openAt(at.served.url)
       const host = await joinAt(at.served.url, code, { role: 'host', secret })
@@ -37,7 +37,7 @@ describe.skipIf(needs('chromium'))('a network that blocks the line', () => {
       proxy.lines = 'open'
       await page.getByRole('heading', { name: 'meet your node' }).waitFor()
       expect(host.lobby.here).toBe(1)
-      // Blocked anew in the middle of a class: it says so beside what it shows.
+      // When blocked again during a class, the page shows a banner over its current screen.
       proxy.lines = 'refused'
       proxy.cut()
       await page.getByText(`allow WebSocket connections to ${proxy.host}`).waitFor({ timeout: SAID_MS_MAX })
@@ -48,7 +48,7 @@ describe.skipIf(needs('chromium'))('a network that blocks the line', () => {
     },
   )
 
-  test("the instructor's page says so too", async () => {
+  test('is also reported in the instructor view', async () => {
     const { code, secret } = await openAt(at.served.url)
     proxy = await BlockingProxy.before(at.served.url, 'refused')
     const page = await visit(at.browser, `${proxy.url}/host#${code}.${secret}`)

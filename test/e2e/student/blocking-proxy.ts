@@ -3,19 +3,19 @@ import { createServer, request as ask } from 'node:http'
 import { connect } from 'node:net'
 import type { Socket } from 'node:net'
 
-/** What a network does with lines: lets them through, refuses them at once, or lets them hang. */
+/** How the proxy treats WebSocket upgrades: it forwards them, rejects them at once or lets them hang. */
 export type Lines = 'open' | 'refused' | 'swallowed'
 
-/** A proxy as schools have them: pages pass, and WebSocket connections do as it is told. */
+/** Simulates a school's proxy: it forwards HTTP requests and treats WebSockets according to `socketMode`. */
 export class BlockingProxy {
   lines: Lines
-  /** It serves only what lies below this path, and takes the path off. */
+  /** Path prefix. Only requests below it are forwarded, with the prefix removed. */
   path = ''
-  /** What it says as `Host`; null: what it was told. */
+  /** `Host` header to send upstream, or null to pass on the original. */
   saysHost: string | null = null
-  /** The status with which it answers a join by itself; null: it passes joins on. */
+  /** Status with which the proxy itself answers join requests, or null to forward them. */
   answersJoins: number | null = null
-  /** What was asked outside of `path`. */
+  /** URLs requested outside `path`. */
   readonly astray: string[] = []
   readonly #port: number
   readonly #server = createServer()
@@ -57,7 +57,7 @@ export class BlockingProxy {
     })
   }
 
-  /** Stands before the server at this address. */
+  /** Starts a proxy in front of the server at `url`. */
   static async before(url: string, lines: Lines): Promise<BlockingProxy> {
     const proxy = new BlockingProxy(Number(new URL(url).port), lines)
     proxy.#server.listen(0, '127.0.0.1')
@@ -74,7 +74,7 @@ export class BlockingProxy {
     return `http://${this.host}`
   }
 
-  /** Ends every line that is open or hangs. */
+  /** Destroys all open and hanging WebSocket connections. */
   cut(): void {
     for (const socket of this.#sockets) socket.destroy()
     this.#sockets.clear()

@@ -8,12 +8,12 @@ import { Air } from '../../server/harness/air.ts'
 import { plate } from './sliders.ts'
 import { joinByLink, joinFromStartPage, openClass } from '../journeys/steps.ts'
 
-/** A student's pages in a real browser, against a real server; the instructor comes by the SDK. */
+/** Tests the student pages in a real browser against a real server. The instructor connects through the SDK. */
 
 const lowScreens = [low, { width: 1024, height: 600 }]
 
 describe.skipIf(needs('chromium'))('a student', () => {
-  /** The luck of the rounds to come. */
+  /** Seed of the next rounds. */
   let seed = 1
   const at = site('play', () => ({ dropMs: 60_000, newSeed: () => seed }))
 
@@ -30,7 +30,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
   }
 
-  /** Moves the dial of the open form up by one second from where it stands, and sets it. */
+  /** Raises the timeout slider of the open form by one second and submits it. */
   const anotherTimeout = async (page: Page): Promise<void> => {
     const seconds = Number(await page.getByLabel('Wait for a leader').inputValue()) / 1_000
     await page.getByLabel('Wait for a leader').press('ArrowRight')
@@ -40,7 +40,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
       .waitFor()
   }
 
-  /** What would have to be scrolled to be seen. After a round more stands below the reveal, on purpose. */
+  /** Returns the elements that need scrolling, except the debrief, which scrolls by design. */
   const overflowing = (page: Page): Promise<string[]> =>
     page.evaluate(() =>
       [...document.querySelectorAll(':not(.after-round)')]
@@ -69,7 +69,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await page.setViewportSize(laptop)
   }
 
-  test('joins, is briefed, stands for election with one key, and finds the way to the replay; every screen fits without scroll bars', async () => {
+  test('joins, is briefed, starts an election and reaches the replay, with no screen scrolling', async () => {
     const { code, host } = await classWithHost()
     const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
     await page.getByText('You are A.').first().waitFor()
@@ -104,14 +104,14 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await expect.poll(() => page.locator('.debrief-questions li').count()).toBe(3)
   })
 
-  test('a key that needs a number opens a form; Escape closes it, Enter does it', async () => {
+  test('gets a form for an action that needs a number, cancelled by Escape and submitted by Enter', async () => {
     const { code, host } = await classWithHost()
     const page = await joined(code)
     await toRound(host, page)
     await done(host.command({ kind: 'pause' }))
     await page.getByRole('button', { name: 'Change timeout' }).waitFor()
     await page.keyboard.press('6')
-    // It begins at the timeout that holds; the first of a round may be less than can be set.
+    // The slider starts at the current timeout. A round's first timeout may be below the slider's minimum.
     const seconds = Number.parseInt((await plate(page, 'Timeout').textContent()) ?? '', 10)
     expect(Number(await page.getByLabel('Wait for a leader').inputValue())).toBe(Math.max(10, seconds) * 1_000)
     await page.keyboard.press('Escape')
@@ -121,17 +121,17 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await anotherTimeout(page)
   })
 
-  test('a customer is sent on with a key; where no leader is known, a letter says to whom', async () => {
+  test('redirects a client, choosing a peer by letter if no leader is known', async () => {
     const { code, host } = await classWithHost()
     const page = await joined(code)
-    // Customers choose their node by themselves. With this luck one comes here after a second, and not after a minute.
+    // Clients pick nodes at random. With this seed, one reaches this node after a second.
     seed = 168
     await toRound(host, page)
     seed = 1
     await page.getByRole('button', { name: 'Redirect' }).waitFor()
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     await page.getByRole('button', { name: 'Redirect' }).click()
-    // Which of the two comes depends on whether a leader is known by now: wait for either.
+    // The peer picker appears only if no leader is known yet, so wait for either outcome.
     const asks = page.getByRole('group', { name: 'To whom?' })
     const sent = page.locator('.answers').getByText(/sent on to [ABC]/)
     await asks.or(sent).first().waitFor()
@@ -139,11 +139,11 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await sent.waitFor()
   })
 
-  test('who comes late is told where the briefing is, and finds the screen, the mission, the level and the words there', async () => {
+  test('who joins late is pointed to the rule sheet, with the screen, mission, level and glossary', async () => {
     const { code, host } = await classWithHost()
     const first = await joined(code)
     await toRound(host, first)
-    // The address of the class, as somebody types it who sees the wall.
+    // The class URL, as typed from the projector view.
     const page = await at.laptop()
     await page.goto(`${at.served.url}/${code.toLowerCase()}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
@@ -164,7 +164,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
       await sheet.getByText(words).first().waitFor()
   })
 
-  test('without a seat there is something to do: for who comes back into a full round, and for who comes anew', async () => {
+  test('without a seat is offered practice, whether returning to a full round or joining it', async () => {
     const { code, host } = await classWithHost()
     const page = await joined(code)
     const back = page.url()
@@ -184,12 +184,12 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await late.goto(`${at.served.url}/play?code=${code}#name=Late`)
     await late.getByText('This class is full').waitFor()
     expect(await late.getByRole('link', { name: 'Play the 90 seconds' }).getAttribute('href')).toBe('/solo#tutorial')
-    // The class takes along who practises.
+    // The tutorial closes when the class moves on.
     await done(host.command({ kind: 'end' }))
     await page.getByText('The round is over.').waitFor()
   })
 
-  test('a network that dies without a word is noticed, and its return too', async () => {
+  test('is told when the network silently fails and when it returns', async () => {
     const { code, host } = await classWithHost()
     const air = await Air.to(() => at.served.running.port)
     const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter', air.url)
@@ -205,7 +205,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     air.close()
   })
 
-  test('whoever presses Back finds the way to their seat, and takes no second one', async () => {
+  test('who presses Back is offered the same seat instead of a second one', async () => {
     const { code, host } = await classWithHost()
     const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
     await page.getByText('You are A.').first().waitFor()
@@ -217,7 +217,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     ).toBe(1)
   })
 
-  test('another laptop has the seat, with all that was done, by the address of the page', async () => {
+  test('can move the seat and its state to another laptop by URL', async () => {
     const { code, host } = await classWithHost()
     const first = await joined(code)
     await fits(first)
@@ -232,7 +232,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await plate(second, 'Role').getByText('Candidate').waitFor()
     await first.getByText('This seat was opened in another tab').waitFor()
     expect(host.lobby.here).toBe(1)
-    // A token that nobody has opens nothing, and costs this browser no seat that it keeps.
+    // An unknown token is rejected and does not overwrite the stored seat.
     await second.goto(address.replace(/seat=[^&]+/, `seat=${'0'.repeat(16)}.${'x'.repeat(24)}`))
     await second.getByRole('button', { name: 'Take that seat instead' }).click()
     await second.getByRole('button', { name: 'Join again' }).waitFor()
@@ -240,13 +240,13 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await plate(second, 'You are').getByText('A').waitFor()
   })
 
-  test('a crashed node is dark, counts down, asks one question, and comes back with its disk', async () => {
+  test('sees a countdown and a prediction question after a crash, and restarts with the persisted state', async () => {
     const { code, host } = await classWithHost()
     const page = await joined(code)
     await toRound(host, page)
     await page.keyboard.press('5')
     await plate(page, 'Role').getByText('Candidate').waitFor()
-    // Slowly, so that all of it can be read on a machine that is slow itself.
+    // Run slowly, so that a slow machine can check everything before the restart.
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     await done(host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 15_000 }))
     await page.getByRole('heading', { name: 'You have crashed.' }).waitFor()
@@ -263,7 +263,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     expect(await page.locator('.said').textContent()).toMatch(/(Votes|Timeout).* You were certain\./)
   })
 
-  test('colours are dark until somebody chooses, and the choice is kept', async () => {
+  test('gets the dark theme by default, and a chosen theme persists', async () => {
     const { code } = await classWithHost()
     const page = await joined(code)
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark')
@@ -274,7 +274,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     expect(await page.locator('html').getAttribute('data-theme')).toBe('light')
   })
 
-  test('whoever presses Join before the class is found goes in as soon as it is', async () => {
+  test('who presses Join before the lookup finishes joins as soon as it does', async () => {
     const page = await at.laptop()
     const { code } = await openAt(at.served.url)
     let answer = (): void => undefined

@@ -5,7 +5,7 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 
-/** Has a page of `/solo` take up a recording of a round of practice at some time, as after a reload: it waits there. */
+/** Opens `/solo` with a recording restored and paused at `untilMs`, as after a reload. */
 export async function takeUp(
   page: Page,
   mission: Scenario,

@@ -4,17 +4,17 @@ import { site } from '../browser.ts'
 import { seatedIn } from './seated.ts'
 import { figure, fits, now, plate } from './sliders.ts'
 
-/** A round at L3: sliders that are always open, and the figures of the cluster beside them. */
-describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
+/** Tests a round at L3, with its sliders and the cluster's metrics. */
+describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
   const at = site('policy')
 
-  test('heartbeat: the interval is moved by keyboard, a number for one peer comes with a pick, and without a network nothing moves', async () => {
+  test('heartbeat: sets the interval and a per-peer value by keyboard, and disables sliders offline', async () => {
     const {
       pages: [ada, bo],
     } = await seatedIn(at, ['Ada', 'Bo'], { scenario: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 10 })
     const interval = ada.getByRole('slider', { name: 'Beat every' })
     expect(await interval.getAttribute('aria-valuetext')).toBe('6 s')
-    // Only a figure that was there when the number was set has a "was".
+    // A metric has a previous value only if it existed when the parameter was set.
     await now(ada, 'Right beliefs').waitFor()
     await interval.focus()
     await ada.keyboard.press('ArrowLeft')
@@ -23,7 +23,7 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     await figure(ada, 'Right beliefs')
       .getByText(/was \d+%/)
       .waitFor()
-    // Picked by keyboard, in the list that says what the stage shows.
+    // Select the peer by keyboard, in the stage's accessible list.
     await ada.locator('[data-node="C"]').focus()
     await ada.keyboard.press('Enter')
     await ada.locator('.open-slider', { hasText: 'set it for C' }).waitFor()
@@ -33,7 +33,7 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     await ada.keyboard.press('Home')
     const least = (await wait.getAttribute('aria-valuetext')) ?? ''
     await plate(ada, 'Timeouts').getByText(least, { exact: true }).waitFor()
-    // Bo beats more seldom than Ada waits: she doubts him again and again, whatever the network does.
+    // Bo's heartbeat interval exceeds Ada's timeout, so she keeps suspecting him whatever the network does.
     const mistakes = now(ada, 'False alarms a minute')
     const before = await mistakes.textContent()
     await bo.getByRole('slider', { name: 'Beat every' }).focus()
@@ -41,7 +41,7 @@ describe.skipIf(needs('chromium'))('a class sets numbers and watches', () => {
     await plate(bo, 'You beat every').getByText('12 s').waitFor()
     await expect.poll(() => mistakes.textContent(), { timeout: 30_000 }).not.toBe(before)
     await fits(ada)
-    // What she set stays until she hands it back.
+    // Her value stays until she returns control to the rule.
     expect(await wait.getAttribute('aria-valuetext')).toBe(least)
     const handBack = ada.getByRole('button', { name: 'All timeouts: let its rule set it again' })
     expect((await handBack.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(41)

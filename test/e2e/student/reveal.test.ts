@@ -9,11 +9,11 @@ import { annAt } from './ann.ts'
 import { sit } from '../../shared/reveal/students.ts'
 import { takeUp } from './played-so-far.ts'
 
-describe.skipIf(needs('chromium'))('the fog lifts', () => {
+describe.skipIf(needs('chromium'))("the student's debrief", () => {
   const at = site('reveal', () => ({ newSeed: () => 1 }))
   const ann = annAt(at)
 
-  test('in a class: a bet outlives a reload and is settled; a question ends the second try', async () => {
+  test('in a class, settles a bet that survived a reload, and interrupts a retry for a question', async () => {
     const { page, host } = await ann('heartbeat')
     await done(host.command({ kind: 'stand-in', afterS: 0 }))
     await done(
@@ -39,7 +39,7 @@ describe.skipIf(needs('chromium'))('the fog lifts', () => {
     await page.getByText('Your instructor asks').waitFor()
   })
 
-  test('in practice: what if opens at the slip, and the second try stands beside the first', async () => {
+  test('in solo play, opens what-if at the mistake and compares a retry with the first attempt', async () => {
     const mission = scenarios['heartbeat']!
     const page = await at.visit('/solo')
     await takeUp(page, mission, sit(mission, { seed: 1, seats: [0], slips: 4, durationMs: 120_000 }).recording, 120_000)

@@ -4,8 +4,8 @@ import { classOf, done, until } from '../../server/harness/classroom.ts'
 import type { Site } from '../browser.ts'
 
 /**
- * Starts a round that nobody breaks, with a page for each of `names`, who sit in that order from A on. The instructor
- * comes by the SDK: a cockpit costs as much as two students.
+ * Starts a round without faults, with one page per name, seated in order from A. The instructor connects through the
+ * SDK, since an instructor view costs as much as two student pages.
  */
 export async function seatedIn<const Names extends readonly string[]>(
   at: Site,

@@ -2,14 +2,14 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { fitsAt, laptop, low } from '../browser.ts'
 
-/** Places on a student's page at L3. */
+/** Locators and layout checks for a student's page, mainly at L3. */
 
 export const plate = (page: Page, label: string) =>
   page.locator('.plate > div', { has: page.locator('dt', { hasText: label }) }).locator('dd b')
 export const figure = (page: Page, title: string) => page.locator('.policy-figures tr', { hasText: title })
 export const now = (page: Page, title: string) => figure(page, title).locator('.figure-now')
 
-/** Nothing is cut off, and every slider is high enough for a finger. */
+/** Asserts that nothing is clipped and that every slider is tall enough for touch. */
 export async function fits(page: Page): Promise<void> {
   await fitsAt(page, [laptop, low])
   for (const box of await page.locator('.open-slider input').all())

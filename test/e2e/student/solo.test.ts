@@ -5,10 +5,10 @@ import { barriers } from '../../shots/axe.ts'
 import { site } from '../browser.ts'
 import { WARNED_MS_LEAST } from '#client/model/student/selection.ts'
 
-describe.skipIf(needs('chromium'))('practice alone', () => {
+describe.skipIf(needs('chromium'))('solo practice', () => {
   const at = site('solo')
 
-  test('the first ninety seconds, by clicks: send, wait, doubt, trust again, answer; the slow one is not lost', async () => {
+  test('completes the tutorial by mouse within ninety seconds', async () => {
     const page = await at.visit('/solo#tutorial')
     const coach = page.locator('.coach')
     const step = (n: number) => coach.getByText(`${n} of 10`, { exact: true }).waitFor()
@@ -19,7 +19,7 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await step(3)
     await page.getByRole('button', { name: 'Say hello' }).click()
     await step(4)
-    // Nobody can doubt before their patience is over.
+    // Suspecting is not offered before the timeout has expired.
     expect(await page.getByRole('button', { name: 'Doubt' }).count()).toBe(0)
     await step(5)
     await page.getByRole('button', { name: 'Doubt' }).click()
@@ -34,7 +34,7 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await page.getByRole('heading', { name: 'Practise alone' }).waitFor()
   })
 
-  test('a round with the network disconnected, with a wrong idea to be found; its recording is watched from above', async () => {
+  test('plays a round with a hidden misconception offline, and opens its replay once online', async () => {
     const page = await at.visit('/solo?mission=heartbeat&level=L1&seed=4711')
     await page.getByRole('button', { name: 'Start' }).waitFor()
     expect(await barriers(page)).toEqual([])
@@ -45,7 +45,7 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await page.getByRole('checkbox', { name: 'One of your peers believes something wrong' }).check()
     await page.getByRole('button', { name: 'Start' }).click()
     await page.locator('.stage-label', { hasText: 'heard' }).nth(3).waitFor({ state: 'attached', timeout: 40_000 })
-    // By hand, as in a class.
+    // Suspect a peer by hand, as in a class.
     await page.locator('[data-node="B"]').press('Enter')
     await page.getByRole('button', { name: /^Suspect/ }).click()
     await page.waitForTimeout(WARNED_MS_LEAST)
@@ -67,10 +67,10 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await page.locator('.solo-hunt blockquote').waitFor()
     await page.getByRole('button', { name: 'Lift the fog' }).click()
     await page.locator('.reveal:not(.is-lifting)').waitFor()
-    // She suspected before a usual gap was over.
+    // She suspected B before a normal heartbeat interval had passed.
     await page.locator('.reveal-details li', { hasText: 'You suspected B' }).first().waitFor()
     expect(asked).toEqual([])
-    // The replay page would come from the server: who presses stays here, and is told what to do.
+    // The replay page needs the network, so the student stays here and is told what to do.
     await page.getByRole('button', { name: 'See it from above' }).click()
     await page.getByText('Your network is gone, and the replay page comes over it. Save the recording').waitFor()
     const saved = page.waitForEvent('download')
@@ -83,13 +83,13 @@ describe.skipIf(needs('chromium'))('practice alone', () => {
     await replay.getByRole('slider').first().waitFor()
     await replay.getByText('Practice, round 1').waitFor()
     await expect.poll(() => replay.locator('.stage-label').count()).toBeGreaterThan(0)
-    // The result is still there, and the address has the seed.
+    // The result is still displayed, and the URL contains the seed.
     expect(await page.locator('.result').count()).toBe(1)
     expect(new URL(page.url()).searchParams.get('seed')).toBe('4711')
     await replay.close()
   })
 
-  test('in the lobby it is the first thing to do; the class does not wait, and takes the student along', async () => {
+  test('offers the tutorial in the lobby, and leaves it when the class moves on', async () => {
     const { code, secret } = await openAt(at.served.url, 'A class')
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const page = await at.visit(`/?code=${code}`)

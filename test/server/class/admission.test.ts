@@ -17,14 +17,14 @@ beforeEach(async () => {
 })
 afterEach(() => session.dispose())
 
-describe('a student who waits for a seat', () => {
-  test('gets none when they were removed meanwhile', async () => {
+describe('a returning student whose seat assignment is pending', () => {
+  test('is refused if removed from the roster in the meantime', async () => {
     const removed = host.command({ kind: 'remove', student: eve.id })
     await expect(eve.comeBack()).rejects.toMatchObject({ code: REFUSED.badToken })
     expect([await removed, seatOf(session.record, eve.id), session.here.has(eve.id)]).toEqual([null, null, false])
   })
 
-  test('stays out when the class ended meanwhile', async () => {
+  test('is refused if the class closed in the meantime', async () => {
     const closed = host.command({ kind: 'close' })
     await expect(eve.comeBack()).rejects.toMatchObject({ code: REFUSED.ended })
     expect(await closed).toBeNull()

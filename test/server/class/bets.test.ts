@@ -27,7 +27,7 @@ function bet(page: TestPage, seq: number, changed: Partial<PlacedBet> = {}) {
   return page.answer(seq)
 }
 
-/** Two students in one cluster, whose time stands still. */
+/** Starts a round with two students in one cluster and pauses it. */
 async function pausedRound() {
   const { host, students } = await classOf(served.url, 2)
   const [ann, bob] = students as [TestPage, TestPage]
@@ -37,7 +37,7 @@ async function pausedRound() {
   return { host, ann, bob }
 }
 
-/** Ends the round, and reads its recording, which must still replay. */
+/** Ends the round and reads its recording, checking that it replays. */
 async function recorded(host: TestPage) {
   await done(host.command({ kind: 'end' }))
   const { recordings } = await host.first('recordings')
@@ -47,28 +47,28 @@ async function recorded(host: TestPage) {
   return { bets: inputsOf(read.recording).filter(input => input.kind === 'bet'), endMs: endOf(read.recording) }
 }
 
-test('a bet that is sent twice is confirmed twice, and stands in the recording once', async () => {
+test('acknowledges a duplicate bet twice and records it once', async () => {
   const { host, ann } = await pausedRound()
   await Promise.all([bet(ann, 1), bet(ann, 1)])
   await until('both copies to be confirmed', () => ann.all('ack').length === 2)
   expect((await recorded(host)).bets).toMatchObject([PLACED])
 })
 
-test("an unknown bet or answer, an instructor's bet and one after the round are refused", async () => {
+test("refuses an unknown bet or answer, an instructor's bet and a bet after the round", async () => {
   const { host, ann, bob } = await pausedRound()
   expect(await bet(ann, 1, { bet: 'unknown' })).toEqual(CLOSED)
   expect(await bet(ann, 2, { bet: 'constructor' })).toEqual(CLOSED)
   expect(await bet(ann, 3, { answer: 2 })).toEqual(CLOSED)
   expect(await bet(host, 99)).toEqual({ ok: false, reason: 'Only students answer.' })
-  // What was refused has used nothing up.
+  // Refused bets do not count towards the limit.
   expect(await bet(ann, 4)).toEqual({ ok: true })
   expect((await recorded(host)).bets).toMatchObject([PLACED])
   expect(await bet(bob, 1)).toEqual({ ok: false, reason: 'No round is being played.' })
 })
 
-test('of a flood only so many bets count as could have been asked, and another seat can still bet', async () => {
+test('limits a seat to as many bets as could have been offered, without affecting other seats', async () => {
   const { host, ann, bob } = await pausedRound()
-  // A page may say twenty things a second.
+  // Stay within the rate limit of 20 messages a second.
   const answers = await Promise.all(Array.from({ length: 15 }, (_, n) => bet(ann, n + 1)))
   expect(await bet(bob, 1)).toEqual({ ok: true })
   const { bets, endMs } = await recorded(host)
@@ -78,9 +78,9 @@ test('of a flood only so many bets count as could have been asked, and another s
   expect(bets).toHaveLength(allowed + 1)
 })
 
-test('no other student is told of a bet', async () => {
+test('sends nothing about a bet to other students', async () => {
   const { ann, bob } = await pausedRound()
-  /** What was sent to Bob before a pong has arrived with it. */
+  /** Counts Bob's frames after a ping round trip, which flushes everything sent before it. */
   const framesAtPong = async (n: number): Promise<number> => {
     bob.room.send('ping', { n })
     await bob.first('pong', pong => pong.n === n)

@@ -21,13 +21,13 @@ const wallAt = async (
   return { status: answer.status, body: JSON.parse(text) as WallView, text }
 }
 
-describe('several pages of instructors', () => {
-  test('two devices run one class: both see everything, and neither pushes the other out', async () => {
+describe('several instructor pages', () => {
+  test('lets two devices run one class without replacing each other', async () => {
     const { opened, host, students } = await classOf(served.url, 2)
     const tablet = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
     expect((await host.first('hosts', ({ pages }) => pages === 2)).pages).toBe(2)
     await startRound(host, 3)
-    // Both count from 1: the same number of another page is another command.
+    // Sequence numbers are per device, so both start at 1.
     await done(
       tablet.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }, 1),
     )
@@ -42,7 +42,7 @@ describe('several pages of instructors', () => {
     await until('the same facts on the tablet', () =>
       factsOf(tablet, 0).some(fact => fact.kind === 'fault-started' && fact.fault === ids[1]),
     )
-    // A command that is sent again is not done again.
+    // A resent command is not applied again.
     tablet.room.send('command', {
       seq: 1,
       command: { kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 },
@@ -52,7 +52,7 @@ describe('several pages of instructors', () => {
     await tablet.leave()
     expect((await host.first('hosts', ({ pages }) => pages === 1)).pages).toBe(1)
     expect(host.closed).toBeNull()
-    // The same device again takes its own place, and its numbers go on.
+    // The same device replaces its earlier page and continues its sequence numbers.
     const again = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
     expect((await again.first('hostWelcome')).nextSeq).toBe(2)
     const newer = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
@@ -62,7 +62,7 @@ describe('several pages of instructors', () => {
     expect(students.every(one => one.all('hosts').length === 0)).toBe(true)
   })
 
-  test('a co-instructor does all but end the class, and hands no keys on; a wrong key opens nothing', async () => {
+  test('lets a co-instructor do everything but close the class, and sends them no keys', async () => {
     const { opened, host } = await classOf(served.url, 1)
     const { links } = await host.first('hostWelcome')
     if (links === null) throw new Error('the host was told no keys')
@@ -79,7 +79,7 @@ describe('several pages of instructors', () => {
     await done(host.command({ kind: 'close' }))
   })
 
-  test("whoever comes in the middle of a round sets nobody's timer back", async () => {
+  test('does not set back the round timer when a page joins mid-round', async () => {
     const {
       opened,
       host,
@@ -95,8 +95,8 @@ describe('several pages of instructors', () => {
   })
 })
 
-describe('the wall', () => {
-  test('shows no name, no safety and no breach while a round is played, and all of it after', async () => {
+describe('the projector view', () => {
+  test('never shows names, and hides safety and violations until the round ends', async () => {
     const { opened, host } = await classOf(served.url, 2)
     const key = (await host.first('hostWelcome')).links?.wall ?? ''
     const lobby = await wallAt(opened.code, key)
@@ -109,11 +109,11 @@ describe('the wall', () => {
       [false, true],
     ])
     await startRound(host, 5, false, { level: 'L2' })
-    // Two leaders of two terms who both serve: only a cut does that, and the claim is what must not be told.
+    // A partition can leave two leaders of different terms serving, a violation that must stay hidden.
     await done(
       host.command({ kind: 'fault', cluster: null, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
-    // Who asks when is the round's luck.
+    // The arrival times of clients depend on the seed.
     await until(
       'some customers',
       () => factsOf(host, 0).filter(fact => fact.kind === 'expired' || fact.kind === 'replied').length > 2,
@@ -135,7 +135,7 @@ describe('the wall', () => {
     expect(after.text).not.toMatch(/Student/)
   })
 
-  test('opens for the host and the co-instructor too, and for nobody else', async () => {
+  test('accepts both instructor keys and refuses wrong keys', async () => {
     const { opened, host } = await classOf(served.url, 1)
     const { links } = await host.first('hostWelcome')
     expect((await wallAt(opened.code, opened.secret)).status).toBe(200)

@@ -3,7 +3,7 @@ import type { ClassSession } from '#server/class/class-session.ts'
 import type { HostCommand } from '#shared/wire/messages.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
-/** Students who let things wait: who sees it, when their node plays by its rules, and how they take it back. */
+/** Tests how idle students are reported, replaced by a bot and given their node back. */
 
 describe('idle students', () => {
   let session: ClassSession
@@ -27,7 +27,7 @@ describe('idle students', () => {
     await done({ kind: 'start', chaos: false })
     return students
   }
-  /** Lets time pass until it is so. */
+  /** Advances fake time until the condition holds. */
   async function until(what: string, isSo: () => boolean): Promise<void> {
     for (let seconds = 0; !isSo(); seconds++) {
       if (seconds > 200) throw new Error(`waited in vain for ${what}`)
@@ -39,10 +39,10 @@ describe('idle students', () => {
     (session.record.clusters[0]?.seats ?? []).map((_, seat) => session.round?.playedBy(0, seat)).join(' ')
   const idle = () => host.heard.idle?.at(-1)?.seats ?? []
 
-  test('three who do nothing stop nobody: after 30 s of letting things wait their nodes play by their rules, and customers are served', async () => {
+  test('hands idle nodes to bots after 30 s, so that clients are served', async () => {
     await play(['Ann', 'Ben', 'Cho'])
     expect(players()).toBe('student student student')
-    // The first is asked to stand after 18 s or more.
+    // The first election timeout fires after 18 s or more.
     await pass(100)
     expect(players()).toContain('bot')
     await pass(100)
@@ -50,10 +50,10 @@ describe('idle students', () => {
     expect(facts.filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(3)
   })
 
-  test('the instructor sees who lets what wait, from ten seconds on, and no more once they have acted', async () => {
+  test('reports an idle student to the instructor after 10 s, until the student acts', async () => {
     const [ann] = await play(['Ann'], 5)
     await done({ kind: 'stand-in', afterS: 0 })
-    // Bots stand, and ask Ann for her vote.
+    // The bots start an election and request Ann's vote.
     await until('somebody idle', () => idle().length > 0)
     expect(idle()).toMatchObject([{ cluster: 0, seat: 0, forMs: 10_000 }])
     expect(session.round?.clusters[0]?.scenario.rules).toHaveProperty(idle()[0]?.rule ?? '')
@@ -64,7 +64,7 @@ describe('idle students', () => {
     expect(idle()).toEqual([])
   })
 
-  test('while the plan of a position waits, idle students hold it up for 15 s each, unless the instructor says never', async () => {
+  test("replaces idle students after 15 s while a start position's plan waits, unless stand-ins are off", async () => {
     for (const name of ['Ann', 'Ben', 'Cho', 'Dev', 'Eve']) await Visitor.student(session, name)
     const isHealed = (): boolean => session.round?.clusters[0]?.sim.hasReached('new-term-on-majority') === true
     for (const afterS of [120, 0]) {
@@ -79,7 +79,7 @@ describe('idle students', () => {
     }
   })
 
-  test('a customer who had enough and left does not make it less: it adds up until a key is touched', async () => {
+  test('accumulates idle time across client timeouts until the student acts', async () => {
     const [ann] = await play(['Ann'], 5)
     await done({ kind: 'stand-in', afterS: 120 })
     const ranOut = (): number => session.round?.clusters[0]?.facts.filter(({ kind }) => kind === 'expired').length ?? 0
@@ -91,7 +91,7 @@ describe('idle students', () => {
     expect(idle()).toEqual([])
   })
 
-  test('the next key takes the node back and does what it says', async () => {
+  test('returns the node to the student on their next action, and applies that action', async () => {
     const [ann] = await play(['Ann'], 5)
     await until('the bot', () => players().startsWith('bot'))
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
@@ -101,7 +101,7 @@ describe('idle students', () => {
     expect(own).toMatchObject([{ node: 'A', action: { kind: 'set-timeout', timeoutMs: 33_000 } }])
   })
 
-  test('a node that was given to a bot comes back by a key too, and with the next round', async () => {
+  test("ends an instructor's stand-in when the student plays or the next round starts", async () => {
     const [ann] = await play(['Ann'])
     const bot = { kind: 'bot', student: ann!.id, on: true } as const
     await done(bot)
@@ -119,7 +119,7 @@ describe('idle students', () => {
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
   })
 
-  test('who has nothing to decide, stands still or is asked something is not idle', async () => {
+  test('does not count time while the node or the round is paused', async () => {
     await play(['Ann'])
     await done({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 })
     await pass(44)
@@ -129,7 +129,7 @@ describe('idle students', () => {
     expect([players(), idle()]).toEqual(['student bot bot', []])
   })
 
-  test('a latecomer has the seat of a student who is gone at once, and that one another when they return', async () => {
+  test("gives an absent student's seat to a latecomer, and the returning student another seat", async () => {
     const [ann, ben] = await play(['Ann', 'Ben', 'Cho'])
     await pass(20)
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
@@ -146,11 +146,11 @@ describe('idle students', () => {
     await pass(11)
     await ann?.comeBack()
     expect(session.record.clusters[0]?.seats).toEqual([dan.id, ann?.id, expect.any(String)])
-    // All of them are on the list still: at the next briefing everybody has a seat.
+    // All four remain on the roster, so each gets a seat at the next briefing.
     expect(session.record.students).toHaveLength(4)
   })
 
-  test('who comes while the class is briefed finds a seat, in another cluster if need be', async () => {
+  test('seats a student who joins during the briefing, in a new cluster if necessary', async () => {
     for (const name of ['Ann', 'Ben', 'Cho']) await Visitor.student(session, name)
     await done({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 })
     await done({ kind: 'brief' })
@@ -161,7 +161,7 @@ describe('idle students', () => {
   const setTimeoutTo = (timeoutMs: number) => ({ kind: 'set-timeout', timeoutMs })
   const facts = () => session.round?.clusters[0]?.facts ?? []
 
-  test('three of five never touch a key: customers are served, and each of the three is back with one key', async () => {
+  test('serves clients when three of five are idle, and returns each node with one action', async () => {
     const three = await play(['Ann', 'Ben', 'Cho'], 5)
     await until('three stand-ins', () => players() === 'bot bot bot bot bot')
     await pass(60)
@@ -172,17 +172,20 @@ describe('idle students', () => {
     expect(players()).toBe('student student student bot bot')
   })
 
-  test.each(['stay', 'leave'])('five who %s and do nothing do not earn what their stand-ins serve', async way => {
-    const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
-    if (way === 'leave') for (const one of five) one.leave()
-    await pass(302)
-    const { earned = 0, sum } = session.scores.wall(0).score ?? {}
-    const forfeited = sum?.forfeited ?? 0
-    expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
-    expect(forfeited).toBeGreaterThan(2 * earned)
-  })
+  test.each(['stay', 'leave'])(
+    'gives five students who %s and do nothing no credit for what their stand-ins serve',
+    async way => {
+      const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
+      if (way === 'leave') for (const one of five) one.leave()
+      await pass(302)
+      const { earned = 0, sum } = session.scores.wall(0).score ?? {}
+      const forfeited = sum?.forfeited ?? 0
+      expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
+      expect(forfeited).toBeGreaterThan(2 * earned)
+    },
+  )
 
-  test('two keys in the very moment of the stand-in take the node back, and act in their order', async () => {
+  test('applies two actions in order when they arrive together with the stand-in', async () => {
     const [ann] = await play(['Ann'])
     session.seats.standIn(ann!.id)
     await Promise.all([ann!.act(setTimeoutTo(31_000)), ann!.act(setTimeoutTo(32_000))])
@@ -194,7 +197,7 @@ describe('idle students', () => {
   })
 
   test.each(['bot', 'stand-in'] as const)(
-    'a node that the instructor gives back by "%s" stays with its student',
+    'leaves a node with its student after the instructor returns it with "%s"',
     async kind => {
       const [ann] = await play(['Ann'], 5)
       await until('the bot', () => players().startsWith('bot'))
@@ -204,7 +207,7 @@ describe('idle students', () => {
     },
   )
 
-  test('an idle student who reloads keeps the seat, and stays on the list', async () => {
+  test("keeps an idle student's seat and idle entry across a reload", async () => {
     const [ann] = await play(['Ann'], 5)
     await until('the bot', () => players().startsWith('bot'))
     ann?.leave()
@@ -215,7 +218,7 @@ describe('idle students', () => {
     expect(idle()).toMatchObject([{ seat: 0, isStoodIn: true }])
   })
 
-  test('a latecomer does not inherit the mistakes of the seat, and the instructor is told', async () => {
+  test("resets the seat's decision quality for a latecomer and notifies the instructor", async () => {
     const [ann] = await play(['Ann', 'Ben', 'Cho'])
     const offered = (): number => session.round?.clusters[0]?.quality.result()[0]?.offered ?? 0
     await until('a decision', () => offered() > 0)
@@ -227,7 +230,7 @@ describe('idle students', () => {
     expect(host.heard.notice?.at(-1)?.text).toBe('A latecomer now plays node A of Heron.')
   })
 
-  test('what a student let wait in one round is forgotten in the next', async () => {
+  test('resets idle time in the next round', async () => {
     await play(['Ann'], 5)
     await until('somebody idle', () => idle().length > 0)
     await done({ kind: 'end' })

@@ -18,8 +18,8 @@ const factsOf = (host: Awaited<ReturnType<typeof classOf>>['host'], cluster = 0)
     .filter(one => one.cluster === cluster)
     .flatMap(one => one.facts)
 
-describe('the life of a class', () => {
-  test('lobby, briefing, round, debrief, next round with the seats kept, end', async () => {
+describe('the class lifecycle', () => {
+  test('goes through lobby, briefing, round and debrief, keeps seats for the next round, and closes', async () => {
     const { opened, host, students } = await classOf(served.url, 3)
     const glance = (await (await fetch(`${served.url}/api/classes/${opened.code}`)).json()) as object
     expect(glance).toMatchObject({ code: opened.code, title: 'Distributed systems', here: 3, phase: 'lobby' })
@@ -47,7 +47,7 @@ describe('the life of a class', () => {
       expect.arrayContaining(['speed', 'act', 'end', 'watermark', 'closed']),
     )
     expect(text).not.toContain('Student 1')
-    // Its facts are kept beside it, for a reader of another version.
+    // The facts are stored with the recording, so that another version can display the round.
     const kept = await (await fetch(`${served.url}/api/recordings/${mine.recordings[0]!.id}/facts`)).text()
     const readable = readRecording(text)
     if (!readable.ok) throw new Error(readable.error)
@@ -71,7 +71,7 @@ describe('the life of a class', () => {
     expect(await (await fetch(`${served.url}/api/classes/${opened.code}`)).json()).toMatchObject({ phase: 'closed' })
   })
 
-  test('seats are spread over clusters, and bots fill them up', async () => {
+  test('spreads students over clusters and fills the remaining seats with bots', async () => {
     const { host, students } = await classOf(served.url, 4)
     await startRound(host, 3)
     const clusters = host.lobby.clusters.map(one => one.seats.map(seat => seat.playedBy))
@@ -87,7 +87,7 @@ describe('the life of a class', () => {
     for (const student of students) expect((await student.first('recordings')).recordings).toHaveLength(1)
   })
 
-  test("who comes late takes a bot's seat where the fewest humans are; who finds none is told", async () => {
+  test("gives a latecomer a bot's seat in the cluster with the fewest students, or refuses if full", async () => {
     const { opened, host, students } = await classOf(served.url, 5)
     await startRound(host, 3)
     const late = await joinAt(served.url, opened.code, { role: 'student', name: 'Late' })
@@ -97,7 +97,7 @@ describe('the life of a class', () => {
       code: 409,
       message: 'This class is full: every seat has its student. Try again after this round.',
     })
-    // Once a bot plays for somebody who is gone, whoever comes next has their seat.
+    // Once a bot plays for an absent student, the next latecomer takes that seat.
     await done(students[0]!.act({ kind: 'stand' }))
     await students[0]!.leave()
     await until('the bot to take over', () => host.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
@@ -106,14 +106,14 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('in the lobby a removed student is gone from the list at once', async () => {
+  test('removes a student from the lobby immediately', async () => {
     const { host, students } = await classOf(served.url, 2)
     await done(host.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
     await until('one is left', () => host.lobby.here === 1)
     expect(host.lobby.clusters[0]!.seats.filter(seat => seat.student !== '')).toHaveLength(1)
   })
 
-  test('who drops gives way to the bot after a while, and has the seat back on return', async () => {
+  test("hands a disconnected student's seat to a bot after the grace period, and back on return", async () => {
     const { opened, host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     const token = (await students[0]!.first('welcome')).token
@@ -129,7 +129,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('the second tab has the seat; the first one is told and does not come back', async () => {
+  test('lets a second tab replace the first, which is notified and closed', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     const token = (await students[0]!.first('welcome')).token
     const second = await joinAt(served.url, opened.code, { role: 'student', name: 'x', token })
@@ -144,7 +144,7 @@ describe('the life of a class', () => {
     await done(otherHost.command({ kind: 'end' }))
   })
 
-  test('a laptop that wakes up does not take the seat back from the one that its student plays on now', async () => {
+  test('refuses an automatic reconnect while the student is connected from another page', async () => {
     const { opened, students } = await classOf(served.url, 1)
     const { token } = await students[0]!.first('welcome')
     const come = (load: string, returns?: true): Promise<TestPage> =>
@@ -158,14 +158,14 @@ describe('the life of a class', () => {
     const used = await come('new1')
     await expect(come('old1', true)).rejects.toMatchObject({ code: REFUSED.replaced })
     expect(used.closed).toBeNull()
-    // Its own line may hang half open; and whoever opens the page anew means it.
+    // The same page load may replace its own half-open connection, and a deliberate join replaces any.
     const again = await come('new1', true)
     expect(await until('the line that hung', () => used.closed)).toMatchObject({ code: 4100 })
     await come('old2')
     expect(await until('the other laptop', () => again.closed)).toMatchObject({ code: 4100 })
   })
 
-  test('a number that was used is answered again and applied once', async () => {
+  test('acknowledges a repeated sequence number again but applies it once', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     const ada = students[0]!
@@ -192,7 +192,7 @@ describe('the life of a class', () => {
     expect(kinds.filter(kind => kind === 'fault-started')).toHaveLength(1)
   })
 
-  test('pause stands still, a step runs to the next event, speed and resume go on', async () => {
+  test('pauses, steps to the next event, changes speed and resumes', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await done(host.command({ kind: 'pause' }))
@@ -228,7 +228,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('a step takes all clusters to the same time, and with it the countdown of a node that is down', async () => {
+  test("steps all clusters to the same time and updates a crashed node's countdown", async () => {
     const { host, students } = await classOf(served.url, 6)
     await startRound(host, 3)
     await done(host.command({ kind: 'pause' }))
@@ -250,7 +250,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('from the briefing the set-up leads back to the lobby, with the seats kept', async () => {
+  test('returns from the briefing to the lobby on set-up, keeping the seats', async () => {
     const { host } = await classOf(served.url, 4)
     await done(host.command({ kind: 'brief' }))
     await until('the briefing', () => host.lobby.phase === 'briefing')
@@ -269,7 +269,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test("a paused node's page stands still and says nothing; a crashed one counts down and wakes with its disk alone", async () => {
+  test('sends nothing to a paused node, and restarts a crashed node with only its persisted state', async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     // The faults must not end before the test has looked at them, even on a slow machine.
@@ -279,7 +279,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 8_000 }))
     await ada.first('frozen', one => one.frozen)
     const heard = ada.heard.length
-    // Clicks go into the queue of the paused machine.
+    // The paused node queues the student's actions.
     await done(ada.act({ kind: 'set-timeout', timeoutMs: 30_000 }))
     await done(host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['B'] }, durationMs: 4_000 }))
     const { backInMs } = await ben.first('crashed')
@@ -300,7 +300,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('rename, remove, halt and heal', async () => {
+  test('supports rename, remove, halt and heal', async () => {
     const { opened, host, students } = await classOf(served.url, 3)
     const student = (await students[0]!.first('welcome')).student
     await done(host.command({ kind: 'rename', student, name: '  Ada\u202e Lovelace ' }))
@@ -330,7 +330,7 @@ describe('the life of a class', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('two classes do not hear of each other', async () => {
+  test('isolates two classes from each other', async () => {
     const one = await classOf(served.url, 1)
     const two = await openAt(served.url, 'The other class')
     const student = await joinAt(served.url, two.code, { role: 'student', name: 'Eve' })

@@ -13,7 +13,7 @@ import { sessionOf } from '../harness/session.ts'
 import { until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test('time that merely passes is told every ten seconds; whatever else changes, and whoever is new, has it to the second', () => {
+test('updates the elapsed time every 10 s, and immediately on any other change or a join', () => {
   const lobby = new Lobby()
   const round = { running: true, speed: 2, elapsedMs: 0, durationMs: 600_000, playedBy: () => 'bot' }
   const here = new Set<string>()
@@ -35,7 +35,7 @@ test('time that merely passes is told every ten seconds; whatever else changes, 
   expect([at(49_900), at(50_100)]).toEqual([49_000, 50_000])
 })
 
-/** A round of three that `run` begins; it tells `changed` what a lobby would be told. */
+/** Creates a paused round with three nodes. `ports` receives its notifications. */
 async function roundOf(
   playedBy: 'student' | 'bot',
   ports: { changed(): void; passed?: () => void; over?: () => void },
@@ -59,7 +59,7 @@ async function roundOf(
   })
 }
 
-test('who plays a seat is told when it is so, and not when the lobby is looked through the next time', async () => {
+test('notifies the lobby as soon as a seat changes its player', async () => {
   const shown: string[] = []
   const round: Round = await roundOf('student', {
     changed: () => {
@@ -76,7 +76,7 @@ test('who plays a seat is told when it is so, and not when the lobby is looked t
   }
 })
 
-test('that a round is over is told at once, however long it takes to keep its facts', async () => {
+test('announces the end of a round without waiting for its facts to be stored', async () => {
   const told: string[] = []
   let keep = (): void => {}
   const kept = new Promise<void>(done => {
@@ -104,7 +104,7 @@ test('that a round is over is told at once, however long it takes to keep its fa
   }
 })
 
-test('once a round is over, nobody is told the time any more', async () => {
+test('stops sending time updates once a round is over', async () => {
   let told = 0
   let isOver = false
   const tell = (): void => {

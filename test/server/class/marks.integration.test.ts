@@ -15,7 +15,7 @@ afterAll(async () => {
   await served.stop()
 })
 
-test('a moment that an instructor marks stands in the recording of every cluster, and leaves its digest; other instructors see it, students hear nothing', async () => {
+test('records a bookmark in every cluster without changing the digest, and sends it only to instructors', async () => {
   const { opened, host, students } = await classOf(served.url, 4)
   expect(await host.command({ kind: 'bookmark' })).toEqual({ ok: false, reason: 'No round is being played.' })
   await startRound(host, 3)
@@ -28,7 +28,7 @@ test('a moment that an instructor marks stands in the recording of every cluster
   await done(host.command({ kind: 'resume' }))
   await done(host.command({ kind: 'bookmark' }))
   const both = await host.first('marks', ({ cluster, marks }) => cluster === 1 && marks.length === 2)
-  // Whoever comes later is told all of them at once.
+  // A page that joins later receives all bookmarks in its snapshot.
   const second = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
   expect((await second.first('cockpit')).clusters[1]?.marks).toEqual(both.marks)
   expect(students.flatMap(page => page.all('marks'))).toEqual([])
@@ -44,13 +44,13 @@ test('a moment that an instructor marks stands in the recording of every cluster
   }
 })
 
-test('a round has room for so many marks, and says so', async () => {
+test('refuses bookmarks beyond the limit', async () => {
   const { host } = await classOf(served.url, 0)
   await startRound(host, 3)
   await done(host.command({ kind: 'pause' }))
   for (let n = 0; n < MARKS_MAX; n++) {
     await done(host.command({ kind: 'bookmark' }))
-    // A page may say twenty things a second.
+    // Stay within the message rate limit.
     await new Promise(wake => {
       setTimeout(wake, 60)
     })

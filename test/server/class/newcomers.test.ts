@@ -9,14 +9,13 @@ import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { sessionOf } from '../harness/session.ts'
 
 /**
- * Who gives way when more names come than a class holds; `test/attack/rows/class/made-up-names.ts` tries it through the
- * door.
+ * Tests eviction from a full roster. `test/attack/rows/class/made-up-names.ts` tests the same over real connections.
  */
 
 const SCHOOL = '10.0.0.1'
 const EVE = '10.0.0.66'
 
-describe('a class that is full of names', () => {
+describe('a class with a full roster', () => {
   let session: ClassSession
   let nowMs: number
   const here = new Map<string, { who: Who; page: Page }>()
@@ -50,7 +49,7 @@ describe('a class that is full of names', () => {
     while (names().length < most) await join(`Name ${names().length}`, network)
   }
 
-  test('behind one shared address nobody pushes anybody out', async () => {
+  test('evicts no connected student when all share one address', async () => {
     await fill(SCHOOL)
     await expect(join('Late', SCHOOL)).rejects.toThrow('This class is full')
     expect([names().length, here.size]).toEqual([STUDENTS_MAX, STUDENTS_MAX])
@@ -71,7 +70,7 @@ describe('a class that is full of names', () => {
     await session.receive(who, page, { type: 'act', body: { seq: 1, action } })
   }
 
-  test('first goes who passed by, the shortest visit before the others', async () => {
+  test('evicts the student with the shortest visit first', async () => {
     await fill(SCHOOL)
     nowMs = 5_000
     leave('Name 3')
@@ -81,7 +80,7 @@ describe('a class that is full of names', () => {
     expect([names().includes('Name 3'), names().includes('Name 4')]).toEqual([false, true])
   })
 
-  test('who was here for ten minutes has a minute to come back, however many names push at the door', async () => {
+  test('protects a long-connected student from eviction for a minute after disconnecting', async () => {
     await fill(SCHOOL)
     nowMs = 600_000
     leave('Name 3')
@@ -92,7 +91,7 @@ describe('a class that is full of names', () => {
     expect(names()).not.toContain('Name 3')
   })
 
-  test('in a round that is full, a latecomer has the seat of who passed by, and never that of a student', async () => {
+  test('gives a latecomer in a full round the seat of a brief visitor, never that of a real student', async () => {
     await fill(SCHOOL, 12)
     nowMs = 600_000
     await play()
@@ -110,7 +109,7 @@ describe('a class that is full of names', () => {
     expect(all).toEqual([...Array.from({ length: 12 }, (_, n) => `Name ${n}`), 'Late', 'Later'])
   })
 
-  test('who has tried a single move keeps the seat, however long they are away', async () => {
+  test('never evicts a student who has acted', async () => {
     await fill(SCHOOL)
     await play()
     await act('Name 5', { kind: 'stand' })
@@ -121,20 +120,20 @@ describe('a class that is full of names', () => {
     expect([names().includes('Name 5'), names().includes('Name 6')]).toEqual([true, false])
   })
 
-  test('nobody who is here gives way, however many more names their network has', async () => {
+  test('never evicts a connected student, however many names their network has', async () => {
     await fill(SCHOOL)
     await expect(join('Eve', EVE)).rejects.toThrow('This class is full')
     expect([...closed]).toEqual([])
   })
 
-  test('the instructor sees every name, also when more came than fit into clusters of the size that is set', async () => {
+  test('shows every student in the lobby, even if they do not fit the chosen cluster size', async () => {
     for (const most of [61, STUDENTS_MAX]) {
       await fill(SCHOOL, most)
       expect(lobbyClusters(session).flatMap(({ seats }) => seats.filter(who => who !== null))).toHaveLength(most)
     }
   })
 
-  test('the instructor takes a name off with all that came after it from the same network', async () => {
+  test('removes a name together with all later names from the same network', async () => {
     await fill(SCHOOL, 2)
     await fill(EVE, 9)
     await join('Late', SCHOOL)
@@ -146,7 +145,7 @@ describe('a class that is full of names', () => {
     expect(await remove(session, { author: 'host', seq: 2 }, 'nobody', true)).toBe('That student is not in this class.')
   })
 
-  test('an action that is none makes nobody a student', async () => {
+  test('does not count an invalid action as playing', async () => {
     await fill(EVE, 7)
     await play()
     for (const name of ['Name 2', 'Name 3', 'Name 5'])

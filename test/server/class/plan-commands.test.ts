@@ -13,8 +13,8 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
 
 /**
- * One cluster under the mission's plan, with a clock and a disk of the test's own: it can be late, so that arrivals are
- * held, and it can be killed at any time.
+ * Tests one cluster's fault plans with a fake clock and disk. The disk can be slow, and the cluster can be killed at
+ * any time.
  */
 
 const mission = scenarios['election'] as Scenario
@@ -32,7 +32,7 @@ class Life {
   readonly shown: Fact[] = []
   readonly cluster: Cluster
   wallMs = 0
-  /** On their way to the disk, in order. */
+  /** Writes that are not yet durable, in order. */
   #writes: { entry: Entry; settle(): void }[] = []
 
   constructor(
@@ -62,13 +62,13 @@ class Life {
   }
 
   asked = false
-  /** The instructor begins the plan a second time. */
+  /** Starts the plan a second time, as an instructor would. */
   begin(): void {
     this.asked = true
     this.enter({ kind: 'plan', atMs: this.cluster.stamp(this.wallMs), id: 'p7', steps, seed: null })
   }
 
-  /** The disk has what was on its way; the cluster may run half a second further. */
+  /** Makes the pending writes durable and advances the watermark by 500 ms. */
   sync(): void {
     for (const { entry, settle } of this.#writes.splice(0)) {
       this.log.push(entry)
@@ -89,7 +89,7 @@ class Life {
 const faultsOf = (facts: readonly Fact[]): string[] =>
   facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))
 
-/** When the faults of a round begin that nobody disturbs. */
+/** Returns the start times of the faults in an undisturbed round. */
 function plannedOf(seed: number): number[] {
   const life = new Life(seed, [])
   while (!life.cluster.ended) {
@@ -101,7 +101,7 @@ function plannedOf(seed: number): number[] {
 const startsOf = (facts: readonly Fact[]): number[] =>
   facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.atMs] : []))
 
-test('a cluster that is taken up again begins its faults at the times that it drew before', () => {
+test('a restored cluster starts its faults at the same random times', () => {
   const chaos = [10_000, 40_000, 70_000].map((atMs): MissionStep => ({
     do: 'fault',
     atMs,
@@ -125,11 +125,11 @@ test('a cluster that is taken up again begins its faults at the times that it dr
   }
 })
 
-test("a cluster that is killed anywhere in the mission's plan takes back nothing that was shown, and plays the rest of the plan, each fault once", () => {
+test("a cluster killed at any point of the mission's plan keeps its facts and runs each fault once", () => {
   for (let seed = 1; seed <= 60; seed++) {
     const draw = (what: string, n: number, least: number, most: number): number =>
       drawBetween(seed, what, n, 0, least, most)
-    // About one life ends within a few ms of a planned fault, with the disk late.
+    // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
     const planned = plannedOf(seed)[(seed >> 1) % mission.chaos.length] ?? 0
     const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
     const before = new Life(seed, [])
@@ -148,7 +148,7 @@ test("a cluster that is killed anywhere in the mission's plan takes back nothing
   }
 })
 
-test("in a round of twelve minutes the mission's plan begins again, and goes on where it was in a room that is taken up again", () => {
+test("the mission's plan repeats in a twelve-minute round and continues after a restore", () => {
   const durationMs = 720_000
   const own = ownPlanOf({
     round: 1,
@@ -184,10 +184,7 @@ test("in a round of twelve minutes the mission's plan begins again, and goes on 
   }
 })
 
-/**
- * A plan with conditions and a halt of its own in the middle: the class's, and once more begun by hand at half a
- * minute.
- */
+/** A plan with conditions and a halt step. It runs as the class's plan, and is started again manually after 30 s. */
 const steps: readonly PlanStep[] = [
   {
     do: 'fault',
@@ -229,7 +226,7 @@ const steps: readonly PlanStep[] = [
 ]
 const own: OwnPlan = { steps, name: 'own', seed: 5 }
 
-test('a cluster that is killed anywhere in two plans with conditions takes back nothing, and plays the rest of both, each step once', () => {
+test('a cluster killed at any point of two conditional plans keeps its facts and runs each step once', () => {
   const names = ['own', 'p7'].flatMap(name => ['crash', 'cut', 'last', 'slow'].map(step => `${name}.${step}`))
   for (let seed = 1; seed <= 30; seed++) {
     const draw = (what: string, n: number, least: number, most: number): number =>
@@ -264,7 +261,7 @@ test('a cluster that is killed anywhere in two plans with conditions takes back 
   }
 })
 
-test('what halts all chaos calls the plan off in the same step: no fault that falls due while the halt is written down begins after it', () => {
+test('a halt also cancels a fault that falls due while the halt is being persisted', () => {
   const [firstMs = 0] = plannedOf(1)
   for (const lateMs of [0, 1, 5, 30, 90]) {
     const life = new Life(1, [])
@@ -281,12 +278,12 @@ test('what halts all chaos calls the plan off in the same step: no fault that fa
       life.sync()
     }
     expect(faultsOf(life.shown), `the disk took ${lateMs} ms`).toEqual([])
-    // And a restart, which reads the halt in the log, sees the same history.
+    // A restore, which reads the halt from the log, produces the same facts.
     expect(new Life(1, life.log).shown.slice(0, life.shown.length)).toEqual(life.shown)
   }
 })
 
-test('a log whose digest this program does not come to is not taken up: what was shown would be taken back', () => {
+test('refuses to restore a log whose digest does not match', () => {
   const life = new Life(1, [])
   while (!life.cluster.ended && !life.log.some(entry => entry.t === 'digest')) {
     life.sync()
@@ -298,7 +295,7 @@ test('a log whose digest this program does not come to is not taken up: what was
   expect(() => new Life(1, other)).toThrow(/fact 999 or one before it is not what the log says/)
 })
 
-test('a step leads to the next event or planned fault, past looks for a condition that show nothing', () => {
+test('a step advances to the next event or planned input, skipping condition checks', () => {
   const waiting = (more: readonly PlanStep[]): Life => {
     const life = new Life(1, [], {
       steps: [
@@ -323,6 +320,6 @@ test('a step leads to the next event or planned fault, past looks for a conditio
   expect(nextMs).toBeGreaterThan(1_000)
   expect(waiting([]).cluster.stepMs()).toBe(nextMs)
   expect(waiting([{ do: 'halt', atMs: 777 }]).cluster.stepMs()).toBe(777)
-  // The look itself is still made on the way.
+  // The condition is still checked on the way.
   expect(waiting([]).cluster.nextWallMs()).toBe(500)
 })

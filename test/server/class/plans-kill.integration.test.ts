@@ -18,14 +18,17 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** A step that is no news to a cluster in its first half minute: nobody leads. */
+/**
+ * Returns a partition step that waits until there has been no leader for `forMs`, which holds in a cluster's first 30
+ * s.
+ */
 const lonely = (forMs: number, id = 'lonely'): PlannedFault => cut(0, { id, when: { kind: 'no-leader', forMs } })
 
-test("the plan of the next rounds is kept over a kill -9, runs instead of the mission's own, and gives way to it again", async () => {
+test("a custom plan survives SIGKILL and replaces the mission's plan until it is cleared", async () => {
   const first = await programs.serve()
   const opened = await openAt(first.url)
   const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
-  // It comes right after the door opened, which is not at once.
+  // The plan arrives shortly after the join, so wait for it.
   expect((await host.first('plan')).plan).toBeNull()
   const own = plan([cut(1_500, { id: 'early' }), { do: 'halt', atMs: 3_000 }, cut(4_000)], {
     scenario: 'election',
@@ -45,7 +48,7 @@ test("the plan of the next rounds is kept over a kill -9, runs instead of the mi
     ['own.early', 1_500],
     ['own.plan2', 4_000],
   ])
-  // The plan's own halt ended the first, and called nothing off.
+  // The plan's own halt step healed the first fault without cancelling later steps.
   expect(endedIn(host2)).toEqual(['own.early'])
   expect(await host2.command({ kind: 'plan', plan: null })).toEqual(refused('between rounds'))
   await done(host2.command({ kind: 'end' }))
@@ -60,7 +63,7 @@ test("the plan of the next rounds is kept over a kill -9, runs instead of the mi
   expect(student.all('plan')).toEqual([])
 })
 
-test('a plan begun in a round goes on after a kill -9, with a condition waiting: it holds when it would have held, and a halt before the kill stays one', async () => {
+test('a plan started mid-round resumes after SIGKILL with its pending condition, and a halt persists', async () => {
   const first = await programs.serve()
   const opened = await openAt(first.url)
   const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
@@ -87,7 +90,7 @@ test('a plan begun in a round goes on after a kill -9, with a condition waiting:
   const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
   const { clusters } = await host2.first('cockpit')
   expect(begunIn(host2).map(({ fault }) => fault)).toEqual(['p101.mark'])
-  // A page that is opened anew is told which plans still run, since when, and all of their steps.
+  // A new page receives the running plans with their start times and steps.
   expect(clusters.map(({ plans }) => plans.map(({ name, fromMs, steps }) => [name, fromMs, steps.length]))).toEqual([
     [['p101', beganMs, 3]],
     [],
@@ -100,10 +103,10 @@ test('a plan begun in a round goes on after a kill -9, with a condition waiting:
   )
   await done(host2.command({ kind: 'resume' }))
   const fault = await until('the condition to hold', () => begunIn(host2).find(one => one.fault === 'p101.lonely'))
-  // As if nothing had happened; a stamped input may hold a look up for a few ms.
+  // The timing is unaffected, except that a queued input may delay the evaluation by a few ms.
   expect(fault.atMs - beganMs).toBeGreaterThanOrEqual(8_000)
   expect(fault.atMs - beganMs).toBeLessThan(8_200)
-  // The plan's halt is done, and not done again: what was begun after the restart still acts.
+  // The plan's halt step does not run again, so the fault injected after the restart stays active.
   expect(endedIn(host2)).toEqual(['p101.mark'])
   await passed(host2, beganMs + 11_000)
   expect(begunIn(host2, 1).map(one => one.fault)).toEqual(['p101.mark'])

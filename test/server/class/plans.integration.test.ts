@@ -19,8 +19,8 @@ afterAll(async () => {
   delete registry['bendable']
 })
 
-describe('the plan of the next rounds', () => {
-  test('without chaos it does not run; what is no plan is refused with its path; a plan that does not fit the round keeps it from starting', async () => {
+describe('the custom plan for the next rounds', () => {
+  test('is validated, blocks the start if it does not fit, and does not run without chaos', async () => {
     const { host, students } = await classOf(served.url, 1)
     const wrong: [unknown, RegExp][] = [
       [
@@ -59,8 +59,8 @@ describe('the plan of the next rounds', () => {
   })
 })
 
-describe('a plan in a round', () => {
-  test('begins when it is asked for, beside others of the same steps; a halt calls them all off', async () => {
+describe('a plan started during a round', () => {
+  test('runs alongside other plans until a halt cancels them all', async () => {
     const { host, students } = await classOf(served.url, 6)
     expect(await host.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({
       ok: false,
@@ -77,7 +77,7 @@ describe('a plan in a round', () => {
     ]
     await done(host.command({ kind: 'run-plan', cluster: 0, plan: plan(steps) }, 101))
     await done(host.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
-    // Sent again, it is answered again, and not begun again.
+    // A resent command is acknowledged but does not start the plan again.
     await done(host.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
     const told = (): string[] =>
       [0, 1].map(
@@ -98,7 +98,7 @@ describe('a plan in a round', () => {
     await done(host.command({ kind: 'halt', cluster: 0 }))
     await until('both cuts to end', () => ['p101.cut', 'p102.cut'].every(id => endedIn(host, 0).includes(id)))
     await until('the page to hear that they are called off', () => told().join() === ',p102')
-    // The other cluster's plan goes on.
+    // The other cluster's plan continues.
     const third = await until('the last step', () => begunIn(host, 1)[2])
     expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
     expect(begunIn(host, 0)).toHaveLength(4)
@@ -137,8 +137,8 @@ describe('a plan in a round', () => {
   })
 })
 
-describe('a plan that is changed', () => {
-  test('what is planned is put in place of all that was, in that cluster alone; what has begun stays; the replay knows it', async () => {
+describe('a replacing plan', () => {
+  test("replaces one cluster's plans, leaves active faults alone, and replays", async () => {
     const { host, students } = await classOf(served.url, 6)
     await startRound(host, 5)
     await done(
@@ -187,10 +187,10 @@ describe('a plan that is changed', () => {
     await until('the other cluster to go on as planned', () => begunIn(host, 1).length === 2)
     await until('the other cut', () => begunIn(host, 0).length === 2)
     expect(begunIn(host, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
-    // Seventeen plans would be too many beside each other; in place of each other they are one.
+    // Seventeen concurrent plans would exceed the limit, but each of these replaces the previous one.
     for (let n = 0; n < 17; n++)
       await done(host.command({ kind: 'run-plan', cluster: 0, plan: plan([cut(400_000)]), instead: true }))
-    // An empty one calls all off, and heals nothing.
+    // An empty plan cancels all others and heals nothing.
     await done(host.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: true }))
     await until(
       'nothing to be planned',
@@ -216,9 +216,9 @@ describe("the mission's plan", () => {
   test.each([
     [false, 2],
     [true, 1],
-  ])('with same luck %s, two clusters have %i sets of times', async (sameLuck, sets) => {
+  ])('with same seed %s, two clusters have %i sets of fault times', async (sameLuck, sets) => {
     const { host } = await classOf(served.url, 6)
-    // Nine drawn times: two seeds agree in all of them once in thirty million rounds.
+    // There are nine random times, so two seeds agree on all of them once in thirty million rounds.
     await startRound(host, 3, true, { scenario: 'heartbeat', level: 'L2', sameLuck })
     const { clusters } = await host.first('cockpit')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
@@ -228,20 +228,20 @@ describe("the mission's plan", () => {
   })
 })
 
-describe('many plans', () => {
-  test('a cluster runs so many plans at a time and no more; those that are done, or called off, make room', async () => {
+describe('the limit on concurrent plans', () => {
+  test('refuses more than 16 plans, not counting finished or cancelled ones', async () => {
     const { host } = await classOf(served.url, 1)
     await startRound(host, 3)
     const endless = plan([cut(0, { when: { kind: 'no-leader', forMs: 3_600_000 } })])
     const run = (): Promise<Answer> => host.command({ kind: 'run-plan', cluster: null, plan: endless })
     for (let n = 0; n < 3; n++) await done(host.command({ kind: 'run-plan', cluster: null, plan: plan([]) }))
-    // All at once: those that are on their way to the disk count too.
+    // Send them concurrently: plans that are still being persisted count too.
     const answers = await Promise.all(Array.from({ length: 20 }, run))
     expect(answers.slice(0, 16)).toEqual(Array.from({ length: 16 }, () => ({ ok: true })))
     expect(answers.slice(16)).toEqual(
       Array.from({ length: 4 }, () => refused(/^At most 16 plans run in a cluster at a time/)),
     )
-    // In a pause it happens at once.
+    // While paused, the halt takes effect immediately.
     await done(host.command({ kind: 'pause' }))
     await done(host.command({ kind: 'halt', cluster: null }))
     expect(await run()).toEqual({ ok: true })
@@ -250,7 +250,7 @@ describe('many plans', () => {
 })
 
 describe('clocks', () => {
-  test('what the mission does not allow is refused in its words; setting clocks there changes nothing', async () => {
+  test('refuses faults that the mission does not allow, and setting clocks has no effect there', async () => {
     const { host, students } = await classOf(served.url, 1)
     expect(await host.command({ kind: 'set-clocks', cluster: null })).toEqual({
       ok: false,
@@ -281,7 +281,7 @@ describe('clocks', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('a bent clock is shown at once to whom it belongs, stays bent when its fault is halted, and is set right on purpose', async () => {
+  test('sends a clock jump only to its node, and keeps it after a halt until the clocks are set', async () => {
     const { host, students } = await classOf(served.url, 2)
     await done(host.command({ kind: 'set-up', scenario: 'bendable', level: 'L0', clusterSize: 5 }))
     await done(host.command({ kind: 'brief' }))
@@ -296,7 +296,7 @@ describe('clocks', () => {
         kind: 'fault',
         cluster: 0,
         type: 'clock-bump',
-        // Less than any first timeout, which would ring.
+        // Shorter than any initial timeout, so that no timer fires.
         params: { nodes: ['A'], byMs: 5_000 },
         durationMs: null,
       }),
@@ -309,7 +309,7 @@ describe('clocks', () => {
       ['A', 5_000],
       ['A', -5_000],
     ])
-    // The world stands still, so only the bends tell the two apart.
+    // The round is paused, so the two steps differ only by the clock jumps.
     expect(ada!.all('step').map(step => [step.clockMs - ahead, step.seen])).toEqual([
       [0, []],
       [-5_000, []],

@@ -10,15 +10,17 @@ import { startOf } from '#shared/recording/play-headless.ts'
 beforeAll(keepFrames)
 afterAll(dropFrames)
 
-/** Rounds at L3: everything runs by itself, students set numbers, and the world may run ten times as fast. */
-describe('policy', () => {
+/**
+ * Tests rounds at help level L3, where nodes are fully automated, students tune parameters, and speed 10 is allowed.
+ */
+describe('help level L3', () => {
   let served: Served
   beforeAll(async () => {
     served = await serve()
   })
   afterAll(() => served.stop())
 
-  test.each(Object.keys(scenarios))('a round of %s at L3 runs at 10x, which no other level does', async scenario => {
+  test.each(Object.keys(scenarios))('runs %s at speed 10 at L3, and refuses that speed at L2', async scenario => {
     const { code, secret } = await openAt(served.url)
     const host = await joinAt(served.url, code, { role: 'host', secret, device: 'policy' })
     const student = await joinAt(served.url, code, { role: 'student', name: 'Ada' })
@@ -41,7 +43,7 @@ describe('policy', () => {
     await done(host.command({ kind: 'end' }))
     await until('the debrief of the student', () => student.lobby.phase === 'debrief')
   })
-  test('at L3 each student is told the figures of their own cluster, about twice a second, and their last values when the world stops', async () => {
+  test("sends each student their cluster's metrics about twice a second, and final values on a pause", async () => {
     const { host, students } = await classOf(served.url, 4)
     const scenario = scenarios['quorum-store'] as Scenario
     await startRound(host, 3, true, { scenario: scenario.id, level: 'L3' })
@@ -69,7 +71,7 @@ describe('policy', () => {
       const cluster = seatOf(`Student ${index + 1}`)
       const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' }))
       for (const fact of factsOf(host, cluster)) for (const { figure, state } of folds) figure.fold(state, fact)
-      // But for the one that goes on with the time.
+      // Skip `recovery`, whose value depends on the current time.
       const known = folds
         .filter(({ id }) => id !== 'recovery')
         .map(({ id, figure, state }) => [id, figure.value(state, 0)])
@@ -78,7 +80,7 @@ describe('policy', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('who comes back is told them anew; at any other level no student is sent one before the round is over, and then everybody has them', async () => {
+  test('resends metrics on a rejoin, and at other levels sends them only after the round', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     const page = students[0]!
     const { token } = await page.first('welcome')
@@ -96,7 +98,7 @@ describe('policy', () => {
       expect(sent).toContain('heartbeat')
       for (const word of ['figures', ...ids]) expect([word, sent.includes(word)]).toEqual([word, false])
       await done(host.command({ kind: 'end' }))
-      // The same look finds them, so it can fail.
+      // The same search now finds the metrics, which shows that the check above can fail.
       expect(Object.keys((await until('the figures', () => page.all('figures')[told])).values)).toEqual(ids)
       expect(textOf(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
       await until('the debrief', () => host.lobby.phase === 'debrief')

@@ -14,7 +14,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('a class begins at a position of its size, with students at its best seats, and its plan goes on after a kill -9', async () => {
+test('starts a round from a start position with students in its key seats, and resumes after SIGKILL', async () => {
   const first = await programs.serve()
   const { opened, host } = await classOf(first.url, 7)
   const wish = {

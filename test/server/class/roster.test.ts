@@ -14,8 +14,8 @@ const idOf = async (page: TestPage): Promise<string> => (await page.first('welco
 const seatsOf = (host: TestPage, cluster = 0) =>
   [...(host.lobby.clusters[cluster]?.seats ?? [])].map(({ name, playedBy }) => `${name}:${playedBy}`)
 
-describe('what the instructor does with students', () => {
-  test('two students change places in mid-round: each is told its new node whole, and acts there', async () => {
+describe('roster commands', () => {
+  test('swaps two students mid-round and sends each a snapshot of the new node', async () => {
     const { host, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     expect(await host.command({ kind: 'move', student: await idOf(ann), cluster: 0, seat: 1 })).toMatchObject({
@@ -30,7 +30,7 @@ describe('what the instructor does with students', () => {
     await done(host.command({ kind: 'move', student, cluster: 0, seat: 1 }))
     expect((await ann.first('self')).self.id).toBe('B')
     expect((await bob.first('self')).self.id).toBe('A')
-    // Nothing of a node comes before its snapshot.
+    // No step of the new node precedes its snapshot.
     for (const page of [ann, bob])
       expect(
         page.heard.findIndex(({ type }) => type === 'step') > page.heard.findIndex(({ type }) => type === 'self') ||
@@ -42,7 +42,7 @@ describe('what the instructor does with students', () => {
     expect(seatsOf(host)).toEqual(['Student 2:student', 'Student 1:student', ':bot'])
   })
 
-  test("to a bot's seat: the bot plays the old one", async () => {
+  test("moves a student to a bot's seat and hands the old seat to a bot", async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     const student = [...host.lobby.clusters[0]!.seats][0]!.student
@@ -59,7 +59,7 @@ describe('what the instructor does with students', () => {
     })
   })
 
-  test('a bot plays for a student who is here until the seat is given back, or they touch a key', async () => {
+  test('lets a bot play for a connected student until the instructor or the student ends it', async () => {
     const { host, students } = await classOf(served.url, 1)
     const page = students[0]!
     const student = await idOf(page)
@@ -76,7 +76,7 @@ describe('what the instructor does with students', () => {
     }
   })
 
-  test("a message reaches one, or all, in the instructor's own words", async () => {
+  test("sends the instructor's message to one student or to all", async () => {
     const { host, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await done(host.command({ kind: 'message', student: await idOf(ann), text: '  Look at\u0007 your disk. ' }))
@@ -92,7 +92,7 @@ describe('what the instructor does with students', () => {
     expect(await host.command({ kind: 'message', student: null, text: 'x'.repeat(161) })).toMatchObject({ ok: false })
   })
 
-  test('students are told scores after the round, and during it only if the instructor says so', async () => {
+  test('sends scores after the round, and during it only if live scores are enabled', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await until('some time', () => host.all('times').length > 3)
@@ -105,7 +105,7 @@ describe('what the instructor does with students', () => {
     expect(students[0]!.all('score').length).toBeGreaterThan(0)
   })
 
-  test('after the round, and not before, a student is told how their own decisions were, also on coming back', async () => {
+  test('sends a student their decision quality only after the round, and again on a rejoin', async () => {
     const {
       host,
       students: [ann, bob],
@@ -115,7 +115,7 @@ describe('what the instructor does with students', () => {
     await startRound(host, 3)
     await done(host.command({ kind: 'scores', live: true }))
     await ann.first('score')
-    // To stand is one's right here; to lead without anybody's vote is not.
+    // Starting an election is correct here; leading without any votes is not.
     await done(ann.act({ kind: 'stand' }))
     await done(ann.act({ kind: 'lead' }))
     await until(

@@ -5,7 +5,7 @@ import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import type { HostCommand } from '#shared/wire/messages.ts'
 import { sessionOf } from '../harness/session.ts'
 
-/** A page without a socket: it keeps the answers to its commands. */
+/** Returns a page without a socket that records the replies to its commands. */
 function quietPage(): Page & { answers: string[] } {
   const answers: string[] = []
   return {
@@ -18,7 +18,7 @@ function quietPage(): Page & { answers: string[] } {
   }
 }
 
-test('a fault, a heal, a halt, a plan and a setting of clocks leave the lobby alone: a patch between two ticks of its timer would tell every student that something was broken', async () => {
+test('fault commands do not update the lobby, which would reveal them to students', async () => {
   const session = await sessionOf()
   let changes = 0
   session.events = {
@@ -44,11 +44,11 @@ test('a fault, a heal, a halt, a plan and a setting of clocks leave the lobby al
       seed: null,
       steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
     }
-    // Which plan comes next nobody else hears of either.
+    // Choosing the next round's plan is hidden too.
     expect([await does({ kind: 'plan', plan }), await does({ kind: 'plan', plan: null })]).toEqual([0, 0])
     await does({ kind: 'brief' })
     await does({ kind: 'start', chaos: false })
-    // While the world stands still there are no ticks of the timer between.
+    // Pause, so that no timer updates interfere.
     expect(await does({ kind: 'pause' })).toBeGreaterThan(0)
     const fault = (n: number): Promise<number> =>
       does({ kind: 'fault', cluster: n, type: 'partition', params: { side: ['A'] }, durationMs: null })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { top } from '../../tools/top.ts'
 
-test('a folder of any name builds the same pages, and what cannot run there names the character', () => {
+test('builds the same pages in a directory with special characters, and `dev` names the character', () => {
   const outer = mkdtempSync(join(tmpdir(), 'netsplit-folder-'))
   const folder = join(outer, "#1 Año 100% (Ana's) [a] $&", 'net')
   const run = (verb: string) =>

@@ -1,4 +1,4 @@
-// What users of Knossos, Porcupine, Elle and Jepsen feed `netsplit check`, and what they are told.
+// Tests `netsplit check` on histories in the conventions of Knossos, Porcupine, Elle and Jepsen.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { netsplit } from './run.ts'
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-foreign-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** All that is printed for a file named `h`, with single blanks. */
+/** Checks `text` as a file named `h`, and returns all output with whitespace collapsed. */
 async function told(text: string, ...options: string[]): Promise<string> {
   writeFileSync(join(folder, 'h'), text)
   const { out, err } = await netsplit(['check', 'h', ...options], folder)
@@ -18,13 +18,13 @@ async function told(text: string, ...options: string[]): Promise<string> {
 const FINE = 'h: fine.'
 const VIOLATED = 'h: violated.'
 
-/** An operation of Jepsen's that is invoked and completed at once. */
+/** Returns a Jepsen invocation immediately followed by its completion. */
 const did = (process: number, f: string, asked = 'nil', answered = asked, type = 'ok'): string =>
   `{:process ${process}, :type :invoke, :f :${f}, :value ${asked}}\n{:process ${process}, :type :${type}, :f :${f}, :value ${answered}}\n`
 const read = (value: string): string => did(9, 'read', 'nil', value)
 const failed = (f: string, value: string): string => did(1, f, value, value, 'fail')
 
-/** A `history/1`; unless they say otherwise, operations follow each other, each by another client. */
+/** Returns a `history/1` file. By default the operations are sequential, each by a different client. */
 const file = (model: object, ...ops: object[]): string =>
   JSON.stringify({
     format: 'history/1',
@@ -34,7 +34,7 @@ const file = (model: object, ...ops: object[]): string =>
 const register = { type: 'register', init: null }
 
 describe('values', () => {
-  test('an :ok says what was written', async () => {
+  test('takes the written value from the :ok', async () => {
     const write = did(0, 'write', '"fig"', '{:v "fig" :rev 3}')
     expect(await told(write + read('{:rev 3 :v "fig"}'))).toMatch(/fine.* That of the :ok counts.* line 2/)
     expect(await told(write + read('{:v "fig" :rev 2}'))).toContain('read {:rev 2, :v "fig"}, but nobody')
@@ -50,9 +50,9 @@ describe('values', () => {
       did(0, 'put', '[:k 4]') + did(0, 'delete', '[:k nil]') + did(1, 'get', '[:k nil]', '[:k 4]'),
     ],
     ['a write of null', file(register, { f: 'write', arg: 4 }, { f: 'write', arg: null }, { f: 'read', result: 4 })],
-  ])('%s deletes', async (_, text) => expect(await told(text)).toMatch(/violated.* was over by then/))
+  ])('treats %s as a delete', async (_, text) => expect(await told(text)).toMatch(/violated.* was over by then/))
 
-  test('a delete that timed out may have deleted', async () => {
+  test('allows a timed-out delete to have taken effect', async () => {
     const text = did(0, 'write', '4') + did(0, 'write', 'nil', ':timed-out', 'info') + read('nil')
     expect(await told(text, '--nil', 'absent')).toContain(FINE)
   })
@@ -68,12 +68,12 @@ describe('values', () => {
     '"#7"',
     '":a"',
     '[7.0]',
-  ])('a register may begin as %s, which is told as it was written', async value => {
+  ])('accepts %s as the initial value and prints it as written', async value => {
     expect(await told(read(value), '--init', value)).toContain(FINE)
     expect(await told(read(value))).toContain(`Client 9 read ${value}, but`)
   })
 
-  test('--init means what the same words mean in the file', async () => {
+  test('parses --init like a value in the file', async () => {
     expect(await told(read('{"a" [nil 7.0]}'), '--init', '{"a":[null,7.0]}')).toContain(FINE)
     expect(await told(read('7'), '--init', '7.0')).toContain(VIOLATED)
     expect(await told(file(register, { f: 'read', result: 7 }), '--init', '7.0')).toContain(FINE)
@@ -84,14 +84,16 @@ describe('values', () => {
     ['compare-and-sets', did(0, 'write', '[:a 1]') + did(0, 'write', '[:b 5]') + did(0, 'cas', '[:a [1 2]]')],
     ['locks', did(0, 'acquire', '[:a nil]') + did(1, 'acquire', '[:b nil]')],
     ['appends', did(0, 'append', '[:a "x"]')],
-  ])('keys of %s are found without a read', async (_, text) => expect(await told(text)).toMatch(/fine.*\[key value\]/))
+  ])('detects the keys of %s without a read', async (_, text) =>
+    expect(await told(text)).toMatch(/fine.*\[key value\]/),
+  )
 
   test.each([
     ['register', did(0, 'write', '4'), read('nil')],
     ['kv', did(0, 'put', '[:k "a"]'), did(1, 'get', '[:k nil]')],
     ['counter', did(0, 'add', '4'), read('nil')],
     ['set', did(0, 'add', ':a'), read('nil')],
-  ])('%s: nil after a write gets a note, and is a lost write with --nil absent', async (_, write, blank) => {
+  ])('%s: notes a nil read after a write, and reports a lost write with --nil absent', async (_, write, blank) => {
     expect(await told(write + blank)).toMatch(/fine.*--nil absent.* line 3/)
     expect(await told(write + blank, '--nil', 'absent')).toContain(VIOLATED)
     expect(await told(blank + write)).not.toContain('--nil')
@@ -99,17 +101,17 @@ describe('values', () => {
   })
 })
 
-describe('answers', () => {
+describe('completion values', () => {
   test.each([
     ['increment', 'nil'],
     ['add', '1'],
-  ])('a counter changes by what was invoked: %s %s', async (f, amount) => {
+  ])('changes a counter by the invoked amount: %s %s', async (f, amount) => {
     const text = did(0, f, amount, '1') + did(0, f, amount, '2')
     expect(await told(text + read('2'))).toMatch(/fine.*NOT judged/)
     expect(await told(text + read('3'))).toContain(VIOLATED)
   })
 
-  test.each(['"OK"', ':ok', 'true'])('%s means done', async reply => {
+  test.each(['"OK"', ':ok', 'true'])('treats %s as success', async reply => {
     const text = did(0, 'write', '4', reply) + did(0, 'cas', '[4 5]', reply)
     expect(await told(text + read('5'))).toMatch(/fine.*taken to mean done/)
     expect(await told(text + read('4'))).toContain(VIOLATED)
@@ -117,21 +119,21 @@ describe('answers', () => {
     expect(await told(did(0, 'put', '[:k "a"]', reply) + did(0, 'get', '[:k nil]', '[:k "a"]'))).toContain(FINE)
   })
 
-  test('false means refused', async () => {
+  test('treats false as refused', async () => {
     const cas = did(0, 'cas', '[4 5]', 'false')
     expect(await told(did(0, 'write', '3') + cas + read('3'))).toContain(FINE)
     expect(await told(did(0, 'write', '4') + cas)).toMatch(/violated.*log it as :fail/)
     expect(await told(did(0, 'acquire') + did(1, 'acquire', 'nil', 'false'))).toMatch(/fine.*taken as failed/)
   })
 
-  test('an element that is read twice gets a note', async () => {
+  test('notes an element that is read twice', async () => {
     expect(await told(did(0, 'add', '4') + read('[4 4]'))).toMatch(/more than once.* line 3/)
     expect(await told(file({ type: 'set', init: [4] }, { f: 'read', result: [4, 4] }))).toContain('more than once')
     expect(await told(did(0, 'add', '4') + read('[4]'))).not.toContain('more than once')
   })
 })
 
-describe('keys that do not show are not guessed, but offered', () => {
+describe('suggests --keyed instead of guessing ambiguous keys', () => {
   test.each([
     ['locks', did(0, 'acquire', ':a') + did(1, 'acquire', ':b'), did(2, 'acquire', ':a')],
     [
@@ -152,12 +154,12 @@ describe.each(['_', '[:k _]'])('versions in %s', form => {
   const lost = (process: number, type = 'info'): string => did(process, 'write', put('[nil 5]'), ':timed-out', type)
   const saw = (value: string): string => did(9, 'read', put('[nil nil]'), put(value))
 
-  test('are no keys, and tell equal values apart', async () => {
+  test('are not taken for keys, and distinguish equal values', async () => {
     expect(await told(first + saw('[1 4]'))).toMatch(/fine.*\[version value\]/)
     expect(await told(first + did(0, 'write', put('[nil 4]'), put('[2 4]')) + saw('[1 4]'))).toContain(VIOLATED)
   })
 
-  test('a write without an answer explains one new version', async () => {
+  test('lets an indeterminate write explain one new version', async () => {
     expect(await told(lost(1) + saw('[1 5]') + lost(2) + saw('[2 5]'))).toMatch(/fine.*was given the version/)
     for (const text of [
       lost(1) + saw('[1 5]') + saw('[2 5]'),
@@ -168,7 +170,7 @@ describe.each(['_', '[:k _]'])('versions in %s', form => {
       expect(await told(text)).toContain(VIOLATED)
   })
 
-  test('with a compare-and-set the values are judged', async () => {
+  test('checks only the values if there is a compare-and-set', async () => {
     const text = first + did(0, 'cas', put('[nil [4 5]]'), put('[2 [4 5]]'))
     expect(await told(text + saw('[2 5]'))).toMatch(/fine.*versions were NOT judged/)
     expect(await told(text + saw('[1 4]'))).toContain(VIOLATED)
@@ -179,25 +181,25 @@ describe('a drain', () => {
   const filled = did(0, 'enqueue', '4') + did(0, 'enqueue', '5')
   const drain = (items: string, meanwhile = ''): string => did(1, 'drain', 'nil', items).replace('\n', `\n${meanwhile}`)
 
-  test('takes all, once and in order', async () => {
+  test('must return all items, once and in order', async () => {
     expect(await told(filled + drain('[4 5]'))).toContain(FINE)
     for (const items of ['[]', '[4]', '[5 4]', '[4 5 5]']) expect(await told(filled + drain(items))).toContain(VIOLATED)
     expect(await told(filled + drain('[5 4]'), '--model', 'unordered-queue')).toContain(FINE)
   })
 
-  test('may share the items with others', async () => {
+  test('may share the items with concurrent dequeues', async () => {
     const others = did(2, 'dequeue', 'nil', '5') + did(2, 'enqueue', '6')
     expect(await told(filled + drain('[4 6]', others))).toMatch(/fine.*To judge their order/)
     expect(await told(filled + drain('[6]', others))).toContain(VIOLATED)
     expect(await told(filled + drain('[4 6]', others), '--check', 'sequential')).toMatch(/h: (fine|unknown)/)
   })
 
-  test('without an answer is refused', async () =>
+  test('is rejected if it is indeterminate', async () =>
     expect(await told(filled + did(1, 'drain', 'nil', 'nil', 'info'))).toMatch(/line 6: .*Log each :dequeue/))
 })
 
-describe('what failed is in the witness', () => {
-  test.each(Object.keys(checks))('of %s', async check => {
+describe('failed operations in a witness', () => {
+  test.each(Object.keys(checks))('are included for the check %s', async check => {
     const text = await told(
       did(0, 'write', '4') + failed('write', '5') + failed('write', '6') + read('5'),
       '--check',
@@ -214,14 +216,14 @@ describe('what failed is in the witness', () => {
     ['an old value', did(0, 'write', '4') + did(0, 'write', '5') + failed('write', '4') + read('4')],
     ['an enqueue', failed('enqueue', '4') + did(0, 'dequeue', 'nil', '4')],
     ['two increments', failed('add', '1') + failed('add', '1') + read('2')],
-  ])('and in the drawing: %s', async (_, text) => {
+  ])('appear in the drawing: %s', async (_, text) => {
     expect(await told(text, '--svg', 'h.svg')).toMatch(/was told that it failed.*line \d, failed/)
     expect(readFileSync(join(folder, 'h.svg'), 'utf8')).toContain('>failed: ')
   })
 })
 
 describe('models', () => {
-  test('a queue is taken to keep order, and says how to take it otherwise', async () => {
+  test('assumes a FIFO queue and suggests the unordered model', async () => {
     const take = did(1, 'dequeue', 'nil', ':b')
     const text = did(0, 'enqueue', ':a') + did(0, 'enqueue', ':b') + take
     expect(await told(text)).toMatch(/violated.*first in, first out; with --model unordered-queue/)
@@ -229,26 +231,26 @@ describe('models', () => {
     expect(await told(text + take, '--model', 'unordered-queue')).toContain(':b was dequeued twice')
   })
 
-  test('a lock is taken to have no owner, and says how to take it otherwise', async () => {
+  test('assumes a lock without an owner and suggests the owned model', async () => {
     const text = did(3, 'acquire') + did(4, 'release')
     expect(await told(text)).toMatch(/fine.*--model owned-mutex/)
     expect(await told(text, '--model', 'owned-mutex')).toContain('but client 3 still held it.')
     expect(await told(file({ type: 'owned-mutex' }, { f: 'acquire' }, { f: 'release', arg: 0 }))).toContain(FINE)
   })
 
-  test.each(['#{5 4}', '[5 4]', '(4 5)'])('adds that are read as %s are of a set', async all => {
+  test.each(['#{5 4}', '[5 4]', '(4 5)'])('infers a set from adds that are read as %s', async all => {
     expect(await told(did(0, 'add', '4') + did(0, 'add', '5') + read(all))).toMatch(/fine.*model set/)
     expect(await told(did(0, 'add', '4') + read(all), '--init', '#{5}')).toContain(FINE)
   })
 
-  test('of a large set the lost element is shown, and not the others', async () => {
+  test('shows only the lost element of a large set', async () => {
     const all = Array.from({ length: 300 }, (_, n) => String(n))
     const text = await told(all.map(n => did(0, 'add', n)).join('') + read(`#{${all.toSpliced(250, 1).join(' ')}}`))
     expect(text).toContain("Client 9 read the set without 250, but client 0's add of 250 was over by then.")
     expect(text).toContain('to 251 0 add 250 500 501 line 501 301 9 read 299 elements 600 601 line 601 And 299 more')
   })
 
-  test('a put that answers the old value shows its place', async () => {
+  test('orders a put by the old value that it returns', async () => {
     const puts = [
       { f: 'put', key: 'k', arg: 'a', call: 0, ret: 3 },
       { f: 'put', key: 'k', arg: 'b', call: 1, ret: 2, result: 'a' },
@@ -259,7 +261,7 @@ describe('models', () => {
     expect(await told(got('a'), '--check', 'causal')).toMatch(/unknown.*answers the value that it replaced/)
   })
 
-  test('null is the old value only where writes answer', async () => {
+  test('treats null as the old value only if other writes return theirs', async () => {
     const writes = [1, 2].map(arg => ({ f: 'write', arg, result: null }))
     expect(await told(file(register, ...writes))).toContain(FINE)
     expect(await told(file(register, ...writes, { f: 'write', arg: 3, result: 2 }))).toContain(VIOLATED)
@@ -271,21 +273,24 @@ describe('models', () => {
     ['without a name', '{:type :invoke, :value [[:append 1 2]]}'],
     ['in JSON', '[{"type": "invoke", "process": 0, "f": "txn", "value": [["w", "x", 1]]}]'],
     ['in history/1', file({ type: 'bank' }, { f: 'transfer' })],
-  ])('a transaction is refused with what reads it: %s', async (_, text) =>
+  ])('rejects a transaction and recommends Elle: %s', async (_, text) =>
     expect(await told(text)).toMatch(/line 1: .*Transactions are not judged yet.*Elle.*elle-cli/),
   )
 })
 
-describe('forms', () => {
-  test.each(['', '17000000000000000'])('intervals are closed, and shown as the file has them: %s10', async front => {
-    const readAt = (call: number): string =>
-      file(register, { f: 'write', arg: 1, call: 10, ret: 15 }, { f: 'read', result: null, call, ret: call }).replace(
-        /"(?:call|ret)":/g,
-        `$&${front}`,
-      )
-    expect(await told(readAt(15))).toMatch(/fine.*as in Porcupine/)
-    expect(await told(readAt(16))).toContain(`read null ${front}16 ${front}16`)
-  })
+describe('input formats', () => {
+  test.each(['', '17000000000000000'])(
+    'treats intervals as closed and prints their original timestamps: %s10',
+    async front => {
+      const readAt = (call: number): string =>
+        file(register, { f: 'write', arg: 1, call: 10, ret: 15 }, { f: 'read', result: null, call, ret: call }).replace(
+          /"(?:call|ret)":/g,
+          `$&${front}`,
+        )
+      expect(await told(readAt(15))).toMatch(/fine.*as in Porcupine/)
+      expect(await told(readAt(16))).toContain(`read null ${front}16 ${front}16`)
+    },
+  )
 
   const events = [
     [0, 'invoke', 'write', ['k', 'a b']],
@@ -314,7 +319,7 @@ describe('forms', () => {
     expect(await told(text.replace('"c"', '"a b"'))).toContain(FINE)
   })
 
-  test('lines that are skipped are named, and an operation that is cut off is refused', async () => {
+  test('reports skipped lines and rejects a truncated operation', async () => {
     expect(await told(lines.with(2, '...').join('\n'))).toMatch(/were skipped.* line 3/)
     expect(await told(lines.join('\n').slice(0, -2))).toMatch(/h: line 5: expected .*history\.edn/)
   })

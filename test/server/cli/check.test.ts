@@ -18,7 +18,7 @@ import { netsplit } from './run.ts'
 let folder = ''
 const write = (name: string, text: string | Uint8Array): void => writeFileSync(join(folder, name), text)
 
-/** 1 is written, then 2 without an answer; 2 is read, and after that 1. */
+/** A stale read: 1 is written, a write of 2 never completes, then 2 is read, and then 1. */
 const stale = `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}
 {:process 0, :type :invoke, :f :write, :value 2}
@@ -37,14 +37,14 @@ const operation = (
 ): string => JSON.stringify({ id, client, f, status: ret === null ? 'info' : 'ok', call, ret, ...more })
 const jsonOf = (model: object, ops: readonly string[]): string =>
   `{"format":"history/1","model":${JSON.stringify(model)},"ops":[\n${ops.join(',\n')}\n]}\n`
-/** The same as `stale`. */
+/** The history `stale` as `history/1`. */
 const staleJson = jsonOf({ type: 'register', init: null }, [
   operation(0, 0, 'write', 0, 1, { arg: 1 }),
   operation(1, 0, 'write', 2, null, { arg: 2 }),
   operation(2, 1, 'read', 3, 4, { result: 2 }),
   operation(3, 2, 'read', 5, 6, { result: 1 }),
 ])
-/** Eighteen values are put into a queue at the same time: in which order takes longer to try than anybody waits. */
+/** Eighteen concurrent enqueues, which have too many possible orders to search. */
 const hard = jsonOf({ type: 'queue', init: [] }, [
   ...Array.from({ length: 18 }, (_, n) => operation(n, n, 'enqueue', n, 100 + n, { arg: n })),
   ...Array.from({ length: 18 }, (_, n) =>
@@ -74,7 +74,7 @@ const jsonReport = async (...args: string[]): Promise<z.infer<typeof reportShape
   reportShape.parse(JSON.parse((await check(...args, '--json')).out))
 
 describe('verdicts and exit status', () => {
-  test('fine: exit 0, in one line with model, operations and time, and what was guessed', async () => {
+  test('fine: exits 0 and prints the model, operation count, time and assumptions', async () => {
     const { status, out, err } = await check('fine.edn')
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(
@@ -82,7 +82,7 @@ describe('verdicts and exit status', () => {
     )
   })
 
-  test('violated: exit 1, a sentence, and the witness as a table with its lines', async () => {
+  test('violated: exits 1 and prints a sentence and the witness with line numbers', async () => {
     const { status, out } = await check('stale.edn')
     expect(status).toBe(1)
     expect(out).toMatch(
@@ -93,7 +93,7 @@ describe('verdicts and exit status', () => {
     )
   })
 
-  test('what was never answered says so, and what was, but need not have been, too', async () => {
+  test('labels indeterminate and relaxed operations in the witness', async () => {
     write(
       'early.edn',
       `{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value 7}\n{:process 1, :type :invoke, :f :write, :value 7}\n`,
@@ -110,7 +110,7 @@ describe('verdicts and exit status', () => {
     )
   })
 
-  test('JSON and EDN of one history: the same witness, sentence and shape, but on other lines', async () => {
+  test('gives the same witness for the JSON and EDN forms of a history', async () => {
     const {
       files: [edn, json],
     } = await jsonReport('stale.edn', 'stale.json')
@@ -130,13 +130,13 @@ describe('verdicts and exit status', () => {
     ])
   })
 
-  test('unknown: exit 3 when the time is spent, and never fine', async () => {
+  test('unknown: exits 3 when the time budget runs out', async () => {
     const { status, out } = await check('hard.json', '--budget-ms', '1')
     expect(status).toBe(3)
     expect(out).toMatch(/^hard\.json: unknown\. .*\n {2}The search /)
   })
 
-  test('unreadable: exit 2, with file, line and what was expected on stderr; the others are judged', async () => {
+  test('unreadable: exits 2, reports file and line on stderr, and still checks the other files', async () => {
     const { status, out, err } = await check('fine.edn', 'cut.json', 'stale.edn', 'nowhere.json')
     expect(status).toBe(2)
     expect(err).toMatch(
@@ -157,7 +157,7 @@ describe('verdicts and exit status', () => {
     expect((await check(...files, '--budget-ms', '1')).status).toBe(status),
   )
 
-  test('a report of an unreadable file alone prints nothing on stdout but with --json', async () => {
+  test('prints nothing on stdout for a single unreadable file, except with --json', async () => {
     expect(await check('cut.json')).toMatchObject({ status: 2, out: '' })
     expect((await jsonReport('cut.json')).files).toEqual([
       { file: 'cut.json', verdict: 'unreadable', line: 5, error: expect.stringContaining('found the end') },
@@ -166,7 +166,7 @@ describe('verdicts and exit status', () => {
 })
 
 describe('options', () => {
-  test('--init and --model change what is judged', async () => {
+  test('--init and --model change the verdict', async () => {
     write(
       'five.edn',
       '{:process 0, :type :invoke, :f :read, :value nil}\n{:process 0, :type :ok, :f :read, :value 5}\n',
@@ -179,7 +179,7 @@ describe('options', () => {
     )
   })
 
-  test('--keyed takes pairs apart', async () => {
+  test('--keyed splits [key value] pairs', async () => {
     write(
       'pairs.edn',
       ['[:x 1]', '[:y 2]']
@@ -192,7 +192,7 @@ describe('options', () => {
     expect((await check('pairs.edn', '--keyed')).status).toBe(0)
   })
 
-  test('--svg draws the first violation, and says of which file', async () => {
+  test('--svg draws the first violation and names its file', async () => {
     const { out } = await check('fine.edn', 'stale.json', 'stale.edn', '--svg', 'out.svg')
     expect(out).toMatch(/\nThe drawing in out\.svg is of stale\.json\.\n$/)
     expect(readFileSync(join(folder, 'out.svg'), 'utf8')).toMatch(
@@ -205,7 +205,7 @@ describe('options', () => {
     expect(existsSync(join(folder, 'none.svg'))).toBe(false)
   })
 
-  test('--svg never writes over a history, and a drawing that cannot be written costs no verdict', async () => {
+  test('--svg never overwrites a history, and verdicts are printed even if it cannot be written', async () => {
     for (const name of ['stale.edn', './stale.edn', join(folder, 'stale.edn')]) {
       expect(await check('fine.edn', 'stale.edn', '--svg', name)).toEqual({
         status: 2,
@@ -219,7 +219,7 @@ describe('options', () => {
     expect(out).toMatch(/^stale\.edn: violated\..*\n {2}Client [^]*\n {2}Prevented by: /)
   })
 
-  test('a state that is not that of the start is said', () => {
+  test('prints the state before the witness if it is not the initial state', () => {
     const source = {
       ok: true as const,
       lineOf: () => null,
@@ -276,7 +276,7 @@ describe('options', () => {
     expect(await check('--help')).toEqual({ status: 0, out: `${checkHelp}\n`, err: '' })
     for (const { words } of Object.values(checks)) expect(checkHelp).toContain(words)
     for (const name of [...Object.keys(checks), ...Object.keys(models)]) expect(checkHelp).toContain(name)
-    // Each model has its line of operations, and they are its own.
+    // The help lists exactly the operations that each model accepts.
     for (const [name, kind] of Object.entries(models)) {
       const [, line = ''] = new RegExp(`^  ${name} +(.*)$`, 'm').exec(checkHelp) ?? []
       const told =
@@ -302,7 +302,7 @@ describe('options', () => {
   })
 })
 
-describe('files of all sorts', () => {
+describe('unusual files', () => {
   test.each<[what: string, bytes: string | Uint8Array, error: RegExp]>([
     ['empty', '', /expected a history, found nothing/],
     ['binary', new Uint8Array([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0, 0]), /no text/],
@@ -323,7 +323,7 @@ describe('files of all sorts', () => {
     expect(err.split('\n')).toHaveLength(2)
   })
 
-  test('a folder, and a name that would move a cursor', async () => {
+  test('rejects a directory, and sanitises control characters in a file name', async () => {
     mkdirSync(join(folder, 'sub'), { recursive: true })
     expect((await check('sub')).err).toBe('netsplit: sub: cannot be read: it is a folder.\n')
     expect((await check('a\u001b[2J\nb')).err).toBe(
@@ -331,12 +331,12 @@ describe('files of all sorts', () => {
     )
   })
 
-  test('as Windows pipes it', async () => {
+  test('reads UTF-16 as Windows redirection writes it', async () => {
     write('wide.edn', Buffer.from(`\ufeff${stale}`, 'utf16le'))
     expect((await check('wide.edn')).status).toBe(1)
   })
 
-  test('stdin, in a process of its own', () => {
+  test('reads stdin in a separate process', () => {
     const ran = spawnSync(process.execPath, [join('server', 'cli.ts'), 'check', '-', '--json'], {
       input: stale,
       encoding: 'utf8',
@@ -348,7 +348,7 @@ describe('files of all sorts', () => {
     ])
   })
 
-  test('values of strangers cannot move a cursor, or turn the direction of what follows', async () => {
+  test('sanitises control and bidirectional characters in values', async () => {
     write('escape.edn', stale.replaceAll(':value 1', ':value "\\u001b[2J\u202e"'))
     expect((await check('escape.edn')).out).toMatch(/read "/)
     expect((await check('escape.edn')).out).not.toMatch(/[^\P{Cc}\n]|\p{Bidi_Control}/u)
@@ -358,7 +358,7 @@ describe('files of all sorts', () => {
     ['none.edn', '[]'],
     ['none.json', jsonOf({ type: 'register', init: null }, [])],
     ['nemesis.edn', '{:process :nemesis, :type :info, :f :start}'],
-  ])('%s: no operation is fine, but said', async (name, text) => {
+  ])('%s: reports an empty history as fine, with a note', async (name, text) => {
     write(name, text)
     expect(await check(name)).toMatchObject({
       status: 0,
@@ -369,7 +369,7 @@ describe('files of all sorts', () => {
   })
 
   test.each<[check: string, violated: string, fine: string]>([
-    // A message was seen, its answer known, but not what it answers.
+    // In `unseen`, a client reads a write but misses the write that it depends on.
     ['sequential', 'unseen', 'late'],
     ['causal', 'unseen', 'late'],
     ['weak-causal', 'unseen', 'late'],
@@ -378,7 +378,7 @@ describe('files of all sorts', () => {
     ['monotonic-reads', 'back', 'unseen'],
     ['read-your-writes', 'lost', 'back'],
     ['writes-follow-reads', 'early', 'back'],
-  ])('--check %s, whose reasons are drawn', async (name, violated, fine) => {
+  ])('--check %s reports and draws the edges of a violation', async (name, violated, fine) => {
     const rows: {
       readonly [name: string]: readonly (readonly [client: number, f: string, key: string, value: number])[]
     } = {
@@ -432,7 +432,7 @@ describe('files of all sorts', () => {
     for (const { why } of edges) expect(svg).toContain(escaped(why))
   })
 
-  test('--check sessions of a queue is unknown, and says why', async () => {
+  test('--check sessions on a queue is unknown, with the reason', async () => {
     const { status, out } = await check('--check', 'sessions', 'hard.json')
     expect(status).toBe(3)
     expect(out).toMatch(/^hard\.json: unknown\. .*\n {2}A session guarantee/)
@@ -440,7 +440,7 @@ describe('files of all sorts', () => {
 })
 
 describe('a recording', () => {
-  test('of a mission whose customers use no object: exit 2, and says so', async () => {
+  test('exits 2 if the mission has no history model', async () => {
     await netsplit(['sim', '--minutes', '1', '--out', 'round.jsonl'], folder)
     const without = Object.values(scenarios).find(({ history }) => history === undefined)
     expect(without).toBeDefined()
@@ -452,7 +452,7 @@ describe('a recording', () => {
     })
   })
 
-  test('of a mission whose customers use one: what they did is judged', () => {
+  test("checks the clients' operations if the mission has a history model", () => {
     const options = { model: null, init: undefined, keyed: false, nil: 'unknown' } as const
     const linearizable = checks['linearizable']
     if (linearizable === undefined) throw new Error('linearizability is gone')
@@ -470,7 +470,7 @@ describe('a recording', () => {
       })
       return judge('round.jsonl', source, 'linearizable', linearizable, 10_000, () => 0).report
     })
-    // Its nodes never talk to each other, so their registers differ.
+    // The nodes of this mission never communicate, so their registers diverge.
     expect(verdicts.map(({ verdict }) => verdict)).toContain('violated')
     expect(customersOf({ facts: [], divergedAtFact: 1_299, damage: null }, shop, options)).toMatchObject({
       ok: false,
@@ -479,7 +479,7 @@ describe('a recording', () => {
   })
 })
 
-test('more operations and states than fit a screen are counted', () => {
+test('truncates long lists of operations and states, and counts the rest', () => {
   const source = {
     ok: true as const,
     lineOf: () => null,

@@ -43,18 +43,18 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** Seed 7 with an eager leader breaks quorum-to-lead under the default plan. */
+/** With seed 7 and the default plan, the `eager` misconception violates quorum-to-lead. */
 const eager = ['sim', '--seed', '7', '--rules', 'eager', '--chaos', 'default', '--minutes', '5']
 
 describe('netsplit sim', () => {
-  test('good rules: exit 0, and it says that no claim broke', async () => {
+  test('exits 0 and reports no violation with correct rules', async () => {
     const { status, out, err } = await netsplit(['sim', '--seed', '7', '--minutes', '2'])
     expect(err).toBe('')
     expect(status).toBe(0)
     expect(out).toContain('No claim broke.')
   })
 
-  test('a misconception: exit 1, the breach in a sentence with its witness, and every option of the run', async () => {
+  test('exits 1 for a misconception and prints the options, the violation and its witness', async () => {
     const { status, out } = await netsplit(eager)
     expect(status).toBe(1)
     expect(out).toContain('rules eager, chaos default, level L2')
@@ -62,7 +62,7 @@ describe('netsplit sim', () => {
     expect(out).toMatch(/fact \d+ {2}\w.*\n {2}\d\d:\d\d\.\d {2}fact \d+/)
   })
 
-  test('a misconception that breaks no claim: exit 1 where it misses its figure and good rules meet it', async () => {
+  test('exits 1 if a misconception misses an objective that correct rules meet', async () => {
     const round = ['sim', '--seed', '4', '--chaos', 'monkey', '--no-out', '--rules']
     const { status, out } = await netsplit([...round, 'in-step'])
     expect(out).toContain(
@@ -71,14 +71,14 @@ describe('netsplit sim', () => {
     expect([status, (await netsplit([...round, 'good'])).status]).toEqual([1, 0])
   })
 
-  test('the same seed gives the same round, in this process and in one of its own', async () => {
+  test('gives the same round for the same seed, in this process and in a child process', async () => {
     const [one, two] = await Promise.all([netsplit([...eager, '--json']), program([...eager, '--json'])])
     expect(one.status).toBe(two.status)
     expect(one.out).toBe(two.out)
     expect(simReport.parse(JSON.parse(one.out)).breaches[0]?.claim).toBe('quorum-to-lead')
   })
 
-  test('many seeds: shares of each claim, the first failing seed written, and a command that repeats it', async () => {
+  test('with many seeds, counts violations, saves the first failure and prints how to reproduce it', async () => {
     const file = join(folder, 'first.jsonl')
     const { status, out } = await netsplit([
       'sim',
@@ -108,7 +108,7 @@ describe('netsplit sim', () => {
     expect(replayed.digest).toBe(simReport.parse(JSON.parse(again.out)).digest)
   })
 
-  test('many good seeds: exit 0, no recording, and the figures as quantiles', async () => {
+  test('with many passing seeds, exits 0, saves nothing and prints metric quantiles', async () => {
     const file = join(folder, 'none.jsonl')
     const { status, out } = await netsplit([
       'sim',
@@ -176,7 +176,7 @@ describe('netsplit replay', () => {
     await netsplit([...eager, '--out', file])
   })
 
-  test('the same digest and the same breaches as the round itself; exit 1 for a breach', async () => {
+  test('reproduces the digest and violations of the round, and exits 1', async () => {
     const played = simReport.parse(JSON.parse((await netsplit([...eager, '--json'])).out))
     const { status, out } = await netsplit(['replay', file, '--json'])
     expect(status).toBe(1)
@@ -190,18 +190,18 @@ describe('netsplit replay', () => {
     })
   })
 
-  test('for people it says that the digest is the same', async () => {
+  test('reports a matching digest in the text output', async () => {
     const { out } = await netsplit(['replay', file])
     expect(out).toMatch(/Replayed to the same digest [0-9a-f]{16}: [\d,]+ facts, \d+ digests compared\./)
   })
 
-  test('exit 0 when nothing broke', async () => {
+  test('exits 0 if no invariant was violated', async () => {
     const good = join(folder, 'good.jsonl')
     await netsplit(['sim', '--minutes', '1', '--out', good])
     expect((await netsplit(['replay', good])).status).toBe(0)
   })
 
-  test('the printed command opens a file of any name, as a shell reads it', async () => {
+  test('prints a command that quotes any file name correctly for the shell', async () => {
     for (const name of [
       'plain.jsonl',
       'a b/two words.jsonl',
@@ -220,7 +220,7 @@ describe('netsplit replay', () => {
     }
   })
 
-  test('what a recording from elsewhere is called cannot move the cursor', async () => {
+  test("sanitises control characters in a recording's cluster name", async () => {
     const read = readRecording(readFileSync(file, 'utf8'))
     if (!read.ok) throw new Error(read.error)
     const strange = join(folder, 'strange.jsonl')
@@ -231,7 +231,7 @@ describe('netsplit replay', () => {
     expect((await netsplit(['replay', strange])).out).toContain('cluster A?[2J??, round 1')
   })
 
-  test('a recording of another version: both versions are named, and what its digests do not vouch for is doubted', async () => {
+  test('names both versions for a recording of another version, and warns if it has no digests', async () => {
     const read = readRecording(readFileSync(file, 'utf8'))
     if (!read.ok) throw new Error(read.error)
     const { header, entries } = read.recording
@@ -253,7 +253,7 @@ describe('netsplit replay', () => {
     ])
   })
 
-  test('a damaged recording: what precedes the damage is replayed, the damage named, exit 1', async () => {
+  test('replays a damaged recording up to the damage, reports it and exits 1', async () => {
     const damaged = join(folder, 'damaged.jsonl')
     const lines = readFileSync(file, 'utf8').split('\n')
     const spot = lines.length - 3
@@ -266,7 +266,7 @@ describe('netsplit replay', () => {
     expect(report.facts).toBeGreaterThan(0)
   })
 
-  test('a recording packed with gzip is read like any other; a bomb and a damaged one are refused in one line', async () => {
+  test('reads a gzipped recording, and rejects a gzip bomb or damaged gzip data', async () => {
     const packed = gzipSync(readFileSync(file))
     const bent = Uint8Array.from(packed)
     bent[packed.length >> 1]! ^= 0xff
@@ -291,7 +291,7 @@ describe('netsplit replay', () => {
     }
   })
 
-  test('a recording whose digests do not fit: exit 1, and where the histories part', async () => {
+  test('exits 1 and reports where the replay diverges if the digests do not match', async () => {
     const good = readFileSync(file, 'utf8')
     const forged = join(folder, 'forged.jsonl')
     const read = readRecording(good)
@@ -328,7 +328,7 @@ describe('netsplit replay', () => {
 })
 
 describe('netsplit', () => {
-  test('--help of all and of each, exit 0', async () => {
+  test('prints --help for the program and each command, and exits 0', async () => {
     for (const args of [['--help'], ['sim', '--help'], ['plan', '--help'], ['replay', '--help'], ['serve', '--help']]) {
       const { status, out, err } = await netsplit(args)
       expect(status).toBe(0)
@@ -351,7 +351,7 @@ describe('netsplit', () => {
     expect(err).toContain('--port must be a whole number from 0 to 65535')
   })
 
-  test('the program itself: what it says, where, and its exit status', async () => {
+  test('writes to the right stream and sets the exit status as a process', async () => {
     expect(await program(['--help'])).toMatchObject({
       status: 0,
       out: expect.stringContaining('Exit status') as string,
@@ -364,7 +364,7 @@ describe('netsplit', () => {
     })
   })
 
-  test.skipIf(!existsSync('/dev/full'))('a full disk behind stdout: exit 2 and one clear line', () => {
+  test.skipIf(!existsSync('/dev/full'))('exits 2 with one line if stdout is a full disk', () => {
     const { status, stderr } = spawnSync(
       '/bin/sh',
       ['-c', `"${process.execPath}" server/cli.ts plan --monkey 1 > /dev/full`],
@@ -373,7 +373,7 @@ describe('netsplit', () => {
     expect([status, stderr]).toEqual([2, 'netsplit: Cannot write the output: the disk is full.\n'])
   })
 
-  test('a reader that closes the pipe early is no failure', async () => {
+  test('tolerates a reader that closes the pipe early', async () => {
     const { err } = await program(
       ['sim', '--rules', 'double-voter', '--chaos', 'monkey', '--minutes', '60', '--json'],
       '',

@@ -27,7 +27,7 @@ afterAll(() => {
 })
 
 const exported = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['export', ...args], folder)
-/** Exports a recording that was changed. */
+/** Writes `text` to a file and exports it. */
 function changed(text: string, ...args: string[]): ReturnType<typeof netsplit> {
   writeFileSync(join(folder, 'changed.jsonl'), text)
   return exported('changed.jsonl', ...args)
@@ -40,7 +40,7 @@ const factsOf = (text: string): unknown[] => {
 }
 
 describe('netsplit export', () => {
-  test('a broken claim is no failure of an export: exit 0, nothing on stderr, in every form that this mission has', async () => {
+  test('exports a round with violations in every applicable format and exits 0', async () => {
     for (const format of Object.keys(formats).filter(name => name !== 'elle')) {
       const { status, out, err } = await exported('round.jsonl', '--format', format)
       expect([format, status, err]).toEqual([format, 0, ''])
@@ -49,18 +49,18 @@ describe('netsplit export', () => {
     }
   })
 
-  test('json holds the facts of the replay', async () => {
+  test('json contains the facts of the replay', async () => {
     expect(factsIn((await exported('round.jsonl', '--format', 'json')).out)).toEqual(factsOf(recording))
   })
 
-  test('jepsen and shiviz pass what their readers check', async () => {
+  test('jepsen and shiviz output passes the checks of those tools', async () => {
     expect(historyComplaints((await exported('round.jsonl', '--format', 'jepsen')).out, 3)).toEqual([])
     const events = readLog((await exported('round.jsonl', '--format', 'shiviz')).out)
     expect(events.length).toBeGreaterThan(1_000)
     expect(logComplaints(events)).toEqual([])
   })
 
-  test('--out writes the same to a file, and says so', async () => {
+  test('--out writes the same output to a file and prints a summary', async () => {
     for (const format of ['csv', 'shiviz']) {
       const { status, out, err } = await exported('round.jsonl', '--format', format, '--out', `round.${format}`)
       expect([status, out, err]).toEqual([
@@ -74,7 +74,7 @@ describe('netsplit export', () => {
     }
   })
 
-  test('as a program of its own it prints the same, and a reader who has seen enough does no harm', async () => {
+  test('prints the same as a process, and tolerates a closed pipe', async () => {
     expect((await program(['export', 'round.jsonl', '--format', 'csv'], folder)).out).toBe(
       (await exported('round.jsonl', '--format', 'csv')).out,
     )
@@ -82,22 +82,16 @@ describe('netsplit export', () => {
     expect([status, err]).toEqual([0, ''])
   })
 
-  test.skipIf(!existsSync('/dev/full'))(
-    'a full disk behind stdout: exit 2 and one line, however many parts are to come',
-    () => {
-      const { status, stderr } = spawnSync(
-        '/bin/sh',
-        [
-          '-c',
-          `"${process.execPath}" server/cli.ts export "${join(folder, 'round.jsonl')}" --format facts > /dev/full`,
-        ],
-        { encoding: 'utf8' },
-      )
-      expect([status, stderr]).toEqual([2, 'netsplit: Cannot write the output: the disk is full.\n'])
-    },
-  )
+  test.skipIf(!existsSync('/dev/full'))('exits 2 with a single error line if stdout is a full disk', () => {
+    const { status, stderr } = spawnSync(
+      '/bin/sh',
+      ['-c', `"${process.execPath}" server/cli.ts export "${join(folder, 'round.jsonl')}" --format facts > /dev/full`],
+      { encoding: 'utf8' },
+    )
+    expect([status, stderr]).toEqual([2, 'netsplit: Cannot write the output: the disk is full.\n'])
+  })
 
-  test('a damaged recording: what precedes the damage is written, stderr names it, exit 1', async () => {
+  test('exports a damaged recording up to the damage, reports it and exits 1', async () => {
     const lines = recording.split('\n')
     const damaged = [...lines.slice(0, 4), 'x', ...lines.slice(5)].join('\n')
     const { status, out, err } = await changed(damaged, '--format', 'json')
@@ -111,7 +105,7 @@ describe('netsplit export', () => {
     })
   })
 
-  test('a replay that differs from its recording: written, said on stderr, exit 1', async () => {
+  test('exports a diverging replay with a warning and exits 1', async () => {
     const other = recording
       .split('\n')
       .map(line =>
@@ -154,11 +148,11 @@ describe('netsplit export', () => {
     ],
     [['nothing.jsonl', '--format', 'csv'], 'Cannot read nothing.jsonl: there is no such file or folder.'],
     [['round.jsonl', 'other.jsonl', '--format', 'csv'], 'What is "other.jsonl"? One file is expected.'],
-  ])('%j: exit 2, and one line that says why', async (args, message) => {
+  ])('%j: exits 2 with a one-line error', async (args, message) => {
     expect(await exported(...args)).toEqual({ status: 2, out: '', err: `netsplit: ${message}\n` })
   })
 
-  test('what a class wrote into its recording, bookmarks and predictions, stays there', async () => {
+  test('omits the text of bookmarks and predictions', async () => {
     const [head = '', ...rest] = recording.split('\n')
     const written = [
       { t: 'input', input: { kind: 'bookmark', atMs: 0, text: 'Ada was here' } },
@@ -175,7 +169,7 @@ describe('netsplit export', () => {
     }
   })
 
-  test('what is no recording: exit 2, and nothing is written', async () => {
+  test('exits 2 and writes nothing if the file is not a recording', async () => {
     expect(await changed('{"hello":1}\n', '--format', 'csv')).toEqual({
       status: 2,
       out: '',
@@ -183,7 +177,7 @@ describe('netsplit export', () => {
     })
   })
 
-  test('--help names every form', async () => {
+  test('--help lists every format', async () => {
     const { status, out } = await exported('--help')
     expect(status).toBe(0)
     for (const [name, { title }] of Object.entries(formats))

@@ -51,7 +51,7 @@ function saved(name: string, text: string): string {
 }
 
 describe('netsplit plan', () => {
-  test('tells a plan as a timeline: in order of time, in the words of its faults, with what each step waits for', async () => {
+  test("prints a plan as a timeline with each step's effect and condition", async () => {
     const { status, out, err } = await netsplit(['plan', saved('plan.json', encodePlan(plan))])
     expect([status, err]).toEqual([0, ''])
     expect(out.split('\n')).toEqual([
@@ -65,7 +65,7 @@ describe('netsplit plan', () => {
     ])
   })
 
-  test('writes it with its fields in one order', async () => {
+  test('--json prints the fields in canonical order', async () => {
     const { status, out } = await netsplit([
       'plan',
       saved('jumbled.json', JSON.stringify(Object.fromEntries(Object.entries(plan).toReversed()))),
@@ -74,7 +74,7 @@ describe('netsplit plan', () => {
     expect([status, out]).toEqual([0, encodePlan(plan)])
   })
 
-  test('takes a file as Windows writes it: with a byte order mark, or as its shell pipes it', async () => {
+  test('reads a file with a byte order mark, in UTF-8 or UTF-16', async () => {
     const text = encodePlan(plan)
     const marked = join(folder, 'marked.json')
     const piped = join(folder, 'piped.json')
@@ -84,7 +84,7 @@ describe('netsplit plan', () => {
       expect(await netsplit(['plan', file, '--json'])).toMatchObject({ status: 0, out: text })
   })
 
-  test('names a plan of two words so that the printed command finds it', async () => {
+  test("quotes a plan's file name in the printed command", async () => {
     const file = saved('two words.json', encodePlan({ ...plan, steps: [] }))
     const { out } = await netsplit([
       'sim',
@@ -103,7 +103,7 @@ describe('netsplit plan', () => {
     expect(out).toContain(`--chaos "${file}" --minutes`)
   })
 
-  test('writes what a monkey makes of a seed; the simulation plays the file as it plays the monkey', async () => {
+  test("writes a seed's random plan, which gives the same run as random faults with that seed", async () => {
     const written = await netsplit(['plan', '--monkey', '7'])
     expect(written.status).toBe(0)
     expect(readPlan(written.out)).toMatchObject({
@@ -171,7 +171,7 @@ describe('netsplit plan', () => {
   })
 })
 
-test('--faults lists every fault with its parameters, and every way to name nodes', async () => {
+test('--faults lists every fault with its parameters, and all node selectors', async () => {
   const { status, out } = await netsplit(['plan', '--faults'])
   expect([status, out]).toEqual([0, `${catalogueLines(registry).join('\n')}\n`])
   for (const [type, { fields, title }] of Object.entries(registry)) {

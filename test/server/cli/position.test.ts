@@ -9,7 +9,7 @@ const folder = mkdtempSync(join(tmpdir(), 'netsplit-position-'))
 const LOG = ['--scenario', 'replicated-log']
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-test('a failure from a position is shrunk there, and its file replays and is exported', async () => {
+test('shrinks a failure from a start position to a recording that replays and exports', async () => {
   const wrong = ['--position', 'figure-8', '--rules', 'counts-old-terms', '--minutes', '1']
   const found = await netsplit(
     ['sim', ...LOG, ...wrong, '--seeds', '2', '--jobs', '1', '--quiet', '--out', 'f.jsonl'],
@@ -29,7 +29,7 @@ test.each([
   expect(await netsplit(['sim', ...args])).toMatchObject({ status: 2, err: expect.stringContaining(said) })
 })
 
-test('of all rules, one that shows only from a position is played from there', () => {
+test('--rules all runs a misconception from the start position that it needs', () => {
   const request = requestOf([...LOG, '--rules', 'all', '--nodes', '3'])!
   expect(commandFor(request, 1, 'counts-old-terms')).toMatch(/--nodes 5 .*--position figure-8$/)
   expect(commandFor(request, 1, 'any-log')).toMatch(/--nodes 3 --level L2$/)

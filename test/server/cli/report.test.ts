@@ -31,7 +31,7 @@ function own(): Report {
 }
 
 describe('netsplit report', () => {
-  test('tables for people: every figure with its value, every node, every breach; exit 0 though a claim broke', async () => {
+  test('prints all metrics, nodes and violations as tables, and exits 0 despite violations', async () => {
     const { status, out, err } = await reported('round.jsonl')
     const { figures, seats, breaches } = own()
     expect([status, err]).toEqual([0, ''])
@@ -54,7 +54,7 @@ describe('netsplit report', () => {
     ).toBeLessThan(110)
   })
 
-  test('csv for a Spanish spreadsheet has the same cells between semicolons, with decimal commas', async () => {
+  test('uses semicolons and decimal commas in CSV for Spanish', async () => {
     const table = async (locale: string, separator: string): Promise<string[]> =>
       readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', locale)).out, separator).flat()
     const english = await table('en', ',')
@@ -63,7 +63,7 @@ describe('netsplit report', () => {
     expect(spanish).toEqual(english.map(cell => cell.replace(/^(-?[\d:]+)\.(\d+)$/, '$1,$2')))
   })
 
-  test('json is the report itself, csv is one table of three', async () => {
+  test('json is the whole report, and csv is one of three tables', async () => {
     expect(JSON.parse((await reported('round.jsonl', '--format', 'json')).out)).toEqual(own())
     const second = async (...table: string[]): Promise<(string | undefined)[]> =>
       readCsv((await reported('round.jsonl', '--format', 'csv', '--locale', 'en', ...table)).out).map(row => row[1])
@@ -72,7 +72,7 @@ describe('netsplit report', () => {
     expect(await second('--table', 'breaches')).toEqual(['Time', '04:20.2', '02:14.2', '00:14.5'])
   })
 
-  test('--output writes the same to a file and says so; --out is the same; never over the recording', async () => {
+  test('--output and --out write to a file, but never over the recording', async () => {
     for (const [option, form] of [
       ['--output', 'text'],
       ['--out', 'csv'],
@@ -90,7 +90,7 @@ describe('netsplit report', () => {
     expect(readFileSync(join(folder, 'round.jsonl'), 'utf8')).toBe(text)
   })
 
-  test('a damaged recording: exit 1, and the damage is named; no recording or bad arguments: exit 2', async () => {
+  test('exits 1 for a damaged recording, and 2 for bad arguments or no recording', async () => {
     writeFileSync(join(folder, 'cut.jsonl'), text.split('\n').slice(0, 4).join('\n'))
     const cut = await reported('cut.jsonl')
     expect([cut.status, cut.out.includes('The round was not brought to its end.')]).toEqual([1, true])
@@ -112,7 +112,7 @@ describe('netsplit report', () => {
     }
   })
 
-  test('the help names it, and what it does', async () => {
+  test('is described in the help', async () => {
     expect((await netsplit(['--help'])).out).toContain('  report   reports on a recorded round')
     expect((await reported('--help')).out).toContain('netsplit report FILE [--format text|json|csv] [--output FILE]')
   })

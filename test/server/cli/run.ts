@@ -4,21 +4,21 @@ import { join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { outcomeOf } from '#server/cli/command.ts'
 
-/** What a run of the command line left behind. */
+/** The exit status, stdout and stderr of a command. */
 export interface Ran {
   status: number | null
   out: string
   err: string
 }
 
-/** A run that goes on: its process, what it has said on stderr so far, and its end. */
+/** A running command: its process id, its stderr so far, and its eventual result. */
 export interface Going {
   pid: number
   err(): string
   ran: Promise<Ran>
 }
 
-/** Starts `netsplit` with arguments, as `npm run -s netsplit --` does in `folder`; an empty one is the top folder. */
+/** Spawns `netsplit` as `npm run -s netsplit --` would in `folder`. An empty `folder` means the project root. */
 function started(args: readonly string[], folder: string): ChildProcessByStdio<null, Readable, Readable> {
   return spawn(process.execPath, [join('server', 'cli.ts'), ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -27,8 +27,7 @@ function started(args: readonly string[], folder: string): ChildProcessByStdio<n
 }
 
 /**
- * Runs `netsplit` with arguments in this process: what it prints and its exit status. `folder`: where its user is;
- * files of one folder only at a time.
+ * Runs `netsplit` in this process, with `folder` as the user's directory. Concurrent calls must use the same `folder`.
  */
 export async function netsplit(args: readonly string[], folder = ''): Promise<Ran> {
   process.env['INIT_CWD'] = folder
@@ -37,7 +36,7 @@ export async function netsplit(args: readonly string[], folder = ''): Promise<Ra
   return { ...outcome, out: [...outcome.out].join('') }
 }
 
-/** The same as a program of its own. `until`: stops reading, and closes the pipe, once this much of stdout has come. */
+/** Runs `netsplit` as a child process. Closes the stdout pipe after `stopAfterChars` characters, if given. */
 export function program(args: readonly string[], folder = '', until?: number): Promise<Ran> {
   const child = started(args, folder)
   return new Promise((settle, fail) => {

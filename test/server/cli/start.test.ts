@@ -5,7 +5,7 @@ import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
 import { top } from '../../tools/top.ts'
 
-/** All files that Node reads before the first line of one runs. */
+/** Returns the entry file and all files that it imports statically, directly or indirectly. */
 function readFirst(entry: string): string[] {
   const read = new Set<string>()
   const open = [join(top, entry)]
@@ -21,19 +21,19 @@ function readFirst(entry: string): string[] {
   return [...read].map(path => relative(top, path).replaceAll('\\', '/'))
 }
 
-describe('a command reads what it needs, and starts the sooner', () => {
-  test('netsplit reads no command before it knows which', () => {
+describe('lazy loading of commands', () => {
+  test('the entry point imports no command statically', () => {
     expect(
       readFirst('server/cli.ts').filter(path =>
         /^shared\/(consistency|missions)|cli\/(check|export|plan|replay|serve|sim)\.ts$/.test(path),
       ),
     ).toEqual([])
   })
-  test('netsplit check reads no mission and no simulation unless it is given a recording', () => {
+  test('check imports no mission or simulation statically', () => {
     const read = readFirst('server/cli/commands/check.ts')
     expect(read).toContain('shared/consistency/linearizable/search.ts')
     expect(read.filter(path => /^shared\/(missions|faults|replay\.ts|sim\/simulation\.ts)/.test(path))).toEqual([])
   })
-  test('what is read by a command that plays rounds is seen', () =>
+  test('sim imports the simulation, which shows that the import scan works', () =>
     expect(readFirst('server/cli/commands/sim.ts')).toContain('shared/sim/simulation.ts'))
 })

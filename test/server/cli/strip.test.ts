@@ -33,7 +33,7 @@ afterAll(() => {
 })
 
 describe('netsplit strip', () => {
-  test('leaves nobody named, and the round as it was to the last digest', async () => {
+  test('removes typed text and leaves the digests unchanged', async () => {
     expect(readFileSync(join(folder, 'round.jsonl'), 'utf8')).toContain('Zebulon')
     expect(await netsplit(['strip', 'round.jsonl', '--out', 'bare.jsonl'], folder)).toEqual({
       status: 0,
@@ -51,7 +51,7 @@ describe('netsplit strip', () => {
     expect(after.out).toMatch(/digest/i)
   })
 
-  test('of a damaged recording what is whole is written, and the damage is named', async () => {
+  test('writes a damaged recording up to the damage and reports it', async () => {
     writeFileSync(join(folder, 'cut.jsonl'), readFileSync(join(folder, 'round.jsonl'), 'utf8').slice(0, -20))
     const { status, out, err } = await netsplit(['strip', 'cut.jsonl'], folder)
     expect([status, out.includes('Zebulon')]).toEqual([1, false])

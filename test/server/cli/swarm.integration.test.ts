@@ -59,12 +59,12 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** On one thread unless it says otherwise: a thread takes longer to start than to play a few rounds. */
+/** Runs on one thread by default, because starting a thread takes longer than a few rounds. */
 const swarm = (...args: string[]): ReturnType<typeof netsplit> =>
   netsplit(['sim', '--chaos', 'monkey', '--json', '--jobs', '1', ...args], folder)
 
-describe('the results', () => {
-  test('are the same on one, two and three threads, to the last figure and the last byte of the recording', async () => {
+describe('multi-seed results', () => {
+  test('are identical on one, two and three threads, including the recording', async () => {
     const outs = []
     for (const jobs of ['1', '2', '3']) {
       const { status, out } = await swarm(
@@ -86,14 +86,14 @@ describe('the results', () => {
     expect(outs[2]).toEqual(outs[0])
   })
 
-  test('of a range are those of as many seeds counted up from its first', async () => {
+  test('are the same for a seed range and the equivalent seed count', async () => {
     const range = await swarm('--seeds', '11..25', '--minutes', '2', '--no-out')
     const counted = await swarm('--seed', '11', '--seeds', '15', '--minutes', '2', '--no-out')
     expect({ ...parsed(range.out), elapsedMs: 0 }).toEqual({ ...parsed(counted.out), elapsedMs: 0 })
     expect(parsed(range.out).seeds).toBe(15)
   })
 
-  test('are those of each seed played alone', async () => {
+  test('match those of each seed run on its own', async () => {
     const { out } = await swarm('--seeds', '1..9', '--rules', 'eager', '--no-out')
     let facts = 0
     let failing = 0
@@ -116,8 +116,8 @@ const planOf = (rules: string, seed: number): RoundPlan => ({
   level: 'L2',
 })
 
-describe('what failed first', () => {
-  test('is shrunk to at most a third of its inputs and written, and the printed command replays it to the same claim', async () => {
+describe('the first failure', () => {
+  test('is shrunk to at most a third of its inputs, and the printed command reproduces the violation', async () => {
     const { status, out, err } = await netsplit(
       ['sim', '--seeds', '1..40', '--chaos', 'monkey', '--rules', 'overconfident', '--jobs', '2', '--quiet'],
       folder,
@@ -138,26 +138,26 @@ describe('what failed first', () => {
     expect(found.breaches.map(({ claim }) => claim)).toContain('no-stale-serve')
   })
 
-  test('is named in its file: mission, rules, claim, seed', async () => {
+  test('is saved under a name with the mission, rules, invariant and seed', async () => {
     const { out } = await swarm('--seeds', '1..8', '--rules', 'double-voter')
     const { first, out: file } = parsed(out)
     expect(file).toBe(`netsplit-election-double-voter-one-vote-${first?.seed}.jsonl`)
     expect(readdirSync(folder)).toEqual([file])
   })
 
-  test.each([[['--no-out']], [['--out', '-']]])('is written nowhere with %j', async args => {
+  test.each([[['--no-out']], [['--out', '-']]])('is not saved with %j', async args => {
     expect(parsed((await swarm('--seeds', '1..4', '--rules', 'double-voter', ...args)).out).out).toBeNull()
     expect(readdirSync(folder)).toEqual([])
   })
 
-  test('stays whole with --no-shrink', async () => {
+  test('is not shrunk with --no-shrink', async () => {
     const { out } = await swarm('--seeds', '1..4', '--rules', 'double-voter', '--no-shrink', '--out', 'whole.jsonl')
     expect(parsed(out).first?.shrunk).toBeNull()
     const whole = replayed.parse(JSON.parse((await netsplit(['replay', 'whole.jsonl', '--json'], folder)).out))
     expect(whole.facts).toBe(tallyOf(election, planOf('double-voter', parsed(out).first?.seed ?? 0)).facts)
   })
 
-  test('is told all the same when it cannot be written', async () => {
+  test('is reported even if its file cannot be written', async () => {
     const { status, out } = await swarm('--seeds', '1..4', '--rules', 'double-voter', '--out', 'nowhere/at/all.jsonl')
     expect(status).toBe(1)
     expect(parsed(out)).toMatchObject({
@@ -166,7 +166,7 @@ describe('what failed first', () => {
     })
   })
 
-  test('of a misconception that breaks no claim is the figure that it misses where good rules meet it', async () => {
+  test('is the missed objective if the misconception violates no invariant', async () => {
     const { status, out } = await swarm('--seeds', '1..20', '--rules', 'in-step', '--out', 'in-step.jsonl')
     expect(status).toBe(1)
     expect((await netsplit(['replay', 'in-step.jsonl'], folder)).out).toMatch(
@@ -176,7 +176,7 @@ describe('what failed first', () => {
     expect(parsed(out).exposedSeeds).toBeGreaterThan(0)
   })
 
-  test('is nothing with good rules: exit 0 and no file', async () => {
+  test('does not exist with correct rules: exit 0 and no file', async () => {
     const { status, out } = await swarm('--seeds', '1..20')
     expect(status).toBe(0)
     expect(parsed(out)).toMatchObject({ failingSeeds: 0, first: null, out: null })
@@ -184,7 +184,7 @@ describe('what failed first', () => {
   })
 })
 
-test('all rules in one table: good breaks nothing, and each misconception does what it is known for', async () => {
+test('--rules all reports no failure for correct rules and the known failure of each misconception', async () => {
   const { status, out } = await netsplit(
     ['sim', '--seeds', '1..40', '--chaos', 'monkey', '--rules', 'all', '--no-out'],
     folder,
@@ -211,13 +211,13 @@ describe('arguments', () => {
     ['no threads', ['--jobs', '0'], '--jobs must be a whole number from 1 to 64, not "0".'],
     ['too many threads', ['--jobs', '65'], '--jobs must be a whole number from 1 to 64, not "65".'],
     ['one file for all rules', ['--rules', 'all', '--out', 'a.jsonl'], '--out names one file'],
-  ])('%s is refused in one clear line', (_, args, words) => {
+  ])('rejects %s with a one-line error', (_, args, words) => {
     expect(() => requestOf(args)).toThrow(UsageError)
     expect(() => requestOf(args)).toThrow(words)
     expect(() => requestOf(args)).not.toThrow('\n')
   })
 
-  test('a range of one seed is that seed, told in full', async () => {
+  test('treats a range of one seed as a single run with a full report', async () => {
     const { out } = await netsplit(['sim', '--seeds', '7..7', '--minutes', '1'], folder)
     expect(out).toContain('seed 7,')
     expect(out).toMatch(/facts, digest [0-9a-f]{16}/)
@@ -225,13 +225,13 @@ describe('arguments', () => {
 })
 
 describe('Ctrl-C', () => {
-  /** Waits for the first line of progress. */
+  /** Waits for the first progress line. */
   async function underWay({ err }: Going): Promise<void> {
     for (let waitedMs = 0; !err().includes(' of 1,000,000 seeds') && waitedMs < 90_000; waitedMs += 100)
       await pause(100)
   }
 
-  test('keeps what was found: seeds so far, the first failure shrunk and written, exit 130; one key may come as two signals', async () => {
+  test('saves partial results and the shrunk first failure, exits 130, and tolerates a duplicate signal', async () => {
     const run = going(
       [
         'sim',
@@ -264,7 +264,7 @@ describe('Ctrl-C', () => {
     expect(again.breaches.map(({ claim }) => claim)).toContain('one-vote')
   }, 180_000)
 
-  test('twice ends at once', async () => {
+  test('exits immediately when pressed twice', async () => {
     const run = going(
       [
         'sim',
@@ -289,7 +289,7 @@ describe('Ctrl-C', () => {
     await underWay(run)
     process.kill(pid, 'SIGINT')
     for (let waitedMs = 0; !err().includes('Stopping') && waitedMs < 20_000; waitedMs += 20) await pause(20)
-    // It stands still until the second key, or a fast machine would be through by then.
+    // Stop the process until the second signal, or it could finish first on a fast machine.
     process.kill(pid, 'SIGSTOP')
     await pause(700)
     process.kill(pid, 'SIGINT')
@@ -298,8 +298,8 @@ describe('Ctrl-C', () => {
   }, 180_000)
 })
 
-describe('a seed that cannot be played', () => {
-  /** A mission whose round with this seed is refused by the simulation itself. */
+describe('a seed whose simulation throws', () => {
+  /** A mission whose workload throws for some seeds. */
   const cracked: Scenario = {
     ...election,
     workload: {
@@ -311,7 +311,7 @@ describe('a seed that cannot be played', () => {
     },
   }
 
-  test('is told with its seed and the command that repeats it, and the others count', () => {
+  test('is reported with the command that reproduces it, and the other seeds still count', () => {
     const totals = new Totals(cracked, 'good')
     for (let seed = 1; seed <= 20; seed++) totals.add(seed, tallyOf(cracked, planOf('good', seed)))
     const [first] = totals.errors
@@ -330,7 +330,7 @@ describe('a seed that cannot be played', () => {
     })
   })
 
-  test('does not keep a crew from the rest, nor does a job that its thread cannot do', async () => {
+  test('does not break the worker pool for later jobs', async () => {
     const crew = new Crew(2)
     try {
       const lost = await playSeeds(crew, { ...election, id: 'nowhere' }, planOf('good', 1), 20)
@@ -345,7 +345,7 @@ describe('a seed that cannot be played', () => {
 })
 
 describe('progress', () => {
-  test('says how far it is, how fast, what broke and how long it takes', () => {
+  test('reports the seeds done, the rate, the violations and the time left', () => {
     const totals = new Totals(election, 'eager')
     for (let seed = 1; seed <= 10; seed++) totals.add(seed, tallyOf(election, planOf('eager', seed)))
     const breaches = totals.claims.get('quorum-to-lead')?.breaches ?? 0
@@ -355,7 +355,7 @@ describe('progress', () => {
     expect(progressLine(new Totals(election, 'good'), 5, 0)).toBe('good: 0 of 5 seeds, 0 a second, no breach')
   })
 
-  test('is one line on a terminal that is taken off again, a line from time to time elsewhere, and nothing when it is not wanted', () => {
+  test('redraws one line on a terminal, prints periodic lines elsewhere, and can be disabled', () => {
     const shown = (isTerminal: boolean): string[] => {
       const texts: string[] = []
       let nowMs = 0

@@ -2,8 +2,8 @@ import { connect, createServer } from 'node:net'
 import type { AddressInfo, Server, Socket } from 'node:net'
 
 /**
- * One address before several servers, as a proxy has it that knows nothing of what they do: each new line goes to the
- * next server that takes it. One that does not answer is taken out by whoever runs the test, as a health check would.
+ * A round-robin TCP load balancer in front of several servers. Each new connection goes to the next server that accepts
+ * it. There is no health check: the test removes an unresponsive server with `setBackends`.
  */
 export class Address {
   readonly #server: Server
@@ -23,7 +23,7 @@ export class Address {
     this.url = `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`
   }
 
-  /** Leads to these from now on, and ends all lines to others. */
+  /** Replaces the backend ports and closes all connections to other ports. */
   leadTo(ports: readonly number[]): void {
     this.#ports = ports
     for (const { port, ends } of this.#lines) if (!ports.includes(port)) for (const end of ends) end.destroy()

@@ -2,8 +2,8 @@ import { connect, createServer } from 'node:net'
 import type { Server, Socket } from 'node:net'
 
 /**
- * `late`: what is said out of range and arrives afterwards, the end of the line too: TCP says it again until it is
- * heard.
+ * `buffered` holds the writes and closes from while the proxy was offline. They are delivered later, as TCP would
+ * retransmit them.
  */
 interface Line {
   near: Socket
@@ -12,7 +12,7 @@ interface Line {
   late: (() => void)[]
 }
 
-/** The air between one laptop and the server: a port of this machine that hands everything on, until it does not. */
+/** A TCP proxy between one browser and the server that can simulate network outages. */
 export class Air {
   readonly #server: Server
   readonly #lines = new Set<Line>()
@@ -22,7 +22,10 @@ export class Air {
     this.#server = server
   }
 
-  /** `port`: where the server is; asked for each line anew, as it may have moved. */
+  /**
+   * Starts a proxy. `port` returns the server's port and is called for each connection, because the server may have
+   * restarted.
+   */
   static async to(port: () => number): Promise<Air> {
     const server = createServer()
     const air = new Air(server)
@@ -61,7 +64,7 @@ export class Air {
     else act()
   }
 
-  /** Nothing arrives any more, and nobody is told. */
+  /** Stops forwarding without closing any connection. */
   leaveRange(): void {
     this.#dead = true
   }
@@ -71,7 +74,7 @@ export class Air {
     for (const line of this.#lines) for (const act of line.late.splice(0)) act()
   }
 
-  /** Another network: the old lines hang half open for ever, and new ones work. */
+  /** Simulates a change of network: existing connections stay half-open forever, and new ones work. */
   change(): void {
     for (const line of this.#lines) line.mute = true
   }

@@ -6,7 +6,7 @@ import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { factsOf, until } from './classroom.ts'
 import type { Answer, TestPage } from './classroom.ts'
 
-/** Plans for the tests of the room, and what the instructor's page hears of them. */
+/** Fault plans for room tests, and queries of the fault facts that the instructor's page has received. */
 
 export const plan = (steps: readonly PlanStep[], more: Partial<ChaosPlan> = {}): ChaosPlan => ({
   format: PLAN_FORMAT,

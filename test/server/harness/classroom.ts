@@ -16,20 +16,16 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { HostCommand, JoinOptions, OpenedClass, ToClient } from '#shared/wire/messages.ts'
 
-/**
- * A server and pages for the tests of the room: real sockets on loopback, a free port, a folder that is removed
- * afterwards.
- */
+/** A server and pages for room tests, with real sockets on a free loopback port and a temporary data directory. */
 
 export type Heard = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
 export type Answer = { ok: true } | { ok: false; reason: string }
 
-/** On a machine that does ten things at once a server takes this long to start. */
+/** Default timeout. Generous, because a server starts slowly on a busy machine. */
 const WAIT_MS = 60_000
 
 /**
- * Waits until `found` gives something, looking whenever something may have changed. Throws after a while, saying what
- * was waited for.
+ * Polls `probe` until it returns something other than undefined, null or false. Throws after `waitMs`, naming `what`.
  */
 export async function until<T>(what: string, found: () => T | undefined | null | false, waitMs = WAIT_MS): Promise<T> {
   const end = performance.now() + waitMs
@@ -43,7 +39,7 @@ export async function until<T>(what: string, found: () => T | undefined | null |
   }
 }
 
-/** Tries until it is let in, as a page does. */
+/** Retries `enter` until it succeeds, as a page does. Throws after `waitMs`. */
 export async function insist<T>(what: string, enter: () => Promise<T>, waitMs = 30_000): Promise<T> {
   const end = performance.now() + waitMs
   for (;;) {
@@ -59,11 +55,11 @@ export async function insist<T>(what: string, enter: () => Promise<T>, waitMs = 
   }
 }
 
-/** One page: a student's or the instructor's. */
+/** A student's or instructor's connection that records every message it receives. */
 export class TestPage {
   readonly room: Room<unknown, Lobby>
   readonly heard: Heard[] = []
-  /** Close code and reason once the line is gone. */
+  /** The close code and reason, once the connection has closed. */
   closed: { code: number; reason: string } | null = null
   #seq = 0
 
@@ -94,7 +90,6 @@ export class TestPage {
     return until(`a message ${type}`, () => this.all(type).find(fits))
   }
 
-  /** Everything heard from here on is new. */
   forget(): void {
     this.heard.length = 0
   }
@@ -119,7 +114,7 @@ export class TestPage {
     return this.answer(seq)
   }
 
-  /** Numbers go on from here, as the page of a returning student does. */
+  /** Continues the sequence numbers at `nextSeq`, as a returning page does. */
   countFrom(nextSeq: number): void {
     this.#seq = nextSeq - 1
   }
@@ -145,7 +140,7 @@ export async function openAt(url: string, title = 'Distributed systems'): Promis
   return (await answer.json()) as OpenedClass
 }
 
-/** All facts of one cluster that the instructor's page was told. */
+/** Returns all facts of one cluster that the instructor's page has received. */
 export const factsOf = (host: TestPage, cluster: number): Fact[] =>
   unpackedAll([
     ...(host
@@ -158,7 +153,7 @@ export const factsOf = (host: TestPage, cluster: number): Fact[] =>
       .flatMap(one => one.facts),
   ])
 
-/** What a page would say of it. */
+/** Formats a refusal as a page would display it. */
 function inWords(refused: string | Refused): string {
   if (typeof refused === 'string') return refused
   return refused.code === 'unfit-plan'
@@ -166,7 +161,7 @@ function inWords(refused: string | Refused): string {
     : faultRefusalWords(refused, faults)
 }
 
-/** Does a command that must succeed. */
+/** Awaits a reply and throws if it is a refusal. */
 export async function done(answer: Promise<Answer>): Promise<void> {
   const given = await answer
   if (!given.ok) throw new Error(`refused: ${given.reason}`)
@@ -179,7 +174,7 @@ export interface Served {
   stop(): Promise<void>
 }
 
-/** Starts a server. Its rounds have seeds 1, 2, 3 and so on: a test meets the same network each time. */
+/** Starts a server. Its rounds get the seeds 1, 2, 3 and so on, so that tests are reproducible. */
 export async function serve(options: Partial<StartOptions> = {}): Promise<Served> {
   let seed = 0
   const folder = options.folder ?? mkdtempSync(join(tmpdir(), 'netsplit-room-'))
@@ -195,7 +190,7 @@ export async function serve(options: Partial<StartOptions> = {}): Promise<Served
   }
 }
 
-/** A class with its instructor and some students, in the lobby. */
+/** Creates a class in the lobby, with an instructor and the given number of students. */
 export async function classOf(
   url: string,
   students: number,
@@ -208,7 +203,7 @@ export async function classOf(
   return { opened, host, students: pages }
 }
 
-/** Takes a class from the lobby into a round, at four times the usual pace. */
+/** Takes a class from the lobby into a round, at speed 4. */
 export async function startRound(
   host: TestPage,
   clusterSize = 5,

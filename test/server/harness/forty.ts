@@ -1,21 +1,24 @@
 import { classOf, done, until } from './classroom.ts'
 import type { TestPage } from './classroom.ts'
 
-/** Eight clusters of five: a class as large as they come, most of which needs nobody. */
+/** A class of 40 students in eight clusters of five. */
 export interface Forty {
   code: string
   secret: string
   host: TestPage
-  /** By cluster and seat. */
+  /** Indexed by cluster, then by seat. */
   students: readonly (readonly TestPage[])[]
-  /** Lets bots play for some, or gives them their nodes back. */
+  /** Hands the students' nodes to bots, or returns them. */
   bots(students: readonly TestPage[], on: boolean): Promise<void>
 }
 
 const CLUSTERS = 8
 const SIZE = 5
 
-/** A class of forty in a round of `election`, four times as fast as usual. `idle`: who plays by hand, by cluster. */
+/**
+ * Starts a round of `election` with 40 students, at speed 4. Bots play every seat except those that `idle` lists by
+ * cluster.
+ */
 export async function fortyAt(url: string, idle: readonly (readonly number[])[] = []): Promise<Forty> {
   const { opened, host, students: all } = await classOf(url, CLUSTERS * SIZE)
   await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: SIZE }))

@@ -1,6 +1,6 @@
 /**
- * What pages of this process are sent, as bytes, before anything reads them. `classroom.ts` imports this before the
- * SDK, which takes the WebSocket of the global object when it is loaded.
+ * Records the raw WebSocket frames that pages in this process receive. `classroom.ts` imports this module before the
+ * Colyseus SDK, which reads the global `WebSocket` when it is loaded.
  */
 let frames: Map<string, Uint8Array[]> | null = null
 
@@ -18,22 +18,22 @@ class ListeningSocket extends WebSocket {
 }
 globalThis.WebSocket = ListeningSocket
 
-/** Keeps all that pages which are opened from now on are sent. For `beforeAll`. */
+/** Records the frames of all pages opened from now on. Call it in `beforeAll`. */
 export function keepFrames(): void {
   frames = new Map()
 }
 
-/** For `afterAll`. */
+/** Call it in `afterAll`. */
 export function dropFrames(): void {
   frames = null
 }
 
-/** All frames that the page with this session was sent. */
+/** Returns all frames that the page with this session id has received. */
 export function framesOf(sessionId: string): readonly Uint8Array[] {
   return frames?.get(sessionId) ?? []
 }
 
-/** Frames as text, byte by byte: names and words in them can be looked for. */
+/** Decodes frames as Latin-1, so that tests can search them for strings. */
 export function textOf(sent: readonly Uint8Array[]): string {
   return sent.map(frame => Buffer.from(frame).toString('latin1')).join('\n')
 }

@@ -8,21 +8,21 @@ import { dialAt } from '#client/link/room/join-room.ts'
 import { Air } from './air.ts'
 
 /**
- * The laptops of a class, with the link that the pages have, in a process of their own: SIGSTOP puts them to sleep as a
- * closed lid does. Each student sets a timeout over and over, to a value of their own each time, so that every click
- * can be found again in the recordings.
+ * Simulated students who use the browser's connection code. They run in a child process, so that SIGSTOP can suspend
+ * them like closed laptops. Each student repeatedly sets a timeout to a unique value, so that every click can be found
+ * in the recordings.
  */
 
 /**
- * How somebody goes: closes the tab and comes back later, reloads the page, or changes the network while the old socket
- * hangs half open.
+ * How a student disconnects: closes the tab and returns later, reloads the page, or changes network and leaves the old
+ * socket half-open.
  */
 export type Leaving = 'close' | 'reload' | 'change'
 export const LEAVINGS: readonly Leaving[] = ['close', 'reload', 'change']
 
 /**
- * What became of a student. `lost`: how often their line was gone without their doing; `left`: how often they went;
- * `backMs`: how long each way back took.
+ * One student's statistics. `lost` counts unintended disconnects, `left` counts deliberate ones, and `reconnectTimesMs`
+ * has the duration of each reconnect.
  */
 export interface Told {
   name: string
@@ -46,7 +46,10 @@ export class Laptops {
     this.#child = child
   }
 
-  /** `clickMs`: how long each student waits between two clicks. */
+  /**
+   * Starts the child process and waits until all students have joined. `clickMs` is the mean interval between a
+   * student's clicks.
+   */
   static async join(url: string, code: string, students: number, clickMs = 200): Promise<Laptops> {
     const child = fork(fileURLToPath(import.meta.url), [PLAY, url, code, String(students), String(clickMs)], {
       execArgv: [],
@@ -73,7 +76,7 @@ export class Laptops {
     return (await answer) as Told[]
   }
 
-  /** What they tell once each knows its node. */
+  /** Waits until every student knows their node, and returns the reports. */
   async seated(): Promise<Told[]> {
     for (;;) {
       const told = await this.tell()
@@ -101,13 +104,13 @@ class Laptop {
   readonly #air: Air
   readonly #clickMs: number
   readonly told: Told
-  /** What tells its pages that it is on another network. */
+  /** Stands in for the browser window, which dispatches `online` after a network change. */
   readonly #browser = new EventTarget()
   #link: Link | null = null
   #token: string | null = null
   #value: number
   #wasLive = false
-  /** When it went on its way back; null while it is in its seat. */
+  /** When the current reconnect began, or null while connected. */
   #returningMs: number | null = null
 
   constructor(index: number, code: string, air: Air, clickMs: number) {
@@ -129,7 +132,7 @@ class Laptop {
 
   open(): void {
     const { told } = this
-    // A link listens to the browser that it is opened in.
+    // A link subscribes to the global `addEventListener`, so point that at this laptop.
     Object.assign(globalThis, { addEventListener: this.#browser.addEventListener.bind(this.#browser) })
     const link = connect(
       this.#code,
@@ -190,7 +193,7 @@ async function play(url: string, code: string, students: number, clickMs: number
     laptops.push(new Laptop(index, code, await Air.to(() => Number(new URL(url).port)), clickMs))
   for (const laptop of laptops) {
     laptop.open()
-    // In this order, so that a test knows who sits where.
+    // Join one at a time, so that the seating is predictable.
     while (laptop.told.state !== 'live') await wait(5)
   }
   process.on('disconnect', () => process.exit())

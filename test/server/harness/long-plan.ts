@@ -1,7 +1,9 @@
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { HostCommand } from '#shared/wire/messages.ts'
 
-/** A plan of 3 KB for all clusters, in place of the one before. Nothing of it happens in the first four minutes. */
+/**
+ * A command that replaces the fault plans of all clusters with one of 3 KB. No step is due in the first four minutes.
+ */
 export const LONG_PLAN: HostCommand = {
   kind: 'run-plan',
   cluster: null,

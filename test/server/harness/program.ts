@@ -14,7 +14,7 @@ export interface Program {
   exited: Promise<number | null>
 }
 
-/** The server as a program of its own, on one folder, so that it can be killed. */
+/** Runs servers as child processes on one data directory, so that tests can kill them. */
 export class Programs {
   readonly #folder: string
   readonly #children: ChildProcess[] = []
@@ -45,7 +45,7 @@ export class Programs {
     }
   }
 
-  /** Runs it and waits until it serves. */
+  /** Starts a server and waits until it is ready. */
   async serve(env: NodeJS.ProcessEnv = {}): Promise<Program & { url: string }> {
     const program = this.run(env)
     const url = await until('the program to be ready', () => /http:\/\/localhost:\d+/.exec(program.out())?.[0])

@@ -9,12 +9,12 @@ import { newClass } from '#shared/classroom/class-record.ts'
 import type { HostCommand, ToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 
-/** A class without sockets and without a disk, for the tests of what is decided in it. */
+/** A class session without sockets or a disk, for tests of its logic. */
 
 const CODE = 'K7QX2M'
 const SECRET = 'secret'
 
-/** A new class in this process. `parts`: what is not as usual. */
+/** Creates a class in this process. */
 export async function sessionOf(parts: Partial<ClassParts> = {}): Promise<ClassSession> {
   const store = parts.store ?? memoryStore()
   const record = newClass('Thursday group')
@@ -38,7 +38,7 @@ export async function sessionOf(parts: Partial<ClassParts> = {}): Promise<ClassS
   })
 }
 
-/** Somebody at a page without a socket, which remembers what it was told. */
+/** A page without a socket that records the messages it receives. */
 export class Visitor implements Page {
   readonly network: string
   closed: number | null = null
@@ -76,13 +76,13 @@ export class Visitor implements Page {
   leave(): void {
     if (this.#who !== null) this.#session.leave(this.#who, this)
   }
-  /** Comes back with the seat that it had. */
+  /** Rejoins with the original seat token. */
   async comeBack(): Promise<void> {
     const token = this.heard.welcome?.[0]?.token ?? ''
     this.#who = await this.#session.join({ role: 'student', name: '', token }, this)
   }
 
-  /** Null when it was done, else the reason. */
+  /** Resolves to null on success, or to the reason for refusal. */
   async command(command: HostCommand): Promise<unknown> {
     return this.#ask(seq => ({ type: 'command', body: { seq, command } }))
   }

@@ -4,21 +4,21 @@ import type { RecordingShare } from '#shared/wire/share.ts'
 import { classOf, done, startRound, until } from './classroom.ts'
 import type { TestPage } from './classroom.ts'
 
-/** A class that has played a round, and what may be asked about it by HTTP. */
+/** A class that has played a round, and helpers for HTTP requests about it. */
 
 export interface Played {
   url: string
   opened: OpenedClass
   host: TestPage
   students: TestPage[]
-  /** Of each cluster. */
+  /** The recording id of each cluster. */
   recordings: string[]
   tokens: string[]
   co: string
   wall: string
 }
 
-/** Plays a round and ends it; `during` is done while it runs. Clusters have three seats. */
+/** Plays a round in clusters of three, calls `during` while it runs, and ends it. */
 export async function playedClass(
   url: string,
   count: number,
@@ -50,7 +50,7 @@ export interface Answered<T> {
   body: T & { error?: string }
 }
 
-/** Asks the server; `keys` as a page shows them. */
+/** Sends a request, with `keys` as bearer credentials. */
 export async function ask<T>(
   url: string,
   path: string,
@@ -69,7 +69,7 @@ export async function ask<T>(
   try {
     parsed = JSON.parse(text)
   } catch {
-    /* a recording's text, or nothing */
+    /* Not JSON: a recording or an empty body. */
   }
   return { status: answer.status, text, body: parsed as T & { error?: string } }
 }
@@ -77,7 +77,7 @@ export async function ask<T>(
 export const about = (url: string, id: string, ...keys: string[]): Promise<Answered<RecordingAbout>> =>
   ask(url, `/api/recordings/${id}/about`, { keys })
 
-/** The names that an answer tells, in the order of the seats. */
+/** Returns the student names in a response, in seat order. */
 export const namesIn = ({ body }: Answered<RecordingAbout>): (string | null)[] => body.seats.map(({ name }) => name)
 
 export async function share(
@@ -89,7 +89,7 @@ export async function share(
   return ask(url, `/api/recordings/${id}/shares`, { keys: [key], method: 'POST', body: wanted })
 }
 
-/** Everything that the server says of a recording by this id. */
+/** Returns the concatenated responses of all routes for a recording id. */
 export async function allAnswers(url: string, id: string, ...keys: string[]): Promise<string> {
   const answers = await Promise.all(
     ['', '/facts', '/about', '/shares'].map(path => ask(url, `/api/recordings/${id}${path}`, { keys })),

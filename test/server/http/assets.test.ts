@@ -34,7 +34,7 @@ describe('assets', () => {
     return typeof address === 'object' && address !== null ? address.port : 0
   }
 
-  /** Asks without any client that unpacks by itself. */
+  /** Sends a GET without automatic decompression. */
   async function ask(port: number, path: string, accepts: string): Promise<{ answer: IncomingMessage; body: Buffer }> {
     return new Promise((resolve, reject) => {
       get({ host: '127.0.0.1', port, path, headers: { 'Accept-Encoding': accepts } }, answer => {
@@ -61,7 +61,7 @@ describe('assets', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  test('who takes gzip gets it, and the right type, for a year, with our headers', async () => {
+  test('serves gzip with the right type, immutable caching and security headers', async () => {
     const { answer, body } = await ask(port, '/assets/page-abc.js', 'gzip, deflate')
     expect(answer.headers['content-encoding']).toBe('gzip')
     expect(answer.headers['content-type']).toContain('javascript')
@@ -72,20 +72,20 @@ describe('assets', () => {
     expect(body.length).toBeLessThan(script.length / 10)
   })
 
-  test('who does not gets the text', async () => {
+  test('serves plain text if gzip is not accepted', async () => {
     const { answer, body } = await ask(port, '/assets/page-abc.js', 'identity')
     expect(answer.headers['content-encoding']).toBeUndefined()
     expect(body.toString()).toBe(script)
   })
 
   test.each(['/assets/none.js', '/assets/..%2f..%2fpackage.json', '/assets/%2e%2e/index.html'])(
-    'there is nothing at %s',
+    'returns 404 for %s',
     async path => {
       expect((await ask(port, path, 'gzip')).answer.statusCode).toBe(404)
     },
   )
 
-  test('a class has an address; an address that leads nowhere has a page, and what programs ask for a sentence', async () => {
+  test('serves the join page for a class code, a 404 page for unknown paths, and JSON for API paths', async () => {
     for (const name of ['index', 'styleguide', 'missing'])
       writeFileSync(join(folder, `${name}.html`), `the page ${name}`)
     const found = async (path: string): Promise<(string | number | undefined)[]> => {
@@ -107,7 +107,7 @@ describe('assets', () => {
       ])
   })
 
-  test('a server without built pages starts all the same', async () => {
+  test('starts without built pages', async () => {
     expect((await ask(await serve(join(folder, 'none')), '/assets/page-abc.js', 'gzip')).answer.statusCode).toBe(404)
   })
 })

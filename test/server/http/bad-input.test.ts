@@ -20,7 +20,7 @@ interface Answered {
   body: { code?: number; error?: string }
 }
 
-/** A request as bytes: without the manners of `fetch`. */
+/** Sends a request with `node:http`, which allows headers and paths that `fetch` would normalise. */
 function ask(method: string, path: string, headers: { [name: string]: string } = {}, body = ''): Promise<Answered> {
   return new Promise((resolve, reject) => {
     const call = request(`${served.url}${path}`, { method, headers }, answer => {
@@ -48,7 +48,7 @@ const json = { 'content-type': 'application/json' }
 const post = (path: string, body: unknown, headers: { [name: string]: string } = {}) =>
   ask('POST', path, { ...json, ...headers }, typeof body === 'string' ? body : JSON.stringify(body))
 
-/** Nothing in the class is different, and it still plays. */
+/** Checks that both pages are still connected and that the student can act. */
 async function stillPlays(host: TestPage, student: TestPage): Promise<void> {
   expect(host.closed).toBeNull()
   expect(student.closed).toBeNull()
@@ -57,7 +57,7 @@ async function stillPlays(host: TestPage, student: TestPage): Promise<void> {
   await student.first('pong', one => one.n === 77)
 }
 
-describe('what comes by HTTP', () => {
+describe('invalid HTTP requests', () => {
   const cases: [name: string, call: () => Promise<Answered>, status: number, error: RegExp][] = [
     ['no JSON', () => ask('POST', '/api/classes', { 'content-type': 'text/plain' }, 'title'), 415, /JSON/],
     ['broken JSON', () => post('/api/classes', '{"title":'), 400, /cannot be read/],
@@ -88,7 +88,7 @@ describe('what comes by HTTP', () => {
     ["the room's own name", () => post('/matchmake/joinById/class', { role: 'student', name: 'x' }), 404, /no class/],
     ['joining as nobody', () => post('/matchmake/joinById/ZZZZZZ', {}), 400, /cannot be read/],
   ]
-  test.each(cases)('%s is answered with a sentence', async (_name, call, status, error) => {
+  test.each(cases)('rejects %s with an error message', async (_name, call, status, error) => {
     const answer = await call()
     expect(answer.status).toBe(status)
     expect(answer.body.error).toMatch(error)
@@ -97,7 +97,7 @@ describe('what comes by HTTP', () => {
     expect(answer.headers['content-security-policy']).toContain("default-src 'self'")
   })
 
-  test("another site's browser is not told that it may ask", async () => {
+  test('refuses a CORS preflight from another site', async () => {
     const answer = await ask('OPTIONS', '/api/classes', {
       origin: 'http://elsewhere.example',
       'access-control-request-method': 'POST',
@@ -106,7 +106,7 @@ describe('what comes by HTTP', () => {
     expect(answer.headers['access-control-allow-origin']).toBeUndefined()
   })
 
-  test('codes are drawn from the alphabet, secrets are long and never the same', async () => {
+  test('generates codes from the alphabet and unique 24-character secrets', async () => {
     const opened = await Promise.all(Array.from({ length: 12 }, () => openAt(served.url)))
     for (const { code, secret } of opened) {
       expect([...code].every(one => CODE_ALPHABET.includes(one))).toBe(true)
@@ -115,7 +115,7 @@ describe('what comes by HTTP', () => {
       expect(secret).not.toContain(code)
     }
     expect(new Set(opened.map(one => one.secret)).size).toBe(12)
-    // A code may be typed in small letters, with a gap.
+    // A code may be typed in lower case and with a space.
     expect(
       (await ask('GET', `/api/classes/${opened[0]!.code.toLowerCase().slice(0, 3)}%20${opened[0]!.code.slice(3)}`))
         .status,
@@ -123,8 +123,8 @@ describe('what comes by HTTP', () => {
   })
 })
 
-describe('what comes from a page', () => {
-  test('malformed and unknown messages are answered, change nothing, and nobody else notices', async () => {
+describe('invalid WebSocket messages', () => {
+  test('refuses malformed and unknown messages without affecting other pages', async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     const [eve, ada] = [students[0]!, students[1]!]
@@ -159,7 +159,7 @@ describe('what comes from a page', () => {
     for (const [type, body] of bad) eve.room.send(type, body)
     await until('all answers', () => eve.all('nack').length >= bad.length)
     expect(eve.all('nack').every(({ reason }) => typeof reason === 'string' && /^.{10,}[.]$/.test(reason))).toBe(true)
-    // These can be read, and are refused for what they ask.
+    // These are well-formed but invalid actions.
     eve.countFrom(1_000)
     const refused: [{ kind: string; [field: string]: unknown }, RegExp][] = [
       [{ kind: 'fly' }, /no such action/],
@@ -227,11 +227,11 @@ describe('what comes from a page', () => {
     })
   })
 
-  test('frames that are no messages end that one line at most', async () => {
+  test("closes at most the sender's connection on a malformed frame", async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     const { token } = await (await joinAt(served.url, opened.code, { role: 'student', name: 'Eve' })).first('welcome')
-    // Every first byte that the protocol may have, with what does not belong behind it.
+    // Try every protocol code as the first byte, followed by random bytes.
     let seed = 1
     const next = () => (seed = (seed * 48_271) % 2_147_483_647)
     for (let n = 0; n < 60; n++) {
@@ -249,7 +249,7 @@ describe('what comes from a page', () => {
     await done(back.command({ kind: 'end' }))
   })
 
-  test('a message that is too long closes that line with 1009', async () => {
+  test('closes a connection with code 1009 if a message is too long', async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     students[0]!.room.send('act', { seq: 1, action: { kind: 'x'.repeat(MESSAGE_BYTES_MAX + 1) } })
@@ -258,7 +258,7 @@ describe('what comes from a page', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('too many messages: told first, then the line is closed, and the others play on', async () => {
+  test('refuses messages over the rate limit, then closes the connection, without affecting others', async () => {
     const { host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     for (let n = 1; n <= 90; n++) students[0]!.room.send('ping', { n })
@@ -266,7 +266,7 @@ describe('what comes from a page', () => {
       students[0]!.all('nack').some(one => one.reason === 'Too many messages at once. Slow down.'),
     )
     expect(students[0]!.closed).toBeNull()
-    // Each that was too many is answered: a page that waits for an answer has one.
+    // Every excess message gets a nack, so that no page waits forever.
     await until('all answers', () => students[0]!.all('pong').length + students[0]!.all('nack').length === 90)
     for (let n = 1; n <= 400; n++) students[0]!.room.send('ping', { n })
     expect(await until('the end of the line', () => students[0]!.closed)).toEqual({
@@ -277,7 +277,7 @@ describe('what comes from a page', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('names: markup is text, what is not seen is gone, and no two are the same', async () => {
+  test('keeps markup in names as text, strips invisible characters and makes names unique', async () => {
     const { opened, host } = await classOf(served.url, 0)
     const names: [given: string, shown: string][] = [
       ['<b>Eve</b>', '<b>Eve</b>'],
@@ -299,7 +299,7 @@ describe('what comes from a page', () => {
     for (const name of ['\u202e\u200b\u0000', 'x'.repeat(21), '\u0301']) {
       await expect(joinAt(served.url, opened.code, { role: 'student', name })).rejects.toMatchObject({ code: 400 })
     }
-    // No name at all: one is proposed.
+    // An empty name gets a generated one.
     await joinAt(served.url, opened.code, { role: 'student', name: '' })
     await until('the proposed name', () =>
       [...host.lobby.clusters]
@@ -308,7 +308,7 @@ describe('what comes from a page', () => {
     )
   })
 
-  test("a forged token, another class's token and a wrong secret are refused, and nobody is disturbed", async () => {
+  test("refuses a forged token, another class's token and a wrong secret", async () => {
     const one = await classOf(served.url, 1)
     const other = await classOf(served.url, 1)
     const { token } = await one.students[0]!.first('welcome')
@@ -332,9 +332,9 @@ describe('what comes from a page', () => {
   })
 })
 
-describe('guessing', () => {
-  test('after sixty wrong codes a network is told to wait, but who has a seat comes in, and then all others where the class sits', async () => {
-    // Taken up by a server that does not know yet where the class sits.
+describe('the limit on failed attempts', () => {
+  test('blocks a network after 60 wrong codes, except valid keys and classes that it already uses', async () => {
+    // After a restart, the server does not know which networks the class uses.
     await served.stop()
     const folder = mkdtempSync(join(tmpdir(), 'netsplit-guessing-'))
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
@@ -348,21 +348,21 @@ describe('guessing', () => {
       status = (await ask('GET', `/api/classes/ZZZZ${CODE_ALPHABET[n % 31]}${CODE_ALPHABET[Math.floor(n / 31)]}`))
         .status
     expect(status).toBe(429)
-    // A right code and a wrong one are answered alike now: guessing on is of no use.
+    // Right and wrong codes now get the same response, so further guesses reveal nothing.
     expect((await ask('GET', `/api/classes/${opened.code}`)).status).toBe(429)
     expect((await post(`/matchmake/joinById/${opened.code}`, { role: 'student', name: 'New' })).status).toBe(429)
     expect((await post('/matchmake/joinById/ZZZZZZ', { role: 'student', name: 'New' })).status).toBe(429)
     const again = await joinAt(served.url, opened.code, { role: 'student', name: '', token })
     expect(again.lobby.here).toBe(1)
     await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret })
-    // Now the code is one that this network has on its wall, so a guesser in the room locks nobody out. Of other
-    // classes nothing more is told.
+    // The network is now known to use this class, so a guesser in the room cannot lock others out. Other codes stay
+    // blocked.
     expect((await ask('GET', `/api/classes/${opened.code}`)).status).toBe(200)
     await joinAt(served.url, opened.code, { role: 'student', name: 'New' })
     expect((await post('/matchmake/joinById/ZZZZZZ', { role: 'student', name: 'New' })).status).toBe(429)
   })
 
-  test('behind a proxy that is trusted each network has its own count; whoever else says for whom it asks is not believed', async () => {
+  test('uses X-Forwarded-For only from a trusted proxy', async () => {
     const guess = (from: string): Promise<number> =>
       fetch(`${served.url}/api/classes/ZZZZZZ`, { headers: { 'x-forwarded-for': from } }).then(({ status }) => status)
     const guesses = async (from: (n: number) => string): Promise<number[]> => {
@@ -370,13 +370,13 @@ describe('guessing', () => {
       for (let n = 0; n < 61; n++) all.push(await guess(from(n)))
       return all
     }
-    // Another name for each guess: it is one network all the same.
+    // Without a trusted proxy the header is ignored, so all guesses count for one network.
     expect((await guesses(n => `198.51.100.${n}`)).at(-1)).toBe(429)
     await served.stop()
     served = await serve({ trustedProxies: 'loopback' })
     expect((await guesses(() => '198.51.100.7')).at(-1)).toBe(429)
     expect(await guess('198.51.100.8')).toBe(404)
-    // What stands before the proxy's own word was said by the guesser.
+    // Entries before the one that the proxy added may be forged.
     expect(await guess('198.51.100.9, 198.51.100.7')).toBe(429)
   })
 })

@@ -8,13 +8,13 @@ import { allAnswers, ask, playedClass } from '../harness/shared-class.ts'
 import type { Answered, Played } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
-/** The way back to what a class has played, once the next round has begun and after the class. */
+/** Tests the routes that list a class's earlier rounds, during and after the class. */
 
 const store = memoryStore()
 let served: Served
 let one: Played
 let other: Played
-/** Of a student who came after the first round. */
+/** The token of a student who joined after the first round. */
 let late = ''
 beforeAll(async () => {
   served = await serve({ store, dropMs: 100 })
@@ -28,7 +28,6 @@ afterAll(async () => {
   await served.stop()
 })
 
-/** Plays the next round of a class. */
 async function another(host: TestPage): Promise<void> {
   await done(host.command({ kind: 'brief' }))
   await done(host.command({ kind: 'start', chaos: false }))
@@ -38,12 +37,12 @@ async function another(host: TestPage): Promise<void> {
 
 const rounds = (code: string, ...keys: string[]): Promise<Answered<PlayedRounds>> =>
   ask(served.url, `/api/classes/${code}/recordings`, { keys })
-/** What is told, as `round: clusters`. */
+/** Formats each round of a response as `round: clusters`. */
 const told = ({ body }: Answered<PlayedRounds>): string[] =>
   body.rounds.map(({ round, clusters }) => `${round}: ${clusters.map(({ name }) => name).join(' ')}`)
 
 describe('the rounds of a class', () => {
-  test('an instructor and a co-instructor find every cluster of every round, the latest first, each with its recording', async () => {
+  test('lists all clusters of all rounds for both instructor ranks, newest first', async () => {
     for (const key of [one.opened.secret, one.co, `${one.opened.code}.${one.opened.secret}`]) {
       const found = await rounds(one.opened.code, key)
       expect(told(found)).toEqual(['2: Heron Plover', '1: Heron Plover'])
@@ -57,7 +56,7 @@ describe('the rounds of a class', () => {
     }
   })
 
-  test('a student finds the clusters in which they had a seat, and learns of no other', async () => {
+  test('lists only the clusters in which a student had a seat', async () => {
     const first = await rounds(one.opened.code, one.tokens[0]!)
     const second = await rounds(one.opened.code, one.tokens[1]!)
     expect([told(first), told(second)]).toEqual([
@@ -70,7 +69,7 @@ describe('the rounds of a class', () => {
       expect(first.text + second.text).not.toContain(hidden)
   })
 
-  test('who sat where is told to instructors alone, the first round first', async () => {
+  test('lists seatings only for instructors, oldest first', async () => {
     const seatings = (...keys: string[]): Promise<Answered<SeatedRounds>> =>
       ask(served.url, `/api/classes/${one.opened.code}/seatings`, { keys })
     const [a, b, c, d] = one.tokens.map(idOf)
@@ -87,7 +86,7 @@ describe('the rounds of a class', () => {
     }
   })
 
-  test("nobody else is told anything: no key, the wall's, a hash, another class's, a recording's id", async () => {
+  test("refuses a missing key, the projector key, a hash, another class's key and a recording id", async () => {
     const { code } = one.opened
     for (const keys of [
       [],
@@ -108,7 +107,7 @@ describe('the rounds of a class', () => {
     expect([(await rounds('ZZZZZZ', one.opened.secret)).status, (await rounds('nonsense')).status]).toEqual([404, 404])
   })
 
-  test('a round that is being played is in no list, and is there when it is over', async () => {
+  test('omits a round until it has ended', async () => {
     await done(other.host.command({ kind: 'brief' }))
     await done(other.host.command({ kind: 'start', chaos: false }))
     for (const key of [other.opened.secret, other.tokens[0]!])
@@ -119,7 +118,7 @@ describe('the rounds of a class', () => {
       expect(told(await rounds(other.opened.code, key))).toEqual(['2: Heron', '1: Heron'])
   })
 
-  test('all of it is still found when the class is closed, and once its names are gone by the host alone', async () => {
+  test('still works for a closed class, and only for the instructor once names are erased', async () => {
     const { code, secret } = other.opened
     await done(other.host.command({ kind: 'close' }))
     await until('the line to end', () => other.host.closed !== null)
@@ -130,8 +129,8 @@ describe('the rounds of a class', () => {
     expect((await rounds(code, other.tokens[0]!)).status).toBe(403)
   })
 
-  // The last one: this network is told to wait from here on.
-  test('wrong keys and wrong codes are guesses like elsewhere; who has a key comes in', async () => {
+  // Must be the last test, because it blocks this network.
+  test('counts wrong keys and codes as failed attempts, but always accepts a valid key', async () => {
     const { code } = one.opened
     for (let n = 0; n < 40; n++) await rounds(code, `guess${n}`)
     for (let n = 0; n < 40; n++) await rounds('ZZZZZZ')

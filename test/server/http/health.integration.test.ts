@@ -9,7 +9,7 @@ import { classOf, done, serve, startRound, until } from '../harness/classroom.ts
 import type { Served } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
-/** A store that stands still while this is set. */
+/** While this promise is pending, the store's `readClass` blocks. */
 let goesOn: Promise<void> | null = null
 const memory = memoryStore()
 const store: Store = {
@@ -28,10 +28,10 @@ beforeAll(async () => {
 })
 afterAll(() => served.stop())
 
-/** An answer of the store counts for a second, and so do the figures. */
+/** Readiness results and metrics are cached for a second. */
 const forgotten = (): Promise<void> => wait(1_100)
 
-/** The figures by name and labels, as Prometheus reads them. */
+/** Fetches the metrics. `of` looks up a value by name and labels. */
 async function figures(): Promise<{ text: string; of(name: string): number }> {
   await forgotten()
   const text = await (await fetch(`${served.url}/metrics`, { headers: { authorization: 'Bearer the-token' } })).text()
@@ -47,8 +47,8 @@ async function figures(): Promise<{ text: string; of(name: string): number }> {
   }
 }
 
-describe('the figures', () => {
-  test('they follow a class, and name nobody', async () => {
+describe('/metrics', () => {
+  test('tracks a class without exposing codes, secrets, names or addresses', async () => {
     const before = await figures()
     const { opened, host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
@@ -64,32 +64,32 @@ describe('the figures', () => {
       more('netsplit_rounds'),
       more('netsplit_rounds_running'),
     ]).toEqual([1, 2, 1, 3, 1, 1])
-    expect(more('netsplit_inputs_total{outcome="acknowledged"}')).toBe(5) // four commands and the act
+    expect(more('netsplit_inputs_total{outcome="acknowledged"}')).toBe(5) // four commands and one action
     expect(more('netsplit_inputs_total{outcome="refused"}')).toBe(1)
     expect(now.text).toContain('nodejs_eventloop_lag_p99_seconds')
     for (const secret of [opened.code, opened.secret, 'Student 1', '127.0.0.1']) expect(now.text).not.toContain(secret)
     await done(host.command({ kind: 'end' }))
     host.room.connection.send(new Uint8Array([99, 1, 2]))
     await until('the end of the line', () => host.closed)
-    // Rooms of other tests in this process were flooded too, or none was.
+    // Other tests in this process may already have incremented the counter.
     const cuts = 'netsplit_lines_cut_total{why="malformed"}'
     expect((await figures()).of(cuts)).toBe((before.of(cuts) || 0) + 1)
   })
 
-  test('whoever comes without the token is told what is missing', async () => {
+  test('returns 401 with a hint if the token is missing', async () => {
     const answer = await fetch(`${served.url}/metrics`)
     expect(answer.status).toBe(401)
     expect(await answer.json()).toMatchObject({ error: expect.stringContaining('METRICS_TOKEN') })
   })
 })
 
-describe('whether it lives, and may be given work', () => {
+describe('/healthz and /readyz', () => {
   const ask = async (path: string): Promise<{ status: number; body: unknown }> => {
     const answer = await fetch(served.url + path)
     return { status: answer.status, body: await answer.json() }
   }
 
-  test('a store that stands still: it lives, and is not ready, with the reason; then it is again', async () => {
+  test('is live but not ready while the store is stalled, and recovers afterwards', async () => {
     expect(await ask('/readyz')).toEqual({ status: 200, body: { ok: true } })
     let goOn = (): void => {}
     goesOn = new Promise(release => {
@@ -106,7 +106,7 @@ describe('whether it lives, and may be given work', () => {
     expect(await ask('/readyz')).toEqual({ status: 200, body: { ok: true } })
   })
 
-  test('classes that are not back yet: not ready; and a token opens the figures, to whoever has it alone', async () => {
+  test('is not ready before classes are restored, and serves metrics only with the right token', async () => {
     const web = express()
     operationRoutes(web, new Classes(memory, { now: () => 0, dropMs: 1 }), memory, 'a-token-of-the-test')
     const http = web.listen(0, '127.0.0.1')

@@ -11,7 +11,7 @@ beforeAll(async () => {
 })
 afterAll(() => served.stop())
 
-/** Opens a class with headers that `fetch` would not send. Gives status and body. */
+/** Creates a class with headers that `fetch` would not send. Resolves to the status and body. */
 const open = (headers: Record<string, string>): Promise<string> =>
   new Promise((resolve, reject) => {
     request(`${served.url}/api/classes`, {
@@ -31,12 +31,12 @@ test.each([
   ['school.example:443', 'http://school.example', 403],
   ['school.example', 'http://school.example:8080', 403],
   ['school.example@evil.example', 'http://evil.example', 403],
-])('asked as %s by a page of %s: %i', async (host, origin, status) =>
+])('Host %s with Origin %s: %i', async (host, origin, status) =>
   expect(parseInt(await open({ host, origin }))).toBe(status),
 )
 
-test('a changed Host is named, to the asker and once to the journal; X-Forwarded-Host mends it', async () => {
-  // The cases above have been told already.
+test('reports a rewritten Host header and logs it once, and accepts X-Forwarded-Host', async () => {
+  // Restart, because the tests above have already triggered the one-time warning.
   await served.stop()
   served = await serve({ basePath: '/cs/netsplit' })
   const warn = vi.spyOn(journal, 'warn').mockImplementation(() => {})
@@ -52,7 +52,7 @@ test.each([
   ['ports, behind a second proxy', (n: number) => `198.51.100.7:${n + 1}, 127.0.0.9:80`, '198.51.100.8, 127.0.0.9:80'],
   ['ports of IPv6', (n: number) => `[2001:db8::7]:${50_000 + n}`, '[2001:db8:0:1::7]:50000'],
   ['addresses of a short IPv6 prefix', (n: number) => `2001:db8::${n + 1}:2:3:4`, '2001:db8::1:1:2:3:4'],
-])('one who guesses from many %s is one network, and a neighbour another', async (_, from, neighbour) => {
+])('counts guesses from many %s as one network, separate from a neighbour', async (_, from, neighbour) => {
   await served.stop()
   served = await serve({ basePath: '/cs/netsplit', trustedProxies: 'loopback' })
   const guess = async (asker: string): Promise<number> =>
@@ -61,7 +61,7 @@ test.each([
   expect([await guess(from(60)), await guess(neighbour)]).toEqual([429, 404])
 })
 
-test('below BASE_PATH a class is joined and pages find their files, with the path taken off or not', async () => {
+test('serves joins and pages under BASE_PATH, whether or not the proxy strips it', async () => {
   expect((await classOf(`${served.url}/cs/netsplit`, 1)).students).toHaveLength(1)
   for (const path of ['/cs/netsplit', '/cs/netsplit?code=ABC234', '/cs/netsplit/replay/x/', '/replay/x']) {
     const html = await (await fetch(served.url + path)).text()

@@ -23,7 +23,7 @@ afterAll(async () => {
   await served.stop()
 })
 
-test('clusters of one seed are told apart from others, and a seat that is in no record has no name', async () => {
+test('flags clusters with the same seed, and gives no name to a seat that is not in the record', async () => {
   const stored = { ...(await store.readRecording(one.recordings[0]!))!, playedSeats: new Set([0, 1, 2]) }
   const header = stored.header as Header
   const sibling = (recordingId: string, cluster: number, seed: number) => ({
@@ -42,8 +42,8 @@ test('clusters of one seed are told apart from others, and a seat that is in no 
   expect(told.seats).toEqual(['A', 'B', 'C'].map(node => ({ node, name: null, own: false })))
 })
 
-describe('what is told of a recording', () => {
-  test('an instructor and a co-instructor see all names, bots without one, and every cluster of the round', async () => {
+describe('recording metadata', () => {
+  test('shows both instructor ranks all names and every cluster of the round', async () => {
     for (const key of [one.opened.secret, one.co]) {
       for (const [cluster, names] of [
         ['Student 1', 'Student 3', null],
@@ -64,7 +64,7 @@ describe('what is told of a recording', () => {
     }
   })
 
-  test('a student is told their own name alone, and of no other cluster', async () => {
+  test('shows a student only their own name and cluster', async () => {
     const told = await about(served.url, one.recordings[0]!, one.tokens[2]!)
     expect(told.body).toEqual({
       viewer: 'student',
@@ -75,7 +75,7 @@ describe('what is told of a recording', () => {
         { node: 'C', name: null, own: false },
       ],
     })
-    // Of another cluster's recording, which a classmate passed on: that they are of the class, and nobody's name.
+    // For another cluster's recording, the student is recognised but sees no names.
     const elsewhere = await about(served.url, one.recordings[1]!, one.tokens[2]!)
     expect([elsewhere.body.viewer, ...elsewhere.body.seats.map(({ name, own }) => name ?? own)]).toEqual([
       'student',
@@ -85,7 +85,7 @@ describe('what is told of a recording', () => {
     ])
   })
 
-  test("nobody's key, the wall's, a hash from a stolen disk, and keys of another class open no name", async () => {
+  test("shows no names for a missing key, the projector key, a hash or another class's keys", async () => {
     const noKeys = [
       [],
       [one.wall],
@@ -115,7 +115,7 @@ describe('what is told of a recording', () => {
     expect(await basic.json()).toMatchObject({ viewer: 'anyone' })
   })
 
-  test('of several keys the strongest counts, with or without their class, and too many are refused', async () => {
+  test('uses the most privileged of several keys, and rejects too many keys', async () => {
     const foreign = `${other.opened.code}.${other.opened.secret}`
     const seat = `${one.opened.code}.${one.tokens[0]!}`
     const host = `${one.opened.code}.${one.opened.secret}`
@@ -135,7 +135,7 @@ describe('what is told of a recording', () => {
       expect((await about(served.url, one.recordings[0]!, ...bad)).status).toBe(400)
   })
 
-  test("no answer to a student or a stranger holds an id, a token, a hash or a name of somebody else, nor another cluster's recording", async () => {
+  test('leaks no id, token, hash, other name or other recording to a student or a stranger', async () => {
     const ids = one.tokens.map(token => token.split('.')[0]!)
     const secrets = [
       one.opened.code,
@@ -155,13 +155,13 @@ describe('what is told of a recording', () => {
     for (const hidden of [...secrets, ...names]) expect(toStranger).not.toContain(hidden)
     for (const hidden of [...secrets, ...names.slice(1)]) expect(toStudent).not.toContain(hidden)
     expect(toStudent).toContain('Student 1')
-    // The instructor is shown names, recordings and which class it is, and none of its keys.
+    // An instructor sees names, recording ids and the class code, but no keys.
     const toInstructor = await allAnswers(served.url, one.recordings[0]!, one.co)
     for (const hidden of secrets.filter(text => text !== one.recordings[1] && text !== one.opened.code))
       expect(toInstructor).not.toContain(hidden)
   })
 
-  test('while its round is played nobody is told anything, whoever they are', async () => {
+  test('is refused to all requesters while the round is in progress', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     const { token } = await students[0]!.first('welcome')
     await startRound(host, 3)
@@ -179,7 +179,7 @@ describe('what is told of a recording', () => {
     expect((await about(served.url, rows[0]!.recordingId, opened.secret)).status).toBe(200)
   })
 
-  test('the last student of a seat has it, and who was removed has no name and no key', async () => {
+  test("names the last student of a seat, and forgets a removed student's name and key", async () => {
     let late = ''
     const played = await playedClass(served.url, 3, async (host, students) => {
       const studentOf = async (n: number): Promise<string> => (await students[n]!.first('welcome')).student
@@ -200,7 +200,7 @@ describe('what is told of a recording', () => {
     for (const gone of [1, 2]) expect((await about(served.url, id!, played.tokens[gone]!)).body.viewer).toBe('anyone')
   })
 
-  test('a student whose seat a bot played from beginning to end did not play it', async () => {
+  test('omits a student whose seat a bot played for the whole round', async () => {
     const { opened, host, students } = await classOf(served.url, 2)
     await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 3 }))
     await done(host.command({ kind: 'brief' }))
@@ -212,7 +212,7 @@ describe('what is told of a recording', () => {
     expect(namesIn(await about(served.url, recordings[0]!.id, opened.secret))).toEqual(['Student 1', null, null])
   })
 
-  test('after the class has ended its keys still open what they opened before', async () => {
+  test('accepts the same keys after the class has closed', async () => {
     const played = await playedClass(served.url, 1)
     await done(played.host.command({ kind: 'close' }))
     await until('the line to end', () => played.host.closed !== null)
@@ -226,7 +226,7 @@ describe('what is told of a recording', () => {
       name: 'Student 1',
       own: true,
     })
-    // Once the names were taken out of it, nobody has one, and a student's key proves nothing more.
+    // Once personal data is erased, there are no names and a student's token is no longer valid.
     const { ownerEpoch } = await store.claim(played.opened.code)
     for (const emptied of [null, {}, 'gone']) {
       await store.updateBody(played.opened.code, ownerEpoch, emptied)
@@ -238,11 +238,11 @@ describe('what is told of a recording', () => {
     }
   })
 
-  // The last one: this network is told to wait from here on.
-  test("who guesses keys, many in one request or as another class's, is told to wait, and who has a key comes in", async () => {
+  // Must be the last test, because it blocks this network.
+  test('counts every wrong key of a request as a failed attempt, but always accepts a valid key', async () => {
     const guess = (n: number): string => `${one.opened.code}.guess${n}`
     const waiting = async (): Promise<boolean> => (await about(served.url, one.recordings[0]!, 'guess')).status === 429
-    // A browser that holds keys of other classes guesses nothing, however often it asks.
+    // Keys prefixed with another class's code do not count as guesses.
     for (let n = 0; n < 80; n++)
       await about(served.url, one.recordings[0]!, `${other.opened.code}.${other.opened.secret}`, `ZZZZZZ.guess${n}`)
     expect(await waiting()).toBe(false)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { RecordingReader } from '#server/http/recording-reader.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test("recordings are read one at a time, and once for all who ask meanwhile; a failure is nobody else's", async () => {
+test('reads one recording at a time, merges concurrent lookups and isolates failures', async () => {
   const asked: string[] = []
   let reading = 0
   let most = 0
@@ -24,7 +24,7 @@ test("recordings are read one at a time, and once for all who ask meanwhile; a f
   expect(asked).toHaveLength(5)
 })
 
-test('whoever asks for one recording too many is told to come back', async () => {
+test("rejects with 'overloaded' when the queue is full", async () => {
   const reader = new RecordingReader(memoryStore())
   const first = Array.from({ length: 1_000 }, (_, n) => reader.read(`made up ${n}`))
   await expect(reader.read('one more')).rejects.toMatchObject({ code: 'overloaded' })

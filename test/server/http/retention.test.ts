@@ -13,7 +13,7 @@ import { about, ask, namesIn, playedClass, share } from '../harness/shared-class
 import type { Answered, Played } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
-/** How long a class is kept, and how its host deletes it or its names. */
+/** Tests the retention of a class, and the deletion of a class or its names. */
 
 const DAY_MS = 86_400_000
 const keeping = (url: string, code: string, ...keys: string[]): Promise<Answered<ClassKeeping>> =>
@@ -23,7 +23,7 @@ const keep = (url: string, code: string, key: string, wanted: Keep): Promise<Ans
 const erase = (url: string, path: string, ...keys: string[]): Promise<Answered<unknown>> =>
   ask(url, `/api/classes/${path}`, { keys, method: 'DELETE' })
 
-describe('how long a class is kept', () => {
+describe('class retention', () => {
   let served: Served
   beforeAll(async () => {
     served = await serve({ store: memoryStore(), keepDays: 12 })
@@ -32,7 +32,7 @@ describe('how long a class is kept', () => {
     await served.stop()
   })
 
-  test('the host is told the day on which it is deleted, and may move it by a year, or take it away', async () => {
+  test('reports the deletion date, which the instructor can extend by a year or remove', async () => {
     const { code, secret } = await openAt(served.url)
     const daysTo = ({ body }: Answered<ClassKeeping>): number =>
       Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
@@ -64,7 +64,7 @@ describe('how long a class is kept', () => {
     expect(daysTo(await keep(served.url, code, secret, 'usual'))).toBe(12)
   })
 
-  test('a link to a round lasts as long as it says: the class is kept until then, and no shorter than its host chose', async () => {
+  test('retains a class until its share links expire, without shortening a chosen retention', async () => {
     const {
       opened: { code, secret },
       recordings,
@@ -87,7 +87,7 @@ describe('how long a class is kept', () => {
     ['another word', { keep: 'ever' }],
     ['a day of their own', { keep: 'year', untilMs: 9e15 }],
     ['a text', '"year"'],
-  ])('asked for with %s is refused', async (_name, body) => {
+  ])('rejects a request with %s', async (_name, body) => {
     const { code, secret } = await openAt(served.url)
     const refused = await ask(served.url, `/api/classes/${code}/keeping`, {
       keys: [secret],
@@ -99,7 +99,7 @@ describe('how long a class is kept', () => {
   })
 })
 
-test('a server that starts deletes what was not used for long, and nothing else', async () => {
+test('the startup sweep deletes only classes that have been unused for too long', async () => {
   const store = memoryStore()
   const now = Date.now()
   for (const [id, days] of [
@@ -115,14 +115,14 @@ test('a server that starts deletes what was not used for long, and nothing else'
       body: { names: ['Ada'] },
     })
     await store.updateBody(id, 1, { names: ['Ada'] }, now - days * DAY_MS)
-    // One that nobody can bring back stays open: its record makes no sense.
+    // This class stays open because its record is invalid, so it cannot be restored.
     if (id !== 'LEFT22') await store.closeClass(id, 1, now - days * DAY_MS)
   }
   await store.keepClass('KEPT22', now + DAY_MS)
   const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   const served = await serve({ store })
   written.mockRestore()
-  // Nobody waits for it: the server serves meanwhile.
+  // The sweep runs in the background.
   await expect
     .poll(() =>
       Promise.all(['AGED22', 'FRESH2', 'KEPT22', 'LEFT22'].map(async id => (await store.readClass(id)) !== null)),
@@ -131,14 +131,14 @@ test('a server that starts deletes what was not used for long, and nothing else'
   await served.stop()
 })
 
-test('a class that is brought back several times at once is back, and nobody is told otherwise', async () => {
+test('concurrent requests to restore a class all succeed', async () => {
   const store = memoryStore()
   const secret = 'a secret of a host'
   const usedAtMs = Date.now() - 40 * DAY_MS
   await store.createClass({ classId: 'AGED22', createdAtMs: usedAtMs, hostSecretHash: hashOf(secret), body: {} })
   await store.updateBody('AGED22', 1, {}, usedAtMs)
   await store.closeClass('AGED22', 1, usedAtMs)
-  // All have found it in the bin before the first takes it out.
+  // Let all three requests find the class in the bin before any restores it.
   let waiting = 0
   let go = (): void => {}
   const allHere = new Promise<void>(resolve => {
@@ -158,7 +158,7 @@ test('a class that is brought back several times at once is back, and nobody is 
   await served.stop()
 })
 
-test('a class that somebody is in is in use, though nothing changes; one that all have left is not', async () => {
+test('the sweep marks a class with connections as used, and not an empty one', async () => {
   const hourly = vi.spyOn(globalThis, 'setInterval')
   const store = memoryStore()
   const served = await serve({ store })
@@ -178,7 +178,7 @@ test('a class that somebody is in is in use, though nothing changes; one that al
   await served.stop()
 })
 
-describe('who may delete a class', () => {
+describe('deleting a class', () => {
   let served: Served
   let one: Played
   let other: Played
@@ -191,7 +191,7 @@ describe('who may delete a class', () => {
     await served.stop()
   })
 
-  test("nobody but the host: no key, a student's, the co-instructor's, the wall's, a hash, another class's, another site", async () => {
+  test("requires the primary instructor's key and a same-origin request", async () => {
     const { code, secret } = one.opened
     for (const keys of [
       [],
@@ -236,7 +236,7 @@ describe('who may delete a class', () => {
     expect(namesIn(await about(served.url, one.recordings[0]!, secret))).toEqual(['Student 1', 'Student 2', null])
   })
 
-  test('not while a round is played; after it the class is gone for everybody, with its rounds and links, and its lines end', async () => {
+  test('is refused during a round, and otherwise removes all rounds and links and closes connections', async () => {
     const { opened, host, students, recordings, tokens } = other
     const link = (await share(served.url, recordings[0]!, opened.secret)).body
     await done(host.command({ kind: 'brief' }))
@@ -250,7 +250,7 @@ describe('who may delete a class', () => {
     }
     await done(host.command({ kind: 'end' }))
     await until('the debrief', () => host.lobby.phase === 'debrief')
-    // Whoever holds several keys shows them all.
+    // A browser sends all keys that it holds.
     expect(
       (await erase(served.url, opened.code, tokens[0]!, `${one.opened.code}.${one.opened.secret}`, opened.secret))
         .status,
@@ -271,7 +271,7 @@ describe('who may delete a class', () => {
     expect((await keeping(served.url, one.opened.code, one.opened.secret)).status).toBe(200)
   })
 
-  test('a class that is over is deleted as well, and one in its lobby', async () => {
+  test('works for a closed class and for one in the lobby', async () => {
     await done(one.host.command({ kind: 'close' }))
     await until('the line to end', () => one.host.closed)
     const { opened } = await classOf(served.url, 1)
@@ -283,7 +283,7 @@ describe('who may delete a class', () => {
   })
 })
 
-describe('names that are taken out of a class', () => {
+describe('erasing the names of a class', () => {
   let served: Served
   beforeAll(async () => {
     served = await serve()
@@ -292,11 +292,11 @@ describe('names that are taken out of a class', () => {
     await served.stop()
   })
 
-  /** The bytes of the data, those of its log as well. */
+  /** Returns the contents of the database file and its write-ahead log. */
   const everything = (): string =>
     ['netsplit.sqlite', 'netsplit.sqlite-wal'].map(name => readFileSync(join(served.folder, name), 'latin1')).join('\n')
 
-  test('stand nowhere in the database any more, while the recordings replay as before', async () => {
+  test('leaves no name in the database, and the recordings still replay', async () => {
     const names = ['Zebulon Quartermain', 'Ottoline Featherby']
     const { opened, host, students } = await classOf(served.url, 2)
     const [first, second] = students.map(
@@ -338,7 +338,7 @@ describe('names that are taken out of a class', () => {
     ).toHaveLength(1)
     expect((await ask(served.url, `/api/classes/${opened.code}/recordings`, { keys: [first!.token] })).status).toBe(403)
     expect((await keeping(served.url, opened.code, opened.secret)).body).toMatchObject({ named: false, open: false })
-    // Once more changes nothing, and the host can still delete the rest.
+    // Erasing again changes nothing.
     expect((await erase(served.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
     await served.running.close()
     const db = new DatabaseSync(join(served.folder, 'netsplit.sqlite'))
@@ -353,7 +353,7 @@ describe('names that are taken out of a class', () => {
   })
 })
 
-/** Facts of a recording's text, whose digests must fit. */
+/** Replays a recording's text, checks its digests and returns its facts. */
 function replayed(text: string): unknown {
   const read = readRecording(text)
   if (!read.ok) throw new Error(read.error)

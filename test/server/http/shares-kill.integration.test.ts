@@ -17,8 +17,8 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-describe('links to recordings, killed', () => {
-  test('are there after a kill, with the names, and no key was written to the log', async () => {
+describe('share links after SIGKILL', () => {
+  test('survive with their names, and no key appears in the server log', async () => {
     const first = await programs.serve()
     const {
       recordings: [id = ''],
@@ -33,7 +33,7 @@ describe('links to recordings, killed', () => {
     ).toBe(204)
     first.child.kill('SIGKILL')
     await first.exited
-    // Two more, of which one ended long ago and one just now.
+    // Add two expired links: one expired long ago, the other just now.
     const store = await openSqliteStore({ folder })
     await store.createShare({ shareId: 'long-ago', recordingId: id, names: true, untilMs: 1 })
     await store.createShare({ shareId: 'just-now', recordingId: id, names: true, untilMs: Date.now() - 1 })

@@ -11,7 +11,7 @@ import { memoryStore } from '../store/memory.ts'
 
 const DAY_MS = 86_400_000
 const store = memoryStore()
-/** The wall clock of the server; the tests move it. */
+/** The server's wall clock, which the tests advance. */
 let nowMs = Date.now()
 let served: Served
 let one: Played
@@ -30,8 +30,8 @@ const shares = async (id: string, key: string) =>
 const revoke = (id: string, shareId: string, key: string) =>
   ask(served.url, `/api/recordings/${id}/shares/${shareId}`, { keys: [key], method: 'DELETE' })
 
-describe('a link to a recording', () => {
-  test('stands in its place: the same text, which replays, the same facts, and the page itself', async () => {
+describe('a share link', () => {
+  test("serves the same text and facts as the recording's own id", async () => {
     const [id] = one.recordings as [string]
     const made = await share(served.url, id, one.opened.secret, { names: false, days: 7 })
     expect([made.status, made.body]).toEqual([
@@ -45,14 +45,14 @@ describe('a link to a recording', () => {
     expect((await ask(served.url, `/api/recordings/${made.body.id}/facts`)).text).toBe(
       (await ask(served.url, `/api/recordings/${id}/facts`)).text,
     )
-    // Nobody keeps it longer than it lasts.
+    // Responses are not cacheable, so they cannot outlive the link.
     for (const path of ['', '/facts', '/about'])
       expect((await fetch(`${served.url}/api/recordings/${made.body.id}${path}`)).headers.get('cache-control')).toBe(
         'no-store',
       )
   })
 
-  test('with names tells all of them to everybody, without names none to anybody, whatever key is shown', async () => {
+  test("shows all names or none, regardless of the requester's keys", async () => {
     const [id] = one.recordings as [string]
     const withNames = (await share(served.url, id, one.co, { names: true, days: 1 })).body
     const without = (await share(served.url, id, one.co, { names: false, days: 1 })).body
@@ -71,7 +71,7 @@ describe('a link to a recording', () => {
     }
   })
 
-  test("leads no further: the recording's own id, other recordings and links, keys, tokens and hashes are in no answer through it", async () => {
+  test('leaks no recording id, other link, key, token or hash', async () => {
     const [id] = one.recordings as [string]
     const withNames = (await share(served.url, id, one.co)).body
     const without = (await share(served.url, id, one.co, { names: false, days: 7 })).body
@@ -98,7 +98,7 @@ describe('a link to a recording', () => {
     }
   })
 
-  test("is made, listed and revoked by an instructor alone, by the recording's own id, and never through a link", async () => {
+  test("is created, listed and revoked only by an instructor, through the recording's own id", async () => {
     const [id, second] = one.recordings as [string, string]
     const made = (await share(served.url, id, one.co)).body
     const strangers = [
@@ -133,7 +133,7 @@ describe('a link to a recording', () => {
     }
     for (const through of [made.id, 'nobody', 'x'.repeat(500)])
       expect((await share(served.url, through, one.opened.secret)).status).toBe(404)
-    // A link of one recording cannot be revoked as another's.
+    // A link cannot be revoked through another recording.
     expect((await revoke(second, made.id, one.opened.secret)).status).toBe(204)
     expect((await ask(served.url, `/api/recordings/${made.id}`)).status).toBe(200)
     expect(await shares(id, one.opened.secret)).toContainEqual(made)
@@ -145,7 +145,7 @@ describe('a link to a recording', () => {
     expect((await revoke(id, made.id, one.opened.secret)).status).toBe(204)
   })
 
-  test('ends when its days are over and says so, is listed no more, and another one lives on', async () => {
+  test('expires with status 410 and is no longer listed, without affecting other links', async () => {
     const [id] = other.recordings as [string]
     const short = (await share(served.url, id, other.opened.secret, { names: true, days: 1 })).body
     const long = (await share(served.url, id, other.opened.secret, { names: true, days: 30 })).body
@@ -176,7 +176,7 @@ describe('a link to a recording', () => {
     ['an end of their own', { names: true, days: 1, untilMs: 9e15 }, 400, expected],
     ['broken JSON', '{"names":', 400, 'This request cannot be read.'],
     ['far too much', { names: true, days: 1, more: 'x'.repeat(10_000) }, 413, 'That is too much.'],
-  ])('asked for with %s is refused with what was expected', async (_name, body, status, error) => {
+  ])('rejects a request with %s and says what was expected', async (_name, body, status, error) => {
     const before = await shares(one.recordings[1]!, one.co)
     const refused = await ask(served.url, `/api/recordings/${one.recordings[1]}/shares`, {
       keys: [one.co],
@@ -187,7 +187,7 @@ describe('a link to a recording', () => {
     expect(await shares(one.recordings[1]!, one.co)).toEqual(before)
   })
 
-  test('cannot be made without bound, nor from another site, nor while the round is played', async () => {
+  test('is refused over the limit, from another site and during a round', async () => {
     const [id] = other.recordings as [string]
     const { length } = await shares(id, other.opened.secret)
     for (let n = length; n < SHARES_MAX; n++)
@@ -214,7 +214,7 @@ describe('a link to a recording', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('goes with its class', async () => {
+  test('is deleted with its class', async () => {
     const played = await playedClass(served.url, 1)
     const made = (await share(served.url, played.recordings[0]!, played.opened.secret)).body
     await done(played.host.command({ kind: 'close' }))

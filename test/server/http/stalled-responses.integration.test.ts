@@ -8,7 +8,7 @@ import express from 'express'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { patience } from '#server/http/stalled-responses.ts'
 
-/** More than both ends of a line take by themselves. */
+/** More than the socket buffers at both ends can hold. */
 const LONG_BYTES = 32 * 2 ** 20
 const STALLED_MS = 300
 const question = (path: string): string => `GET ${path} HTTP/1.1\r\nHost: here\r\n\r\n`
@@ -33,7 +33,7 @@ afterEach(() => {
   server.close()
 })
 
-/** A line, and its other end. */
+/** Opens a connection and returns both of its ends. */
 async function line(): Promise<{ near: Socket; far: Socket }> {
   const met = once(server, 'connection')
   const near = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {})
@@ -41,7 +41,7 @@ async function line(): Promise<{ near: Socket; far: Socket }> {
   return { near, far: (await met)[0] as Socket }
 }
 
-test('who reads nothing of a long answer is cut off; who reads slowly has all of it', async () => {
+test('closes a connection that reads nothing, but not one that reads slowly', async () => {
   const [none, slow] = [await line(), await line()]
   none.near.pause().write(question('/long'))
   let read = 0
@@ -57,7 +57,7 @@ test('who reads nothing of a long answer is cut off; who reads slowly has all of
   while (read < LONG_BYTES) await wait(10)
 })
 
-test('who asks on and on without reading is cut off; who asks again after each answer is not', async () => {
+test('closes a connection that pipelines requests, but not one that sends them sequentially', async () => {
   const [many, polite] = [await line(), await line()]
   many.near.pause().write(question('/long').repeat(5))
   await once(many.far, 'close')

@@ -12,7 +12,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('a whole class in the journal, with its seats: no key, no token, no recording and no name', async () => {
+test("logs a class's events with seats, but no key, token, recording id or name", async () => {
   const program = await programs.serve({ LOG_LEVEL: 'debug' })
   const { url } = program
   const { code, secret } = await openAt(url, 'Lamport and friends')
@@ -22,7 +22,7 @@ test('a whole class in the journal, with its seats: no key, no token, no recordi
   const { token } = await ada.first('welcome')
   await startRound(host, 3)
   await done(host.command({ kind: 'bot', student: (await ada.first('welcome')).student, on: true }))
-  // What goes wrong with a key in it is what gets into logs.
+  // Failing requests that contain a key are the likeliest to leak it into logs.
   const wrong = (path: string, body: string): Promise<Response> =>
     fetch(url + path, {
       method: 'POST',

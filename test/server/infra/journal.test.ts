@@ -13,8 +13,8 @@ const told = (tell: (journal: ReturnType<typeof journalTo>) => void, level = 'in
   return lines
 }
 
-describe('the journal', () => {
-  test('a line is JSON with the time, the class and the seat; what is below the level is not told', () => {
+describe('the logger', () => {
+  test('writes JSON with the time and fields, and drops messages below the level', () => {
     const lines = told(journal => {
       journal.debug({}, 'Small talk.')
       journal.warn({ class: 'ABC234', cluster: 1, seat: 2 }, 'A seat is empty.')
@@ -29,7 +29,7 @@ describe('the journal', () => {
     })
   })
 
-  test('no key, token or recording gets into it, in whatever it is wrapped', () => {
+  test('redacts keys, tokens, recording ids and passwords wherever they appear', () => {
     const secret = newSecret()
     const { token } = newSeatToken()
     const password = 'hunter2'
@@ -47,7 +47,7 @@ describe('the journal', () => {
     expect(lines).toContain('There is a recording [hidden] already')
   })
 
-  test('on a terminal it reads as a sentence, with the traces of an error below', () => {
+  test("formats a line for a terminal, with the error's stack below it", () => {
     const line = told(journal => journal.error({ class: 'ABC234', seat: 2, err: new Error('no') }, 'It failed.'))
     expect(readable(line)).toMatch(/^\d\d:\d\d:\d\d error class ABC234, seat 2: It failed\.\nError: no\n {4}at /)
   })

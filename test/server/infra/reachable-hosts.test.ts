@@ -1,22 +1,19 @@
 import { expect, test } from 'vitest'
 import { reachableHosts } from '#server/infra/reachable-hosts.ts'
 
-test.each(['127.0.0.1', '127.8.8.8', 'localhost', '::1'])('a server on %s is reached by nobody else', async host =>
+test.each(['127.0.0.1', '127.8.8.8', 'localhost', '::1'])('returns no address for a server on %s', async host =>
   expect(await reachableHosts(host)).toEqual([]),
 )
 
-test('a server on one address is reached there, in the form that a URL has', async () => {
+test('returns a specific listen address, formatted for a URL', async () => {
   expect(await reachableHosts('192.168.1.20')).toEqual(['192.168.1.20'])
   expect(await reachableHosts('fe80::20')).toEqual(['[fe80::20]'])
   expect(await reachableHosts('classroom.example')).toEqual(['classroom.example'])
 })
 
-test.each(['0.0.0.0', '::'])(
-  'a server on %s is reached at every address of this machine but its own loopback',
-  async host => {
-    for (const one of await reachableHosts(host)) expect(one).toMatch(/^(?!127\.)\d+\.\d+\.\d+\.\d+$/)
-  },
-)
+test.each(['0.0.0.0', '::'])('returns only non-loopback IPv4 addresses for a server on %s', async host => {
+  for (const one of await reachableHosts(host)) expect(one).toMatch(/^(?!127\.)\d+\.\d+\.\d+\.\d+$/)
+})
 
 test.each([
   ["a Mac's virtual machine", { bridge100: '192.168.64.1', en0: '10.20.3.4' }, null],
@@ -24,7 +21,7 @@ test.each([
   ["a cable to the lab's own switch", { eth0: '192.168.0.7', wlan0: '10.20.3.4' }, '10.20.3.4'],
   ['a VPN that takes the default route', { utun4: '192.168.9.8', en0: '10.20.3.4' }, '192.168.9.8'],
   ['the network of WSL', { 'vEthernet (WSL)': '192.168.80.2', 'vEthernet (External)': '10.20.3.4' }, '10.20.3.4'],
-])("the school's network comes before %s", async (_, addresses, routed) => {
+])("ranks the school's network above %s", async (_, addresses, routed) => {
   const rest = { family: 'IPv4', netmask: '255.255.255.0', mac: '', internal: false, cidr: null } as const
   const interfaces = Object.fromEntries(
     Object.entries(addresses).map(([name, address]) => [name, [{ ...rest, address }]]),

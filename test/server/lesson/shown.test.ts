@@ -5,7 +5,7 @@ import { classOf, done, joinAt, serve, until } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test('what is shown and where the session stands are the same for all, also after a restart; students hear nothing of the plan', async () => {
+test('the current slide and session progress survive a restart, and students never receive the plan', async () => {
   const store = memoryStore()
   const first = await serve({ store: { ...store, close: () => Promise.resolve() } })
   const { opened, host, students } = await classOf(first.url, 1)

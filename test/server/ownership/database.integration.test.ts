@@ -23,7 +23,7 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
     await database.remove()
   })
 
-  test('the round stands still while the database is gone and goes on when it is back; a new server brings the class back from it', async () => {
+  test('pauses a round during a database outage, and a new server restores the class', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const first = await programs.serve(env)
     const { opened, host, students } = await classOf(first.url, 1)
@@ -49,10 +49,10 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
     expect(first.err()).toMatch(
       /^(?:\{[^\n]+(?:"class":"\w{6}","msg":"The log cannot be written: |"err":")The database of DATABASE_URL cannot be used: [^\n]+\}\n)+$/,
     )
-    expect(readdirSync(folder)).toEqual([]) // nothing is kept beside the database
+    expect(readdirSync(folder)).toEqual([]) // nothing is stored outside the database
 
     const second = await programs.serve(env)
-    // The first one's lease is on the class until it is over.
+    // Retry until the first server's lease has expired.
     const again = await insist('the host', () =>
       joinAt(second.url, opened.code, { role: 'host', secret: opened.secret }),
     )
@@ -64,7 +64,7 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
     expect(await second.exited).toBe(0)
   })
 
-  test('a DATABASE_URL that is wrong or leads nowhere: one clear line without the password, exit 2', async () => {
+  test('exits 2 with one line, without the password, if DATABASE_URL is invalid or unreachable', async () => {
     const written = encodeURIComponent(PASSWORD)
     const cases: [string, RegExp][] = [
       [

@@ -24,7 +24,7 @@ afterEach(() => {
 })
 
 describe('a server killed in the middle of a round', () => {
-  test('comes back paused with every acknowledged input, takes back no fact that was shown, and its students have their seats', async () => {
+  test('restarts paused, with all acknowledged inputs, all displayed facts and the same seats', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
@@ -42,13 +42,13 @@ describe('a server killed in the middle of a round', () => {
       }),
     )
     const tokens = await Promise.all(students.map(async one => (await one.first('welcome')).token))
-    // Everybody clicks all the time; the kill comes while clicks are under way.
+    // All students click continuously, so the kill interrupts some clicks.
     let clicking = true
     const acknowledged = new Map<number, number>()
     const clickers = students.map(async (page, index) => {
       for (let seq = 1; clicking && page.closed === null; seq++) {
         page.room.send('act', { seq, action: { kind: 'set-timeout', timeoutMs: 20_000 + seq } })
-        // Alternately waiting for the answer and not, so that several are on their way.
+        // Wait only for every third ack, so that several actions are in flight.
         if (seq % 3 === 0)
           await until('an ack', () => page.closed !== null || !clicking || page.all('ack').some(one => one.seq === seq))
       }
@@ -80,7 +80,7 @@ describe('a server killed in the middle of a round', () => {
       const snapshot = await page.first('self')
       const seat = [...host.lobby.clusters].flatMap(one => [...one.seats]).find(one => one.name === `Student ${index}`)
       expect(snapshot.self.id).toBe(seat?.node)
-      // Whatever this page had been shown is in its node's past.
+      // Every action that this page had seen is in the restored history.
       const cluster = [...host2.lobby.clusters].findIndex(one =>
         [...one.seats].some(each => each.name === `Student ${index}`),
       )
@@ -90,13 +90,13 @@ describe('a server killed in the middle of a round', () => {
       expect(acted.length).toBeGreaterThanOrEqual(
         shownToStudents[index]!.filter(seen => seen.kind === 'acted' && seen.rule === null).length,
       )
-      // Every acknowledged click is there, once: their values count up without a gap.
+      // Every acknowledged click is there once: the values count up without a gap.
       const values = acted.flatMap(fact =>
         fact.kind === 'acted' && 'timeoutMs' in fact.action ? [Number(fact.action.timeoutMs) - 20_000] : [],
       )
       expect(values).toEqual(values.map((_, at) => at + 1))
       expect(values.length).toBeGreaterThanOrEqual(acknowledged.get(index)!)
-      // One sent again after the restart is answered again, and not applied a second time.
+      // An action resent after the restart is acknowledged but not applied again.
       const { nextSeq } = await page.first('welcome')
       expect(nextSeq).toBe(values.length + 1)
       expect(await page.act({ kind: 'set-timeout', timeoutMs: 70_000 }, 1)).toEqual({ ok: true })
@@ -110,7 +110,7 @@ describe('a server killed in the middle of a round', () => {
         .some(fact => fact.kind === 'acted' && 'timeoutMs' in fact.action && fact.action.timeoutMs === 70_000),
     ).toBe(false)
     await done(host2.command({ kind: 'end' }))
-    // What two programs wrote between them reads as one recording, and replays to what both had shown.
+    // The log written by both processes is one recording, and replays to the facts that were displayed.
     for (const { id, cluster } of (await host2.first('recordings')).recordings) {
       const read = readRecording(await (await fetch(`${second.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
@@ -122,7 +122,7 @@ describe('a server killed in the middle of a round', () => {
     expect(await second.exited).toBe(0)
   })
 
-  test('a round of another version is closed where it stood, and says so', async () => {
+  test('closes a round of another version where its log ends, and notifies the instructor', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
@@ -155,7 +155,7 @@ describe('a server killed in the middle of a round', () => {
 })
 
 describe('starting and stopping', () => {
-  test('a port in use, a folder that cannot be written, a bad PORT and bad KEEP_DAYS: one clear line, exit 2', async () => {
+  test('exits 2 with one line for a port in use, an unusable directory or an invalid setting', async () => {
     const taken = createServer().listen(0, '127.0.0.1')
     await once(taken, 'listening')
     const file = join(folder, 'a file')
@@ -186,7 +186,7 @@ describe('starting and stopping', () => {
     }
   })
 
-  test('SIGTERM in the middle of a round: everything is written down, exit 0, and the pages may come back', async () => {
+  test('persists everything and exits 0 on SIGTERM mid-round, and lets pages reconnect', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })

@@ -19,7 +19,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** The same numbers each time; when each kill falls is the machine's. */
+/** Returns a generator with a fixed seed. The exact timing of each kill still depends on the machine. */
 function draws(): (most: number) => number {
   let state = 20_261
   return most => {
@@ -28,7 +28,7 @@ function draws(): (most: number) => number {
   }
 }
 
-test(`${KILLS} SIGKILLs: no acknowledged click is lost or done twice, nobody loses their seat, and it serves again within three seconds`, async () => {
+test(`${KILLS} SIGKILLs lose or duplicate no acknowledged click, move no seat, and each restart takes at most 3 s`, async () => {
   const { servingMs, backMs, ...result } = await survive(programs, KILLS, draws())
   const most = (times: readonly number[]): number => Math.round(Math.max(...times))
   const median = (times: readonly number[]): number =>

@@ -7,37 +7,36 @@ import type { TestPage } from '../harness/classroom.ts'
 import type { Programs } from '../harness/program.ts'
 
 /**
- * A class that plays on while its server is killed over and over: students click all the time, rounds end and begin,
- * faults come and go, and SIGKILL falls at any moment, while the server comes back too. Each click sets a value of its
- * own, so that every one can be found again in the recordings.
+ * Runs a class while its server is killed repeatedly. Students click continuously, rounds end and start, faults are
+ * injected, and SIGKILL can come at any moment, including during startup. Each click sets a unique value, so that it
+ * can be found in the recordings.
  */
 
 const STUDENTS = 6
 const CLUSTER_SIZE = 3
-/** A value that was never sent before, for each click. */
+/** Clicks use consecutive values from here on. */
 const FIRST_VALUE = 20_000
-/** How long the server is left alone at the most, in ms, and how often it is killed before anybody is back. */
+/** Upper bound on the random part of the time before a kill, and the percentage of kills that happen during startup. */
 const LEFT_ALONE_MS = 1_200
 const EARLY_PERCENT = 15
 
-/**
- * What came of it. `lost`, `twice`: values that were acknowledged and are in no recording, and such as are there more
- * than once.
- */
+/** `lost` lists acknowledged values that are in no recording, and `duplicated` those that occur more than once. */
 export interface Survived {
   kills: number
   rounds: number
   acknowledged: number
   lost: number[]
   twice: number[]
-  /** From starting the program until it serves, and until everybody is back in their seat. */
+  /** Time from each process start until it serves, and until all students have rejoined. */
   servingMs: number[]
   backMs: number[]
   moved: string[]
   broken: string[]
 }
 
-/** A student's page as a browser has it: what was not answered is sent again under its number. */
+/**
+ * A student who clicks continuously and, like a browser, resends an unanswered action with the same sequence number.
+ */
 export class Clicker {
   readonly #name: string
   readonly #value: () => number
@@ -53,7 +52,7 @@ export class Clicker {
     this.#value = value
   }
 
-  /** Comes in, or back; returns where the seat is now. */
+  /** Joins or rejoins the class. */
   async join(url: string, code: string): Promise<void> {
     const page = await joinAt(url, code, {
       role: 'student',
@@ -63,14 +62,14 @@ export class Clicker {
     const { token, nextSeq } = await page.first('welcome')
     this.token = token
     this.page = page
-    // What the server has is not sent again: its answer was lost, not the click.
+    // The server already has the pending action, and only its ack was lost.
     if (this.#pending !== null && nextSeq > this.#pending.seq) {
       this.acknowledged.push(this.#pending.value)
       this.#pending = null
     }
   }
 
-  /** Clicks until the line is gone. */
+  /** Clicks until the connection closes. */
   click(): void {
     this.#clicking = this.#clickOn()
   }
@@ -95,7 +94,7 @@ export class Clicker {
       if (answer === 'gone') return
       if (answer === 'done') this.acknowledged.push(one.value)
       this.#pending = null
-      // Between two rounds, or while the world stands still, nothing can be done.
+      // Actions are refused between rounds and during a pause, so wait longer then.
       await new Promise(wake => {
         setTimeout(wake, answer === 'refused' ? 30 : 10)
       })
@@ -107,7 +106,7 @@ export class Clicker {
   }
 }
 
-/** Kills the server `kills` times. `draw`: whole numbers from 0, below what it is given, from a seed. */
+/** Kills the server `kills` times. `draw(n)` must return a seeded random integer in [0, n). */
 export async function survive(programs: Programs, kills: number, draw: (most: number) => number): Promise<Survived> {
   let value = FIRST_VALUE
   let opened: OpenedClass | null = null
@@ -136,10 +135,10 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
   const note = (host: TestPage): void => {
     for (const { recordings: made } of host.all('recordings')) for (const { id } of made) recordings.add(id)
   }
-  /** From wherever the class stands into a running round. */
+  /** Brings the class from any phase into a running round. */
   const play = async (host: TestPage): Promise<void> => {
     const phase = host.lobby.phase as string
-    // Later nobody says any more where the round just played is.
+    // Collect the recording ids now: they are not sent again after the debrief.
     if (phase === 'debrief') {
       await host.first('recordings')
       note(host)
@@ -154,7 +153,7 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
       rounds++
     } else if (host.lobby.paused) await done(host.command({ kind: 'resume' }))
   }
-  /** Where everybody sits, by name: a restart moves nobody. */
+  /** Returns the seating by name, which a restart must not change. */
   const seatsIn = (host: TestPage): string =>
     JSON.stringify(
       [...host.lobby.clusters].map(cluster => [...cluster.seats].map(({ name, node }) => `${node} ${name}`)),
@@ -164,7 +163,7 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
   for (let kill = 0; kill < kills; kill++) {
     const beganMs = performance.now()
     if (kill > 0 && draw(100) < EARLY_PERCENT) {
-      // Killed while it comes up, perhaps in the middle of bringing the class back.
+      // Kill during startup, possibly while the class is being restored.
       const early = programs.run()
       await new Promise(wake => {
         setTimeout(wake, draw(900))
@@ -192,7 +191,7 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
       { kind: 'speed', speed: 1 + draw(4) },
       { kind: 'end' },
     ]
-    // The kill does not wait for what is asked for meanwhile.
+    // Commands run concurrently with the kill.
     const chaos = (async () => {
       await play(host)
       seats = seatsIn(host)
@@ -216,13 +215,13 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
     })
     program.child.kill('SIGKILL')
     await program.exited
-    // An answer that was asked for before the kill never comes.
+    // A command sent before the kill may never get a reply.
     await Promise.race([chaos, until('the end of the line', () => host.closed !== null)])
     await Promise.all(students.map(student => student.stopped()))
     if (/failed|cannot/i.test(program.err())) result.broken.push(`at kill ${kill + 1}: ${program.err()}`)
   }
 
-  // Once more, to the end: every acknowledged value is in one recording, once.
+  // Finally, check that every acknowledged value is in exactly one recording, once.
   const last = await programs.serve()
   const host = await comeBack(last.url)
   if ((host.lobby.phase as string) === 'round') await done(host.command({ kind: 'end' }))

@@ -5,8 +5,8 @@ import { noted, script } from '../../shared/invariants/stage.ts'
 import type { Step } from '../../shared/invariants/stage.ts'
 
 /**
- * What servers write down about their classes, at LOG_LEVEL=debug: that one has a class until a moment, and that one
- * gives all of its classes up.
+ * A debug log line in which a server reports that it owns a class until `untilMs` or, without `class`, that it releases
+ * all of its classes.
  */
 interface Line {
   time: string
@@ -17,15 +17,15 @@ interface Line {
 }
 
 export interface Ownership {
-  /** How often a class changed hands. */
+  /** The number of times that a class changed its owner. */
   moves: number
-  /** One sentence for each time that two servers had a class at once, or an epoch was given twice. */
+  /** One sentence for each time that two servers owned a class at once, or that an epoch did not increase. */
   broken: string[]
 }
 
 /**
- * Judges the journals of several servers on one machine, with the claim that holds for the leases of the missions: no
- * two hold one lock at once.
+ * Checks the logs of several servers on one machine with the missions' `one-holder` invariant: no two hold the same
+ * lock at once.
  */
 export function judgeOwnership(journals: readonly string[]): Ownership {
   const lines = journals

@@ -30,7 +30,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
     await database.remove()
   })
 
-  test('one is killed, and one stands still until its classes are gone: the other brings them back within ten seconds, no click is lost, and no class ever has two servers', async () => {
+  test('fails over within 10 s of a kill or a stall, with no lost click and never two owners', async () => {
     const { backMs, acknowledged, moves, ...result } = await surviveTwo(
       programs,
       await database.emptyUrl(),
@@ -43,8 +43,8 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
     expect(acknowledged).toBeGreaterThan(40)
   })
 
-  // Behind one address a page that tries again may reach the right server by luck. Here none does.
-  test('a server that does not have the class passes on questions, keys and lines, at the first try', async () => {
+  // Behind a load balancer, a retry could reach the owner by chance, so contact the other server directly.
+  test('forwards requests, keys and WebSocket connections to the owner on the first attempt', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const [owner, other] = [await programs.serve(env), await programs.serve(env)]
     const { code, secret } = await openAt(owner.url)
@@ -59,7 +59,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
     await student.leave()
   })
 
-  test('it does so below a path too, and for a page whose address only X-Forwarded-Host tells', async () => {
+  test('forwards under BASE_PATH and preserves X-Forwarded-Host', async () => {
     const env = { DATABASE_URL: await database.emptyUrl(), BASE_PATH: '/cs' }
     const [owner, other] = [await programs.serve(env), await programs.serve(env)]
     const { code, secret } = await openAt(`${owner.url}/cs`)
@@ -76,7 +76,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
   })
 })
 
-test('the judge finds a class that two servers have at once, and a token that does not rise', () => {
+test('checkOwnership detects two simultaneous owners and an epoch that does not increase', () => {
   const line = (second: number, server: string, epoch: number, untilSecond: number): string =>
     JSON.stringify({
       time: new Date(second * 1_000).toISOString(),

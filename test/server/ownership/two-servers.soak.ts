@@ -24,7 +24,7 @@ afterAll(async () => {
   await database.remove()
 })
 
-test(`${KILLS} times one of two servers is killed or stands still: every class is back within ten seconds, and none ever has two servers`, async () => {
+test(`${KILLS} kills or stalls of one of two servers: failover within 10 s and never two owners`, async () => {
   let state = 20_261
   const { backMs, moves, acknowledged, ...result } = await surviveTwo(
     programs,

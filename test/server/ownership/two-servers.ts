@@ -11,18 +11,18 @@ import type { Ownership } from './one-holder.ts'
 import type { Program, Programs } from '../harness/program.ts'
 
 /**
- * Two servers on one database behind one address, with classes that play on while one server after the other is killed,
- * or stands still and wakes up when its classes are gone. Students click all the time, and every click sets a value of
- * its own, so that it can be found again.
+ * Runs classes on two servers that share a database and a load balancer. The servers take turns being killed, or
+ * stalled until their lease has expired. Students click continuously, and each click sets a unique value, so that it
+ * can be found in the recordings.
  */
 
 const CLASSES = 3
 const STUDENTS = 3
 const CLUSTER_SIZE = 3
-/** Every so many times a server stands still instead, for so long: longer than its lease. */
+/** Every fourth failure is a stall instead of a kill. It lasts longer than the lease. */
 const STILL_EVERY = 4
 const STILL_MS = 9_000
-/** A health check takes a server that does not answer out of the proxy's list after so long. */
+/** Time until the simulated health check removes a stalled server from the load balancer. */
 const NOTICED_MS = 1_000
 const FIRST_VALUE = 20_000
 
@@ -31,7 +31,7 @@ export interface SurvivedTwo extends Ownership {
   acknowledged: number
   lost: number[]
   twice: number[]
-  /** From each kill until every class is served again, in ms. */
+  /** Time from each failure until every class is served again. */
   backMs: number[]
   damaged: string[]
 }
@@ -43,7 +43,7 @@ interface Room {
   recordings: Set<string>
 }
 
-/** Into a running round, from wherever the class stands. */
+/** Brings the class into a running round. */
 async function play(host: TestPage): Promise<void> {
   if (host.lobby.phase === 'round') {
     if (host.lobby.paused) await done(host.command({ kind: 'resume' }))
@@ -113,7 +113,7 @@ export async function surviveTwo(
         setTimeout(wake, NOTICED_MS)
       })
     address.leadTo([portOf(other)])
-    // All lines are ended, also those that the other server had: everybody comes in anew.
+    // Close all connections, including those to the surviving server, so that everyone rejoins.
     for (const { host, students } of rooms)
       for (const page of [host, ...students.map(student => student.page)]) page?.room.connection.close()
     await Promise.all(rooms.flatMap(({ students }) => students.map(student => student.stopped())))
@@ -128,7 +128,7 @@ export async function surviveTwo(
     address.leadTo(servers.map(portOf))
   }
 
-  // To the end: every acknowledged value is in one recording, once.
+  // Finally, check that every acknowledged value is in exactly one recording, once.
   const found = new Map<number, number>()
   const damaged: string[] = []
   for (const { host } of rooms) {

@@ -4,7 +4,9 @@ import type { SeenDates } from '#server/store/types.ts'
 import { DAY_MS, seen, sentenceOf, WallClock } from '#server/ownership/wall-clock.ts'
 import { memoryStore } from '../store/memory.ts'
 
-/** What is remembered after a server ran at each of these dates, in days; and on which of them it doubted. */
+/**
+ * Returns the clock history after a server has run at each of these times, in days, and the times that it distrusted.
+ */
 function after(days: readonly number[]): { dates: SeenDates; doubted: number[] } {
   let dates: SeenDates | null = null
   const doubted: number[] = []
@@ -14,7 +16,7 @@ function after(days: readonly number[]): { dates: SeenDates; doubted: number[] }
   }
   return { dates: dates!, doubted }
 }
-/** Every hour from one day to another. */
+/** Returns every hour from one day to another, in days. */
 const runs = (from: number, to: number): number[] => Array.from({ length: (to - from) * 24 }, (_, n) => from + n / 24)
 
 describe('a date is', () => {
@@ -57,13 +59,13 @@ describe('a date is', () => {
     expect(after(days).doubted).toEqual(doubted)
   })
 
-  test('doubted all day, however long the server runs and however often it is started', () => {
+  test('distrusted for the whole day, however long the server runs and however often it starts', () => {
     const day = runs(1_400, 1_401)
     expect(after([1_000, ...day, ...day]).doubted).toEqual([...day, ...day])
   })
 })
 
-test('no clock that is wrong on one day gets ahead of what is sure, nor is a right one doubted after it', () => {
+test('a clock that is wrong for one day neither advances the confirmed date nor discredits a correct one', () => {
   fc.assert(
     fc.property(fc.integer({ min: -500 * 24, max: 500 * 24 }), fc.integer({ min: 1, max: 24 }), (hours, looks) => {
       const before = runs(1_000, 1_040)
@@ -76,7 +78,7 @@ test('no clock that is wrong on one day gets ahead of what is sure, nor is a rig
   )
 })
 
-test('a clock that goes back while the server runs is doubted at once, and what is written meanwhile is not too old', async () => {
+test('a backward jump is distrusted at once, and timestamps stay at the last run meanwhile', async () => {
   const store = memoryStore()
   const ranMs = Date.UTC(2026, 9, 8)
   let nowMs = ranMs

@@ -14,7 +14,7 @@ import { Programs } from '../harness/program.ts'
 import { about, ask, playedClass } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
-/** Nothing is deleted because a clock says so once; and what is deleted by date can be brought back for a week. */
+/** Tests that one wrong clock reading deletes nothing, and that an expired class can be restored for a week. */
 
 describe('a server that starts with a wrong date', () => {
   let folder: string
@@ -28,7 +28,7 @@ describe('a server that starts with a wrong date', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  /** The program on a machine whose date is ahead by so many days, as `faketime` would have it. */
+  /** Starts a server whose date is `days` ahead, as under `faketime`. */
   function serveAhead(days: number): ReturnType<Programs['serve']> {
     const preload = join(folder, 'ahead.mjs')
     writeFileSync(
@@ -46,14 +46,14 @@ describe('a server that starts with a wrong date', () => {
   const sentence = (days: number): string =>
     `The clock of this machine says ${dayOf(days)}, but Netsplit last ran on ${dayOf(0)}`
 
-  /** One class that is open, and one that is over. */
+  /** Creates one open and one closed class. */
   async function twoClasses(url: string): Promise<OpenedClass[]> {
     const opened = [await openAt(url), await openAt(url)] as const
     const host = await joinAt(url, opened[1].code, { role: 'host', secret: opened[1].secret })
     await done(host.command({ kind: 'close' }))
     return [...opened]
   }
-  /** Of each class its phase, whether its names are there, and whether its host is told of a doubt. */
+  /** Returns each class's phase, whether it has its names, and whether a distrusted clock is reported. */
   const found = (url: string, opened: readonly OpenedClass[]): Promise<unknown[][]> =>
     Promise.all(
       opened.map(async ({ code, secret }) => {
@@ -67,7 +67,7 @@ describe('a server that starts with a wrong date', () => {
     ['closed', true, doubt],
   ]
 
-  test('loses no class, open or closed, and says what it doubts: in its first words, in the journal and to the host', async () => {
+  test("loses no class, and warns at startup, in the log and in the instructor's retention info", async () => {
     const stop = async ({ child, exited }: Awaited<ReturnType<Programs['serve']>>): Promise<void> => {
       child.kill('SIGTERM')
       await exited
@@ -88,7 +88,7 @@ describe('a server that starts with a wrong date', () => {
     ])
   })
 
-  test('by 40 or 400 days, ahead or back, one after the other, loses no class', async () => {
+  test('loses no class after successive errors of 40 or 400 days in either direction', async () => {
     let days = 0
     const start = (): Promise<Served> => serve({ folder, wallMs: () => Date.now() + days * DAY_MS })
     const first = await start()
@@ -107,7 +107,7 @@ describe('a server that starts with a wrong date', () => {
   })
 })
 
-describe('what is deleted by date', () => {
+describe('an expired class', () => {
   const startMs = Date.UTC(2026, 9, 8)
   let store: Store
   let nowMs: number
@@ -116,14 +116,14 @@ describe('what is deleted by date', () => {
     store = memoryStore()
     nowMs = startMs
     clock = new WallClock(store, () => nowMs)
-    // The journal tells of each doubt.
+    // Silence the warnings about the clock.
     vi.spyOn(process.stderr, 'write').mockReturnValue(true)
   })
   afterEach(() => {
     vi.restoreAllMocks()
   })
 
-  /** A server runs on that day, counted from the first, and deletes what it finds. */
+  /** Runs the sweep on the given day, counted from `startMs`. */
   async function sweepOn(day: number): Promise<void> {
     nowMs = startMs + day * DAY_MS
     await clock.look()
@@ -142,7 +142,7 @@ describe('what is deleted by date', () => {
         ? 'in the bin'
         : 'gone'
 
-  test('is in the bin for a week, by a clock that runs on, and then gone', async () => {
+  test('stays in the bin for a week and is then deleted', async () => {
     await closedOn('OLD222', 0)
     const seenOn: string[] = []
     for (let day = 0; day < 42; day++) {
@@ -154,7 +154,7 @@ describe('what is deleted by date', () => {
   })
 
   test.each([8, 14, 40, 400, -40, -400])(
-    'stays in the bin when the clock is wrong by %i days for a day, and when it is right again',
+    'stays in the bin while the clock is wrong by %i days for a day, and after it is corrected',
     async wrong => {
       await closedOn('OLD222', 0)
       for (let day = 0; day <= 32; day++) await sweepOn(day)
@@ -167,7 +167,7 @@ describe('what is deleted by date', () => {
     },
   )
 
-  test('comes back by itself when a clock had been ahead for so long that it was believed, and is put right', async () => {
+  test('leaves the bin automatically once a clock that was ahead and trusted is corrected', async () => {
     await closedOn('NEW222', 0)
     for (const day of [0, 1, 401, 402, 403]) await sweepOn(day)
     expect(await where('NEW222')).toBe('in the bin')
@@ -175,7 +175,7 @@ describe('what is deleted by date', () => {
     expect(await where('NEW222')).toBe('found')
   })
 
-  test('goes in the end after a summer in which the server was off', async () => {
+  test('is eventually deleted after the server was off for the summer', async () => {
     await closedOn('OLD222', 0)
     await sweepOn(0)
     const seenOn: string[] = []
@@ -186,7 +186,7 @@ describe('what is deleted by date', () => {
     expect([seenOn.indexOf('in the bin'), seenOn.indexOf('gone')]).toEqual([2, 10])
   })
 
-  test('a use that a clock wrote while it was ahead keeps no names for longer, and what somebody chose then stays', async () => {
+  test('has a future last-use time clamped, while dates that a user chose are preserved', async () => {
     await closedOn('USED22', 400)
     await closedOn('KEPT22', 0)
     await closedOn('EVER22', 0)
@@ -204,17 +204,17 @@ describe('what is deleted by date', () => {
     ])
   })
 
-  test('what a host deletes is gone though the date is doubted, and a deletion that was cut off goes on', async () => {
+  test('has an interrupted deletion finished even while the date is distrusted', async () => {
     await closedOn('MINE22', 0)
     await sweepOn(0)
-    // As a server leaves it that ends in the middle, by a clock that was ahead.
+    // The state that a server leaves if it stops mid-deletion with a clock that was ahead.
     await store.updateBody('MINE22', 1, null, 0)
     await store.keepClass('MINE22', startMs + 400 * DAY_MS)
     await sweepOn(-40)
     expect([clock.doubt === null, await where('MINE22')]).toEqual([false, 'gone'])
   })
 
-  test('no link and no year that was chosen ends sooner because a clock was believed that was years behind', async () => {
+  test('keeps its share links and chosen retention after a clock that was years behind was trusted', async () => {
     const linkMs = startMs + 200 * DAY_MS
     const yearMs = startMs + 365 * DAY_MS
     await store.createClass({ classId: 'KEPT22', createdAtMs: startMs, hostSecretHash: 'hash', body: {} })
@@ -230,7 +230,7 @@ describe('what is deleted by date', () => {
     ]).toEqual(['found', yearMs, linkMs])
   })
 
-  test('a deletion by its host that was cut off ends at the next start, though the clock begins in 2020 each time', async () => {
+  test('has an interrupted deletion finished at the next start, even if the clock resets on every boot', async () => {
     await sweepOn(0)
     await store.createClass({ classId: 'MINE22', createdAtMs: startMs, hostSecretHash: 'hash', body: {} })
     await store.append('MINE22', 1, 1, [{ round: 1, cluster: 0, author: null, clientSeq: null, body: 'typed words' }])
@@ -243,7 +243,7 @@ describe('what is deleted by date', () => {
     expect([clock.doubt === null, await where('MINE22'), await store.read('MINE22')]).toEqual([false, 'gone', []])
   })
 
-  test('a host who deletes a class while a sweep takes it over is told that it is gone, and it is', async () => {
+  test("is deleted successfully if a sweep takes over the instructor's deletion", async () => {
     await closedOn('MINE22', 0)
     const trimClass: Store['trimClass'] = async (classId, ownerEpoch) => {
       await sweepOn(0)
@@ -255,7 +255,7 @@ describe('what is deleted by date', () => {
 })
 
 test.each([30, 1])(
-  'a class stays open when a server starts once with a date that is ahead by days, and ends by the right one (KEEP_DAYS=%i)',
+  'a class stays open after one start with a date days ahead, and closes on time (KEEP_DAYS=%i)',
   async keepDays => {
     const store = memoryStore()
     let days = 0
@@ -266,7 +266,7 @@ test.each([30, 1])(
       store: {
         ...store,
         close: async () => {},
-        // The last thing that a sweep asks for.
+        // The last store call of a sweep.
         takeBinned: async (binned: Parameters<Store['takeBinned']>[0]) => {
           const taken = await store.takeBinned(binned)
           if (taken === null) sweeps++
@@ -290,7 +290,7 @@ test.each([30, 1])(
   },
 )
 
-test('whoever opened a class brings it back with its names and rounds; for all others it is gone', async () => {
+test('only the primary instructor can restore an expired class, with its names and rounds', async () => {
   const store = memoryStore()
   let aheadMs = 0
   const options = { store: { ...store, close: async () => {} }, wallMs: () => Date.now() + aheadMs }
@@ -302,7 +302,7 @@ test('whoever opened a class brings it back with its names and rounds; for all o
   const keeping = `/api/classes/${opened.code}/keeping`
   const back = (...keys: string[]) =>
     ask<ClassKeeping>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
-  // A lesson a week, with other classes.
+  // The server runs once a week, for other classes.
   for (const day of [7, 14, 21, 28, 35]) {
     await served.stop()
     aheadMs = day * DAY_MS
@@ -319,7 +319,7 @@ test('whoever opened a class brings it back with its names and rounds; for all o
   expect((await back(opened.secret)).status).toBe(200)
   expect((await ask<ClassGlance>(served.url, `/api/classes/${opened.code}`)).body.phase).toBe('closed')
   expect((await about(served.url, id, opened.secret)).text).toContain('Student 1')
-  // Its thirty days begin anew.
+  // The 30 days of retention start again.
   expect(
     Math.round(
       (((await ask<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body.deletedAtMs ?? 0) - Date.now()) /

@@ -3,7 +3,7 @@ import type { WallView } from '#shared/wire/messages.ts'
 import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test('after a restart cockpit, wall and student are told what broke, though the next mission is chosen', async () => {
+test("restores a debrief's results after a restart, even if the next mission is already chosen", async () => {
   const store = { ...memoryStore(), async close() {} }
   let served = await serve({ store })
   onTestFinished(() => served.stop())

@@ -6,7 +6,7 @@ import { Downloads } from '#server/http/reading/downloads.ts'
 import { whoGivesWay } from '#server/ownership/giving-way.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test('plans have a quota by class and by network, which leaves each class its first MB and its play', () => {
+test("limits fault plans per class and per network, exempting each class's first MB and other inputs", () => {
   const limits = diskLimits()
   const record = (input: object) => ({
     round: 1,
@@ -26,7 +26,7 @@ test('plans have a quota by class and by network, which leaves each class its fi
   expect(['a', 'a', 'a', 'a', 'a', 'a', 'b'].map(admittedMb)).toEqual([10, 10, 10, 10, 10, 1, 10])
 })
 
-test('on a full server an idle class gives way, then the largest network, and no lesson to its neighbour', () => {
+test('evicts an idle class first, then from the largest network, and never an active class for a peer', () => {
   const lesson = { network: 'school', isIdle: false, isAskedFor: false, hasPlayed: true, students: 40 }
   const over = { ...lesson, isIdle: true, students: 0 }
   const unplayed = { ...over, hasPlayed: false }
@@ -40,7 +40,7 @@ test('on a full server an idle class gives way, then the largest network, and no
   expect(whoGivesWay([lesson, lesson], 'school')).toBeNull()
 })
 
-test('a class that is asked for gives way only within the largest network, and after those that are not', () => {
+test('evicts a recently requested class only within the largest network, and after unrequested ones', () => {
   const knockedAt = { network: 'school', isIdle: true, isAskedFor: true, hasPlayed: false, students: 0 }
   const forgotten = { ...knockedAt, isAskedFor: false, hasPlayed: true }
   const polled = { ...knockedAt, network: 'greedy', hasPlayed: true }
@@ -50,7 +50,7 @@ test('a class that is asked for gives way only within the largest network, and a
   expect(whoGivesWay([knockedAt, heldOpen, heldOpen], 'greedy')).toBeNull()
 })
 
-test('a download is read once for all, not for who hung up, and a class that holds much holds up no other', async () => {
+test('reads a download once for all requesters, skips closed ones, and isolates classes', async () => {
   const read: string[] = []
   const slow = new PassThrough()
   const gone = new PassThrough()

@@ -5,7 +5,7 @@ import { classOf, done, serve, startRound } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
-test('a round that nobody ended can be replayed once its class is closed for its age', async () => {
+test('an unfinished round can be replayed once its class is closed for its age', async () => {
   const store = { ...memoryStore(), async close() {} }
   let served = await serve({ store })
   onTestFinished(() => served.stop())
@@ -13,7 +13,7 @@ test('a round that nobody ended can be replayed once its class is closed for its
   await startRound(host, 5, false, { level: 'L2' })
   await done(students[0]!.act({ kind: 'stand' }))
   await served.stop()
-  // What the sweep does, to a class in memory and to a dormant one.
+  // Close the class as the sweep does, whether it is in memory or dormant.
   await store.closeClass(opened.code, (await store.claim(opened.code)).ownerEpoch, Date.now())
 
   served = await serve({ store })

@@ -16,7 +16,7 @@ import { sessionOf, Visitor } from '../harness/session.ts'
 
 const BUDGET_BYTES = 10_000_000
 
-/** A class whose round has some facts and runs, on a clock that the test moves. */
+/** Creates a class with a running round that already has some facts, on a fake clock. */
 async function playing(disk = diskLimits()) {
   let nowMs = 0
   const memory = new MemoryBudget(BUDGET_BYTES)
@@ -61,7 +61,7 @@ function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
 
 const factsIn = ({ round }: ClassSession) => [...round!.clusters[0]!.facts]
 
-test('a round outlasts a minute without wifi; a deserted one leaves the memory, and comes back paused', async () => {
+test('keeps a round through a one-minute outage, unloads an unwatched one and reloads it paused', async () => {
   const { session, host, ana, memory, pass } = await playing()
   const shown = factsIn(session)
   host.leave()
@@ -78,7 +78,7 @@ test('a round outlasts a minute without wifi; a deserted one leaves the memory, 
   expect(await host.command({ kind: 'resume' })).toBeNull()
 })
 
-test('a round that is over leaves the memory; its scores stay, and a cockpit has it read again', async () => {
+test('unloads a finished round, retains its scores, and reloads it for an instructor', async () => {
   const { session, ana, pass, end } = await playing()
   await end()
   const wall = wallOf(session).clusters
@@ -95,7 +95,7 @@ test('a round that is over leaves the memory; its scores stay, and a cockpit has
   expect([factsIn(session), cockpit.heard.cockpit?.length]).toEqual([facts, 1])
 })
 
-test('the network that has the most gives way: what nobody misses first, then its largest round', () => {
+test('evicts from the network that uses the most memory: unused rounds first, then the largest', () => {
   const memory = new MemoryBudget(100)
   const all = [
     tenant('school', 45),
@@ -109,22 +109,25 @@ test('the network that has the most gives way: what nobody misses first, then it
   expect(all.map(({ heapBytes }) => heapBytes)).toEqual([45, 2, 30, 0, 0])
 })
 
-test.each(['waits', 'is ended'])('a round without room says so, %s, and is back when there is some', async how => {
-  const { session, host, memory, pass } = await playing()
-  const other = tenant('other', BUDGET_BYTES)
-  session.residency.evict()
-  memory.add(other)
-  pass(1)
-  expect(wallOf(session)).toMatchObject({ readback: 'no-room', paused: true })
-  expect(await host.command({ kind: 'resume' })).toMatch(/no memory/)
-  if (how === 'is ended') await host.command({ kind: 'end' })
-  memory.delete(other)
-  pass(1)
-  await session.residency.reading
-  expect([session.record.phase, session.round?.over]).toEqual(how === 'waits' ? ['round', false] : ['debrief', true])
-})
+test.each(['waits', 'is ended'])(
+  'a round that does not fit reports so, %s, and is reloaded once memory is free',
+  async how => {
+    const { session, host, memory, pass } = await playing()
+    const other = tenant('other', BUDGET_BYTES)
+    session.residency.evict()
+    memory.add(other)
+    pass(1)
+    expect(wallOf(session)).toMatchObject({ readback: 'no-room', paused: true })
+    expect(await host.command({ kind: 'resume' })).toMatch(/no memory/)
+    if (how === 'is ended') await host.command({ kind: 'end' })
+    memory.delete(other)
+    pass(1)
+    await session.residency.reading
+    expect([session.record.phase, session.round?.over]).toEqual(how === 'waits' ? ['round', false] : ['debrief', true])
+  },
+)
 
-test('a start reads no log; a round is read in parts, says so, and outlasts a disk that fails', async () => {
+test('reads no log at startup, loads a round in batches and retries after a store error', async () => {
   const { session, host, pass, end, restart } = await playing()
   for (let n = 0; n < RECORDS_READ; n++) await host.command({ kind: 'speed', speed: 1 })
   await end()
@@ -142,7 +145,7 @@ test('a start reads no log; a round is read in parts, says so, and outlasts a di
   expect(read.mock.calls.filter(([, filter]) => filter?.limit !== RECORDS_READ)).toEqual([])
 })
 
-test('a debrief of another version says that it cannot be worked out', async () => {
+test('reports a debrief of another version as unreadable', async () => {
   const { session, end, restart } = await playing()
   await end()
   const [stored] = await session.store.listRecordings(session.id)
@@ -153,7 +156,7 @@ test('a debrief of another version says that it cannot be worked out', async () 
   expect(wallOf(again).readback).toBe('unreadable')
 })
 
-test('a class is warned, then its round ends and no other begins, after a restart neither', async () => {
+test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {
   const { session, host, ana, restart } = await playing(diskLimits(100_000))
   await host.command({ kind: 'pause' })
   for (let n = 0; n < 40; n++) await host.command(LONG_PLAN)

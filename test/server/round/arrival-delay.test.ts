@@ -2,14 +2,14 @@ import { expect, test } from 'vitest'
 import { ArrivalDelays } from '#server/round/cluster/arrival-delay.ts'
 import { Pace } from '#shared/classroom/sim-clock.ts'
 
-/** A world that runs at `speed` and was at 0 at wall time 1,000. */
+/** Returns a clock that runs at `speed` and was at simulated time 0 at wall time 1,000. */
 function paceAt(speed: number): Pace {
   const pace = new Pace(0, speed)
   pace.run(1_000)
   return pace
 }
 
-test('what was sent 20 ms late arrives 19.5 ms late, and the world waits just before it', () => {
+test('delays an arrival by 19.5 ms if it was sent 20 ms late, holding the simulation just before it', () => {
   const delays = new ArrivalDelays()
   const pace = paceAt(1)
   delays.add(20, [500])
@@ -22,14 +22,14 @@ test('what was sent 20 ms late arrives 19.5 ms late, and the world waits just be
   expect(delays.wallAt(520, pace)).toBe(1_520)
 })
 
-test('what was sent in time is not held', () => {
+test('does not delay a message that was sent on time', () => {
   const delays = new ArrivalDelays()
   const pace = paceAt(1)
   delays.add(0.5, [500])
   expect(delays.limit(500, 1_500, pace)).toBe(500)
 })
 
-test('lateness is wall time: at twice the speed the world waits twice as far', () => {
+test('measures lateness in wall time, so it covers twice the simulated time at speed 2', () => {
   const delays = new ArrivalDelays()
   const pace = paceAt(2)
   delays.add(11, [1_000])
@@ -38,7 +38,7 @@ test('lateness is wall time: at twice the speed the world waits twice as far', (
   expect(delays.limit(1_020, 1_510.5, pace)).toBe(1_020)
 })
 
-test('copies are held in the order in which they arrive, whatever the order in which they were sent', () => {
+test('applies delays in arrival order, regardless of send order', () => {
   const delays = new ArrivalDelays()
   const pace = paceAt(1)
   delays.add(5, [700, 300])
@@ -49,7 +49,7 @@ test('copies are held in the order in which they arrive, whatever the order in w
   expect(delays.limit(530, 1_530.5, pace)).toBe(530)
 })
 
-test('a pause lets go of what is held, and a stall of seconds is not made good', () => {
+test('caps the delay after a long stall, and discards delays on clear', () => {
   const delays = new ArrivalDelays()
   const pace = paceAt(1)
   delays.add(5_000, [500])

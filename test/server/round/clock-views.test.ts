@@ -17,8 +17,8 @@ import { memoryStore } from '../store/memory.ts'
 type Told = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
 
 /**
- * A cluster whose clocks may be bent, on a page of paper: no disk, no sockets. Nobody acts and no customer comes, so
- * that nothing else is told.
+ * Creates a cluster that allows clock faults, without a disk or sockets. There are no actions or clients, so only clock
+ * updates are sent.
  */
 function still(): { put(input: Input): Told[]; told: Told[]; cluster: Cluster } {
   const registry = scenarios as { [id: string]: Scenario }
@@ -66,7 +66,7 @@ const bump = (atMs: number, byMs: number, node = 'A', durationMs: number | null 
   durationMs,
 })
 
-test("a running node's page is told at once what its clock shows after a jump, and nothing else", () => {
+test('sends a running node its new clock immediately after a jump, and nothing else', () => {
   const { put, cluster } = still()
   const clockMs = (): number => cluster.sim.self(0).clockMs
   const before = clockMs()
@@ -76,7 +76,7 @@ test("a running node's page is told at once what its clock shows after a jump, a
       body: { patch: [{ op: 'replace', path: '/clockMs', value: before + 8_000 }], seen: [], clockMs: before + 8_000 },
     },
   ])
-  // Undone: back again. Another node's clock, and a fault that touches no clock: silence.
+  // Healing moves the clock back. Another node's clock fault and a network fault send nothing.
   expect(put({ kind: 'heal', atMs: 2_000, id: 'bump 1000' })).toMatchObject([
     { type: 'step', body: { clockMs: before + 2_000 } },
   ])
@@ -85,7 +85,7 @@ test("a running node's page is told at once what its clock shows after a jump, a
     put({ kind: 'fault', atMs: 3_500, id: 'x', type: 'hold', params: { from: ['A'], to: ['B'] }, durationMs: null }),
   ).toEqual([])
   put(bump(4_000, -4_000, 'A', 100))
-  // Over by itself, the clock stays bent; setting all clocks is told at once too, to whom it moves.
+  // The clock stays skewed after the fault expires. Setting the clocks updates only the nodes that it moves.
   expect(put({ kind: 'bookmark', atMs: 5_000, text: '' })).toEqual([])
   expect(put({ kind: 'halt', atMs: 5_500 })).toEqual([])
   expect(put({ kind: 'set-clocks', atMs: 6_000 })).toMatchObject([
@@ -94,7 +94,7 @@ test("a running node's page is told at once what its clock shows after a jump, a
   expect(put({ kind: 'set-clocks', atMs: 6_500 })).toEqual([])
 })
 
-test('a strobe is told at each of its turns; drift when it begins and ends', () => {
+test('sends an update at each flip of a strobe, and at the start and end of a drift', () => {
   const { put } = still()
   put({
     kind: 'fault',
@@ -120,7 +120,7 @@ test('a strobe is told at each of its turns; drift when it begins and ends', () 
   expect(put({ kind: 'bookmark', atMs: 19_000, text: '' })).toHaveLength(1)
 })
 
-test("a paused node's page does not change, whatever happens to its clock; on waking it shows where the clock is now", () => {
+test('sends a paused node no clock changes, and the current clock when it resumes', () => {
   const { put, cluster, told } = still()
   const before = cluster.sim.self(0).clockMs
   expect(
@@ -130,7 +130,7 @@ test("a paused node's page does not change, whatever happens to its clock; on wa
   expect(put({ kind: 'set-clocks', atMs: 6_000 })).toEqual([])
   expect(put(bump(7_000, -3_000))).toEqual([])
   expect(told).toEqual([])
-  // Nor does one that asks for everything anew.
+  // A fresh snapshot does not reveal them either.
   const view = new SeatView(cluster, 0)
   expect(view.snapshot()).toMatchObject({ frozen: true, self: { clockMs: before + 1_000 } })
   expect(put({ kind: 'heal', atMs: 10_000, id: 'p' })).toMatchObject([
@@ -139,7 +139,7 @@ test("a paused node's page does not change, whatever happens to its clock; on wa
   ])
 })
 
-test('a page that comes back after a restart is told of the past by the clock as it was then, not as it was bent since', () => {
+test('timestamps past facts with the clock at that time when a round is restored', () => {
   const registry = scenarios as { [id: string]: Scenario }
   const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Scenario
   registry['bendable'] = bendable

@@ -9,7 +9,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-test('a page that asks for everything again and again has it every five seconds; one that left has nothing more', () => {
+test('sends at most one snapshot every 5 s, and none after the page has left', () => {
   const view = new CockpitView([], { round: 1, scenario: 'election', level: 'L2' })
   const shown: number[] = []
   const page = {

@@ -15,8 +15,9 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /**
- * The durability gate, against a disk that is slower than the lead of the watermarks and against kills at any moment:
- * time is faked, so a seed plays the same round again. What left the server is what the instructor's page was sent.
+ * Tests that nothing is displayed or acknowledged before it is durable, with a disk that can be slower than the
+ * watermark lead and with kills at any moment. Time is fake, so each seed is reproducible. The facts sent to the
+ * instructor's page count as displayed.
  */
 const SEEDS = Array.from({ length: 40 }, (_, n) => n + 1)
 
@@ -39,7 +40,10 @@ function dice(seed: number): (most: number) => number {
 
 type Honesty = 'honest' | 'says so before it is'
 
-/** A store of one class whose appends take a while, and now and then fail. `durable` is what a kill would leave. */
+/**
+ * Returns a store for one class whose appends are slow and sometimes fail. `durable` holds the records that would
+ * survive a kill.
+ */
 function slowStore(
   draw: (most: number) => number,
   honesty: Honesty,
@@ -63,7 +67,7 @@ function slowStore(
         throw new StoreError('sequence-gap', 'A record is missing.', durable.length + 1)
       const slow = draw(8) === 0 ? draw(1_500) : draw(60)
       if (honesty === 'says so before it is') {
-        // In order, but late.
+        // Persist in order, but only after acknowledging.
         cached.push(records)
         setTimeout(() => {
           for (const one of cached.splice(0, 1)) keep(one)
@@ -77,7 +81,7 @@ function slowStore(
       out = []
       if (fate === 0) throw new StoreError('overloaded', 'Too much is waiting.')
       if (fate !== 1) keep(records)
-      // The write may be there or not when the disk says that it failed.
+      // A write that reports a failure may or may not be stored.
       if (fate === 1 || fate === 2) throw new StoreError('storage-failed', 'The disk failed.')
       return { lastSeq: durable.length }
     },
@@ -94,7 +98,7 @@ interface Played {
   round: Round
 }
 
-/** Half of the rounds are short, so that they end by themselves; the others live to see the mission's plan. */
+/** Rounds with even seeds are short enough to end. The others are long enough to reach the mission's fault plan. */
 const header = (seed: number) =>
   headerOf(
     scenarios['election']!,
@@ -110,7 +114,7 @@ const header = (seed: number) =>
     1,
   )
 
-/** All rounds share one tick, which would go on by the clock of the test that is over. */
+/** Rounds to dispose of after each test. Otherwise their shared tick would stay on that test's fake clock. */
 const rounds: Round[] = []
 afterEach(() => {
   for (const round of rounds.splice(0)) round.dispose()
@@ -152,7 +156,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, s
   return round
 }
 
-/** Plays part of a round with clicks, faults, pauses, steps and changes of speed, until it is killed. */
+/** Plays part of a round with random actions, faults, pauses, steps and speed changes, then kills it. */
 async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly StoredRecord[] = []): Promise<Played> {
   const draw = dice(seed + stored.length)
   const { store, durable, underWay } = slowStore(draw, honesty, stored)
@@ -206,14 +210,14 @@ async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly 
     things[draw(things.length)]!()
     await vi.advanceTimersByTimeAsync(draw(400))
   }
-  // The kill: nothing runs any more. What was under way may be on the disk, all of it, or not.
+  // Kill the round. The write in flight is either stored completely or not at all.
   round.dispose()
   const left = [...durable]
   if (draw(2) === 0) for (const record of underWay()) left.push({ ...record, seq: left.length + 1 })
   return { shown, acknowledged, durable: left, log, round }
 }
 
-/** What a restart takes back or loses of what was shown or acknowledged; empty when it is as it should be. */
+/** Restores the round and lists the displayed facts and acknowledged inputs that were lost. Empty if none was. */
 function takenBack({ shown, acknowledged, durable }: Played, seed: number): string[] {
   const again: Fact[] = []
   const restored = roundOn(
@@ -233,32 +237,29 @@ function takenBack({ shown, acknowledged, durable }: Played, seed: number): stri
   return wrong
 }
 
-describe('the durability gate', () => {
-  test.each(SEEDS)(
-    'seed %i: a kill takes back no fact that was shown and no input that was acknowledged',
-    async seed => {
-      const played = await playUntilKilled(seed, 'honest')
-      expect(takenBack(played, seed)).toEqual([])
-      // In one go or in many pieces: the log alone says what happened.
-      expect(played.shown).toEqual(played.round.clusters[0]!.facts.slice(0, played.shown.length))
-      // And once more, from what the first kill left.
-      const again = await playUntilKilled(seed, 'honest', played.durable)
-      expect(again.shown.length).toBeGreaterThanOrEqual(played.shown.length)
-      expect(JSON.stringify(again.shown.slice(0, played.shown.length))).toBe(JSON.stringify(played.shown))
-      expect(takenBack(again, seed)).toEqual([])
-      const planned = again.durable.flatMap(({ body }) => /"id":"(plan\d)"/.exec(JSON.stringify(body))?.[1] ?? [])
-      expect(new Set(planned).size).toBe(planned.length)
-    },
-  )
+describe('durability of a round', () => {
+  test.each(SEEDS)('seed %i: a kill loses no displayed fact and no acknowledged input', async seed => {
+    const played = await playUntilKilled(seed, 'honest')
+    expect(takenBack(played, seed)).toEqual([])
+    // The displayed facts are a prefix of the cluster's facts.
+    expect(played.shown).toEqual(played.round.clusters[0]!.facts.slice(0, played.shown.length))
+    // Kill again, starting from the log that the first kill left.
+    const again = await playUntilKilled(seed, 'honest', played.durable)
+    expect(again.shown.length).toBeGreaterThanOrEqual(played.shown.length)
+    expect(JSON.stringify(again.shown.slice(0, played.shown.length))).toBe(JSON.stringify(played.shown))
+    expect(takenBack(again, seed)).toEqual([])
+    const planned = again.durable.flatMap(({ body }) => /"id":"(plan\d)"/.exec(JSON.stringify(body))?.[1] ?? [])
+    expect(new Set(planned).size).toBe(planned.length)
+  })
 
-  test('a disk that says "written" before it is would be found out', async () => {
+  test('detects a disk that acknowledges writes before they are durable', async () => {
     const wrong: string[] = []
     for (const seed of SEEDS) wrong.push(...takenBack(await playUntilKilled(seed, 'says so before it is'), seed))
     expect(wrong.some(one => one.startsWith('fact'))).toBe(true)
     expect(wrong.some(one => one.startsWith('input'))).toBe(true)
   })
 
-  test('time never runs past the durable watermark, and what was waited for the disk is not made up for', async () => {
+  test('never advances past the durable watermark, and skips the time spent waiting for the disk', async () => {
     const { store } = slowStore(most => Math.min(5, most - 1), 'honest')
     let disk = Promise.resolve()
     let works = (): void => {}
@@ -284,7 +285,7 @@ describe('the durability gate', () => {
       works = resolve
     })
     await vi.advanceTimersByTimeAsync(5_000)
-    // Somebody clicks: that must not pull the world past what the disk knows.
+    // An action must not advance the simulation past the durable log.
     round.act(0, 0, { kind: 'stand' }, { author: 'somebody', seq: 1 }).catch(() => {})
     await vi.advanceTimersByTimeAsync(5_000)
     round.pause(null).catch(() => {})
@@ -292,7 +293,7 @@ describe('the durability gate', () => {
     expect(nowMs).toBeLessThanOrEqual(durableMs)
     expect(round.elapsedMs).toBeLessThanOrEqual(durableMs)
     expect(durableMs).toBeLessThan(4_000)
-    // Nor was time promised meanwhile that a restart would have to run through.
+    // No watermarks piled up during the stall, which a restore would have to run through.
     works()
     await vi.advanceTimersByTimeAsync(200)
     expect(round.clusters[0]!.durableMs).toBeLessThan(4_000)
@@ -304,7 +305,7 @@ describe('the durability gate', () => {
     round.dispose()
   })
 
-  test('a round that is paused right after a click can be broken and ended all the same', async () => {
+  test('applies a fault and ends a round that was paused right after an action', async () => {
     const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []
@@ -334,7 +335,7 @@ describe('the durability gate', () => {
     })
   })
 
-  test('a pause that is asked for after a resume wins, however slow the disk is', async () => {
+  test('lets a pause override an earlier resume that is still being persisted', async () => {
     const { store } = slowStore(most => Math.min(50, most - 1), 'honest')
     const round = roundOn(new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} }), [], 7, [])
     const asked = [round.run(null), round.pause(null)]
@@ -348,7 +349,7 @@ describe('the durability gate', () => {
     round.dispose()
   })
 
-  test("the mission's plan runs by itself, each fault at its own millisecond and once, and halting calls it off", async () => {
+  test("runs each fault of the mission's plan once and on time, until a halt cancels the plan", async () => {
     const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []

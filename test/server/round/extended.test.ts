@@ -23,7 +23,7 @@ const mission = scenarios['quorum-store'] as Scenario
 const settings = settingsFor(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
 const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 
-/** A round of two clusters that stands still at its start. */
+/** Creates a round of two clusters, paused at its start. */
 async function pausedRound(minutes: number): Promise<{ session: ClassSession; host: Visitor; round: Round }> {
   const session = await sessionOf({ newSeed: () => 1, now: () => 0 })
   const host = await Visitor.host(session)
@@ -38,7 +38,7 @@ async function stepTo(host: Visitor, round: Round, atMs: number): Promise<void> 
   while (round.elapsedMs < atMs && !round.over) await host.command({ kind: 'step', cluster: null })
 }
 
-/** A cluster that is taken up from these entries, and what it puts in by itself. */
+/** Restores a cluster from these entries, and collects the planned inputs that fall due. */
 function restored(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
   const events = { fact() {}, entry() {}, due: (input: Input) => void due.push(input) }
@@ -47,7 +47,7 @@ function restored(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   return { cluster, due }
 }
 
-test('one more minute moves the end of every cluster, stands in its recording, and replays to the same digest', async () => {
+test('extends every cluster by a minute, records that, and replays to the same digest', async () => {
   const { session, host, round } = await pausedRound(1)
   await stepTo(host, round, 50_000)
   expect(await host.command({ kind: 'extend' })).toBeNull()
@@ -67,7 +67,7 @@ test('one more minute moves the end of every cluster, stands in its recording, a
   await session.dispose()
 })
 
-test('after a kill the round goes on in its extra minute, and ends at the new end', () => {
+test('restores a round within its extra minute and ends it at the new time', () => {
   const extended: Entry = { t: 'input', input: EXTENDED }
   const within = restored(extended, { t: 'watermark', toMs: 90_000 })
   expect([within.cluster.nowMs, within.cluster.durationMs, within.due]).toEqual([90_000, 120_000, []])
@@ -75,7 +75,7 @@ test('after a kill the round goes on in its extra minute, and ends at the new en
   expect(restored({ t: 'watermark', toMs: 60_000 }).due).toEqual([{ kind: 'end', atMs: 60_000 }])
 })
 
-test('a minute that is given at the last millisecond counts if the disk takes it, and only then', () => {
+test('applies an extension at the last millisecond only if it is persisted', () => {
   for (const isDurable of [true, false]) {
     const { cluster, due } = restored({ t: 'watermark', toMs: 59_999 })
     const place = cluster.prepare({ ...EXTENDED, atMs: 60_000 })
@@ -89,7 +89,7 @@ test('a minute that is given at the last millisecond counts if the disk takes it
   }
 })
 
-test('facts, forks and par are those of a round that was as long from its start', () => {
+test('gives the same facts, forks and par as a round that had that length from the start', () => {
   const end: Input = { kind: 'end', atMs: 120_000 }
   const outcome = (recording: Recording) => {
     const played = replay(recording)
@@ -104,12 +104,12 @@ test('facts, forks and par are those of a round that was as long from its start'
   expect(extended.par).not.toEqual(outcome(recordInputs(mission, 1, settings, [{ ...end, atMs: 60_000 }])).par)
 })
 
-test('a recording whose extension makes the round no longer is damaged there', () => {
+test('reports a recording as damaged if an extension does not lengthen the round', () => {
   const read = readRecording(encodeRecording(recordInputs(mission, 1, settings, [{ ...EXTENDED, toMs: 1_000 }])))
   expect(read.ok && read.damage).toContain('it must extend the round beyond 60000 ms')
 })
 
-test('no round grows beyond the longest, beyond its replay, or when a cluster has reached its end', async () => {
+test('refuses to extend past the maximum length or the replay limit, or once a cluster is ending', async () => {
   const longest = await pausedRound(59)
   expect(await longest.host.command({ kind: 'extend' })).toBeNull()
   expect(await longest.host.command({ kind: 'extend' })).toBe('At L2 a round of this mission cannot last longer.')

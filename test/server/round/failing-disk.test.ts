@@ -7,7 +7,7 @@ import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harn
 import type { Served } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
-/** A store that fails when it is told to. */
+/** The error with which each store call should fail, if any. */
 let trouble: { append?: StoreErrorCode; lastSeq?: StoreErrorCode; updateBody?: StoreErrorCode } = {}
 const memory = memoryStore()
 const fail = (code: StoreErrorCode | undefined): void => {
@@ -60,7 +60,7 @@ afterAll(async () => {
 })
 
 describe('when the disk fails', () => {
-  test('the round stands still and says so; what was not stored was not done; then it goes on', async () => {
+  test('pauses the round with a reason, refuses the unstored action, and can resume', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
@@ -92,7 +92,7 @@ describe('when the disk fails', () => {
     expect(values).toEqual([22_000, 55_000])
   })
 
-  test('a disk that is full still reads, and is not said to work again', async () => {
+  test('reports a full disk as full, not as recovered', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     trouble = { append: 'storage-full' }
@@ -105,7 +105,7 @@ describe('when the disk fails', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('too much to write: a sentence, and the round goes on', async () => {
+  test('refuses an action when the store is overloaded, without pausing', async () => {
     const { host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     trouble = { append: 'overloaded' }
@@ -119,7 +119,7 @@ describe('when the disk fails', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('a newcomer who cannot be stored is told to try again, and is not half there', async () => {
+  test('refuses a newcomer who cannot be stored and leaves no partial roster entry', async () => {
     const { opened, host } = await classOf(served.url, 0)
     trouble = { updateBody: 'storage-failed' }
     await expect(joinAt(served.url, opened.code, { role: 'student', name: 'Ada' })).rejects.toMatchObject({ code: 503 })
@@ -133,12 +133,12 @@ describe('when the disk fails', () => {
         .filter(seat => seat.name !== '')
         .map(seat => seat.name),
     ).toEqual(['Ada'])
-    // A refusal is no accident: nothing is printed, nothing stands still.
+    // A refused write is not an error: nothing is logged and no notice is sent.
     expect(printed).toEqual([])
     expect(host.all('notice')).toEqual([])
   })
 
-  test('a class that another server has taken over is not served here any more; the others are', async () => {
+  test('stops serving a class that another server has acquired, without affecting others', async () => {
     const one = await classOf(served.url, 1)
     const other = await classOf(served.url, 1)
     await startRound(one.host, 3)
@@ -154,8 +154,8 @@ describe('when the disk fails', () => {
   })
 })
 
-describe('when we made a mistake', () => {
-  test('the one round stands still and can be ended; the other classes never notice', async () => {
+describe('on an internal error', () => {
+  test('stops only the affected round, which can still be ended', async () => {
     const one = await classOf(served.url, 1)
     const other = await classOf(served.url, 1)
     await startRound(other.host, 3)

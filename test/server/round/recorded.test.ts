@@ -21,7 +21,7 @@ const factsOf = (host: TestPage, cluster: number): Fact[] =>
       .flatMap(one => one.facts),
   )
 
-test('whatever the instructor does to a round, its recordings read without damage and replay to the facts that were shown', async () => {
+test('recordings replay to the displayed facts after any mix of instructor commands', async () => {
   const { opened, host, students } = await classOf(served.url, 4)
   await startRound(host, 3, true)
   const passed = async (ms: number): Promise<void> => {
@@ -39,7 +39,7 @@ test('whatever the instructor does to a round, its recordings read without damag
       durationMs: null,
     }),
   )
-  // Time is promised far ahead at four times the pace; a step in a pause asks for less.
+  // At speed 4 watermarks are written far ahead, so a step while paused logs an earlier one.
   for (const cluster of [null, 0, 1]) {
     await done(host.command({ kind: 'pause' }))
     for (let n = 0; n < 3; n++) await done(host.command({ kind: 'step', cluster }))

@@ -12,8 +12,7 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /**
- * A round whose plan falls due while the disk takes nothing: what the room puts in by itself nobody else asks for
- * again.
+ * Tests planned inputs that fall due while the store refuses writes. The server must retry them, because no user will.
  */
 
 const mission = scenarios['election'] as Scenario
@@ -25,8 +24,8 @@ const own: OwnPlan = {
 }
 
 /**
- * Tries after which the disk of the test answers no more, so that one who never stops asking ends the test and not the
- * machine.
+ * Attempts after which the store stops responding, so that a busy retry loop fails the test instead of hanging the
+ * process.
  */
 const TRIES_MAX = 500
 const TEST_MS_MAX = 10_000
@@ -34,7 +33,7 @@ const TEST_MS_MAX = 10_000
 let round: Round | null = null
 afterEach(() => round?.dispose())
 
-/** `isFull`: whether the disk refuses a plan's fault now. */
+/** Starts a round. While `isFull` returns true, the store refuses the plan's fault. */
 async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Round; tries(): number }> {
   let tries = 0
   const memory = memoryStore()
@@ -70,7 +69,7 @@ async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Ro
 }
 
 test(
-  'a planned fault that the disk refuses is tried again now and then, and begins once when there is room',
+  'retries a refused planned fault periodically, and starts it once when the store accepts it',
   async () => {
     let full = true
     const { round: one, tries } = await played(() => full)
@@ -86,7 +85,7 @@ test(
 )
 
 test(
-  'a round that is let go asks the disk for nothing more',
+  'stops retrying once the round is disposed of',
   async () => {
     const { log, round: one, tries } = await played(() => true)
     await wait(200)

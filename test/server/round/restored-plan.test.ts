@@ -8,7 +8,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 
-/** Watermarks are written up to a second ahead, which is four seconds of the game at four times the pace. */
+/** Watermarks are written up to one second ahead, which is four simulated seconds at speed 4. */
 const WATERMARK: Entry = { t: 'watermark', toMs: 10_000 }
 const BEGUN_MS = 500
 
@@ -28,7 +28,7 @@ const begun = (...steps: PlannedFault[]): Entry => ({
   input: { kind: 'plan', atMs: BEGUN_MS, id: 'p1', steps, seed: 1 },
 })
 
-/** What a cluster that is taken up again from these entries puts in by itself, standing still. */
+/** Restores a paused cluster from these entries, and collects the planned inputs that are due. */
 function owedBy(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
   const cluster = new Cluster(0, headerOf(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, {
@@ -40,19 +40,19 @@ function owedBy(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   return { cluster, due }
 }
 
-test('after a kill a step of a plan comes at its time, although the log let the world run further', () => {
+test('a restore stops at an unlogged plan step, although the watermark is later', () => {
   const { cluster, due } = owedBy(begun(cut({ atMs: 7_000 })), WATERMARK)
   expect(cluster.nowMs).toBe(BEGUN_MS + 7_000)
   expect(due).toEqual([expect.objectContaining({ kind: 'fault', id: 'p1.cut', atMs: BEGUN_MS + 7_000 })])
 })
 
-test('after a kill a condition holds when it would have held', () => {
+test('a restore evaluates a condition at its original time', () => {
   const { cluster, due } = owedBy(begun(cut({ when: { kind: 'no-leader', forMs: 8_000 } })), WATERMARK)
   expect(cluster.nowMs).toBe(BEGUN_MS + 8_000)
   expect(due.map(({ atMs }) => atMs)).toEqual([BEGUN_MS + 8_000])
 })
 
-test('what is in the log is owed to nobody, and a halt calls off what had come due before it', () => {
+test('a restore resubmits neither a logged step nor one that a halt cancelled', () => {
   const fault: Entry = {
     t: 'input',
     input: { kind: 'fault', atMs: 7_500, id: 'p1.cut', type: 'partition', params: { side: ['A'] }, durationMs: null },

@@ -4,18 +4,18 @@ import type { RoundState } from '#server/round/round-state.ts'
 
 const disposed: RoundState = { is: 'disposed' }
 
-test('only a round that stands still can begin to run', () => {
+test('only a paused round can start running', () => {
   expect(running(paused())).toEqual({ is: 'running' })
   for (const state of [running(paused()), broken(paused()), disposed])
     expect(() => running(state)).toThrow(`a round that is ${state.is} cannot begin to run`)
 })
 
-test('what is broken stays broken however often it is paused, and what is disposed of stays so', () => {
+test('pausing leaves a failed round failed and a disposed round disposed', () => {
   expect(still(broken(running(paused())), 'why')).toEqual({ is: 'broken', why: 'why' })
   expect([still(disposed, 'why'), broken(disposed)]).toEqual([disposed, disposed])
 })
 
-test('a new reason is no new standstill, and a pause is one', () => {
+test("changing the reason keeps the state's identity, and pausing again does not", () => {
   const state = still(running(paused()), 'The disk fails.')
   explain(state, 'The disk works again.')
   expect(state).toEqual({ is: 'still', why: 'The disk works again.' })

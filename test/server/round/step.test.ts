@@ -15,7 +15,7 @@ import { memoryStore } from '../store/memory.ts'
 
 const mission = scenarios['election'] as Scenario
 const ID = 'K7QX2M'
-/** Begins a fault at the second that a step leaps over: nobody leads by then. */
+/** A plan whose condition, that there is no leader, becomes true in the middle of the first step. */
 const own: OwnPlan = {
   steps: [
     {
@@ -32,7 +32,7 @@ const own: OwnPlan = {
   seed: 1,
 }
 
-test("a step over a moment at which a condition of a plan holds leaps all the way, and so does the clock on a student's page", async () => {
+test("a step reaches its target and updates the student's clock even if a plan's fault starts on the way", async () => {
   const store = memoryStore()
   const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, hostSecretHash: '', body: {} })
   const log = new ClassLog(store, ID, ownerEpoch, { failed() {}, recovered() {}, lost() {} })
@@ -68,7 +68,7 @@ test("a step over a moment at which a condition of a plan holds leaps all the wa
   round.dispose()
 })
 
-test('what is due at the very moment at which the world stands happens: a hold that is healed in a pause lets its messages arrive, and a step leads on', () => {
+test('healing a hold while paused delivers its messages at once, and the next step advances', () => {
   const facts: Fact[] = []
   const settings = {
     ...settingsFor(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
@@ -104,7 +104,7 @@ test('what is due at the very moment at which the world stands happens: a hold t
   cluster.advance(0)
   expect(facts.flatMap(({ kind, atMs }) => (kind === 'delivered' ? [atMs] : []))).toEqual([3_000, 3_000])
   expect(cluster.stepMs()).toBeGreaterThan(3_000)
-  // One that is killed now comes back with them.
+  // A cluster restored at this point has the same deliveries.
   const shown = facts.splice(0)
   expect(new Cluster(0, header, [...entries, heal], 1, NO_PLAN, take).nowMs).toBe(3_000)
   expect(facts).toEqual(shown)

@@ -17,8 +17,8 @@ interface Shown {
 }
 
 /**
- * Five bots for some minutes on a server that is held up now and then. `tells`: whether the cluster hears when its
- * pages were told.
+ * Runs five bots for a few minutes on a server that stalls periodically. `marksDisplayed` says whether `markDisplayed`
+ * is called.
  */
 function played(seed: number, speed: number, tells: boolean, stallMsMax = 60): Shown[] {
   const settings = settingsFor(mission, seed, 5, SECONDS * 1_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
@@ -46,7 +46,10 @@ function played(seed: number, speed: number, tells: boolean, stallMsMax = 60): S
   return shown
 }
 
-/** For each delivery at its planned time: how much later it was shown than was drawn, in wall ms. */
+/**
+ * Returns, for each delivery at its scheduled time, its displayed latency minus its simulated latency, in wall-clock
+ * ms.
+ */
 function errorsOf(shown: readonly Shown[], speed: number): number[] {
   const sent = new Map<string, Shown & { fact: { kind: 'sent' } }>()
   return shown.flatMap(({ fact, wallMs }) => {
@@ -60,18 +63,18 @@ function errorsOf(shown: readonly Shown[], speed: number): number[] {
 }
 
 for (const speed of [0.5, 1, 2]) {
-  test(`at speed ${speed} no message seems to travel faster than was drawn, however the server is held up, and few are late`, () => {
+  test(`at speed ${speed}, no message appears faster than its latency despite stalls, and few are late`, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const errors = errorsOf(played(seed, speed, true), speed)
       expect(errors.length, `seed ${seed}`).toBeGreaterThan(100)
       expect(Math.min(...errors), `seed ${seed}`).toBeGreaterThanOrEqual(-1.001)
-      // One pump in forty is late. Were the pace moved instead, all that is under way would be.
+      // One run in forty is late. Shifting the clock instead would delay every message in flight.
       expect(errors.filter(one => one > 5).length / errors.length, `seed ${seed}`).toBeLessThan(0.15)
     }
   })
 }
 
-test('nor when it stands still for most of a second: that time is not made up for', () => {
+test('no message appears faster than its latency after stalls of up to 900 ms', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const errors = errorsOf(played(seed, 1, true, 900), 1)
     expect(errors.length, `seed ${seed}`).toBeGreaterThan(100)
@@ -79,11 +82,14 @@ test('nor when it stands still for most of a second: that time is not made up fo
   }
 })
 
-test('a cluster that is not told when its pages were told shows arrivals early', () => {
+test('arrivals appear early if markDisplayed is never called', () => {
   expect(Math.min(...errorsOf(played(1, 1, false), 1))).toBeLessThan(-2)
 })
 
-/** Three students who do nothing but this: one stands for election at 1,000 ms. A message takes `latencyMs`. */
+/**
+ * Creates a cluster of three idle students, one of whom starts an election at 1,000 ms. Every message takes
+ * `latencyMs`.
+ */
 function quiet(latencyMs: number): { cluster: Cluster; timesOf(kind: Fact['kind']): number[] } {
   const settings = {
     ...settingsFor(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
@@ -105,7 +111,7 @@ function quiet(latencyMs: number): { cluster: Cluster; timesOf(kind: Fact['kind'
   return { cluster, timesOf: kind => facts.flatMap(fact => (fact.kind === kind ? [fact.atMs] : [])) }
 }
 
-test('what was sent and has arrived in one busy moment holds nothing up', () => {
+test('a message sent and delivered within one advance causes no delay', () => {
   const { cluster, timesOf } = quiet(40)
   cluster.advance(1_090)
   cluster.shown(1_090)
@@ -117,13 +123,13 @@ test('what was sent and has arrived in one busy moment holds nothing up', () => 
   expect(cluster.nowMs).toBe(1_091)
 })
 
-test('a world that had to wait for the disk is late enough: what was sent late before is not held on top of that', () => {
+test('a wait for the disk clears earlier arrival delays', () => {
   const { cluster, timesOf } = quiet(600)
   cluster.durableMs = 1_200
   cluster.advance(1_090)
   cluster.shown(1_090)
   expect(timesOf('sent')).toEqual([1_030, 1_030])
-  // The disk comes back after 400 ms, and time goes on from where it stood.
+  // The disk recovers after 400 ms, and time continues from where it stopped.
   cluster.advance(1_600)
   cluster.durableMs = 60_000
   cluster.advance(1_600 + 429)

@@ -13,27 +13,21 @@ import type { Told } from '../harness/laptops.ts'
 import { Programs } from '../harness/program.ts'
 
 /**
- * Coming back, with the link that the pages have: `client/link` on this side, real sockets, and laptops that a signal
- * puts to sleep.
+ * Tests reconnecting with the browser's connection code (`client/link`), real sockets, and laptops suspended by a
+ * signal.
  */
 
 const STUDENTS = 40
 const CLUSTER_SIZE = 5
-/** What is promised: everybody in their seat again within so long, the instructor within so long, in ms. */
+/** The time limits for reconnecting: for all students, and for the instructor. */
 const SEAT_MS = 5_000
 const HOST_MS = 3_000
-/**
- * The machine of the tests has two cores for the server and forty laptops, and may do other things too: it is given
- * this many times as long.
- */
+/** Factor applied to the limits, because the server and forty laptops share a test machine that may be busy. */
 const SLACK = 1.5
-/**
- * How long a line may be silent until the server gives it up, in ms: two questions without an answer, and a third that
- * is not asked.
- */
+/** Time until the server drops a silent connection: three ping intervals, plus a margin. */
 const SILENT_MS = 9_500
 
-/** Who sits where and who plays there, by name; bots' own seats are left out. */
+/** Describes each student's seat, connection state and current player. Seats without a student are omitted. */
 const seatsOf = (lobby: TestPage['lobby']): string[] =>
   [...lobby.clusters]
     .flatMap(cluster =>
@@ -46,7 +40,7 @@ const seatsOf = (lobby: TestPage['lobby']): string[] =>
     .sort()
 const placesOf = (told: readonly Told[]): string[] => told.map(({ name, node }) => `${name} ${node}`)
 
-/** How each seat changed hands in the round just ended, from its recordings, which replay to their digests. */
+/** Ends the round and lists each seat's changes of player from the recordings, checking their digests. */
 async function handsIn(url: string, host: TestPage): Promise<string[]> {
   await done(host.command({ kind: 'end' }))
   const hands: string[] = []
@@ -65,7 +59,7 @@ async function handsIn(url: string, host: TestPage): Promise<string[]> {
   return hands
 }
 
-describe('a class comes back', () => {
+describe('reconnecting', () => {
   let served: Served
   let laptops: Laptops | null = null
   beforeAll(async () => {
@@ -92,7 +86,7 @@ describe('a class comes back', () => {
     return { host, laptops, code, secret }
   }
 
-  test('forty laptops that slept wake up at once: each is in its own seat within five seconds, which a bot held meanwhile', async () => {
+  test('returns forty laptops that wake at once to their seats within 5 s, after bots stood in', async () => {
     const { host, laptops: forty } = await playing(STUDENTS)
     const seats = seatsOf(host.lobby)
     const places = placesOf(await forty.seated())
@@ -114,14 +108,14 @@ describe('a class comes back', () => {
     )
   })
 
-  test('another network, a reload and a closed tab: the old socket hangs half open, nobody loses a seat, and no bot is needed for a short way', async () => {
+  test('keeps every seat across a network change, a reload and a closed tab, with a bot only for the last', async () => {
     const { host, laptops: five, code, secret } = await playing(CLUSTER_SIZE)
     const places = placesOf(await five.seated())
     five.leave(0, 'change', 0)
     five.leave(1, 'reload', 0)
     five.leave(2, 'close', 4_000)
     await until('the bot of who closed the tab', () => seatsOf(host.lobby)[2]?.endsWith('away bot'))
-    // The instructor's page is loaded again meanwhile.
+    // Meanwhile, the instructor reloads the page.
     await host.leave()
     const reloadedMs = performance.now()
     const again = await joinAt(served.url, code, { role: 'host', secret })
@@ -131,7 +125,7 @@ describe('a class comes back', () => {
     let told = await five.tell()
     while (told.some(({ backMs, left }) => backMs.length < left)) told = await five.tell()
     expect(placesOf(told)).toEqual(places)
-    // Five laptops need no slack; and without a word of the new network it would take more than six seconds.
+    // Five laptops need no slack. Without the `online` event, this would take more than six seconds.
     expect(Math.max(...told.flatMap(({ backMs }) => backMs))).toBeLessThan(SEAT_MS)
     expect(told.map(({ lost }) => lost)).toEqual([0, 0, 0, 0, 0])
     expect(told.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
@@ -145,7 +139,7 @@ describe('a class comes back', () => {
   })
 })
 
-describe('a class comes back after its server was killed', () => {
+describe('reconnecting after the server was killed', () => {
   let folder: string
   let programs: Programs
   let laptops: Laptops | null = null
@@ -161,7 +155,7 @@ describe('a class comes back after its server was killed', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  test('forty students are in their seats within five seconds and the instructor within three, those too who slept through it and wake at once', async () => {
+  test('reconnects forty students within 5 s and the instructor within 3 s, even if laptops were asleep', async () => {
     const first = await programs.serve()
     const { url } = first
     const PORT = new URL(url).port

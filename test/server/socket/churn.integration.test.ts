@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { churn, STOOD_MS_MAX } from './churn.ts'
 import { Programs } from '../harness/program.ts'
 
-/** Somebody leaves every second and a half: within the half minute as many as in two and a half minutes of the soak. */
+/** One student leaves every 1.5 s, so these 30 s have as many departures as 2.5 minutes of the soak test. */
 const PLAN = { forMs: 30_000, everyMs: 1_500, clickMs: 500 }
 
 let folder: string
@@ -19,7 +19,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-test('students leave and return all the time: nobody else notices, each gets their own seat, and no click is lost or done twice', async () => {
+test('students who leave and return disturb no others, keep their seats, and lose or duplicate no click', async () => {
   const { left, acknowledged, backMs, stoodMs, ...wrong } = await churn(programs, PLAN)
   expect(wrong).toEqual({ disturbed: [], moved: [], lost: [], twice: [], broken: [] })
   expect(backMs).toHaveLength(left)

@@ -5,9 +5,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { churn, STOOD_MS_MAX } from './churn.ts'
 import { Programs } from '../harness/program.ts'
 
-/** How long, in minutes; `NETSPLIT_CHURN_MINUTES` sets another time, of 25 at most: then the round is over. */
+/** The duration. `NETSPLIT_CHURN_MINUTES` overrides it, up to 25, so that the test ends before the round does. */
 const MINUTES = Number(process.env['NETSPLIT_CHURN_MINUTES'] ?? 10)
-/** Eight of forty students in a minute: 20%. */
+/** Eight departures a minute, which is 20% of forty students. */
 const EVERY_MS = 7_500
 const CLICK_MS = 2_000
 

@@ -6,27 +6,26 @@ import { Laptops, LEAVINGS } from '../harness/laptops.ts'
 import type { Told } from '../harness/laptops.ts'
 import type { Programs } from '../harness/program.ts'
 
-/** A class in which somebody is always on the way out or back in, while all others play on. */
+/** Runs a class in which students continually disconnect and return while the others play. */
 
 const STUDENTS = 40
 const CLUSTER_SIZE = 5
 const MINUTES = 30
-/** Some are back before a bot plays for them, after ten seconds, and some are not. */
+/** The range straddles the 10 s grace period, so only some absences bring in a bot. */
 const AWAY_MS_MIN = 1_000
 const AWAY_MS_MAX = 16_000
-/** Nobody is this long on the way back, in ms; whoever is has lost their seat. */
+/** A student who takes longer than this to reconnect counts as lost. */
 const RETURN_MS_MAX = 30_000
 
 /**
- * A cluster's clock may stand for so long, in ms. It is told several times a second; but the server has two cores
- * together with forty laptops and whatever else is tested, and the attacks allow the others as much.
+ * The longest time that a cluster's clock may stall. Updates come several times a second, but the server shares the
+ * machine with forty laptops and other tests. The attack tests allow the same.
  */
 export const STOOD_MS_MAX = 2_500
 
 /**
- * What came of it. `disturbed`: who lost their line without their doing; `moved`: who came back to another node;
- * `lost`, `twice`: clicks that were acknowledged and are in no recording, and such as are there more than once;
- * `stoodMs`: how long a cluster's clock stood still at most.
+ * `disturbed` lists students with an unintended disconnect, and `moved` those who returned to another node. `lost`
+ * lists acknowledged clicks that are in no recording, and `duplicated` those that occur more than once.
  */
 export interface Churned {
   left: number
@@ -40,7 +39,7 @@ export interface Churned {
   broken: string[]
 }
 
-/** Whole numbers from 0, below what it is given. The same each time; what they meet is the machine's. */
+/** Returns a generator of random integers in [0, max), with a fixed seed. */
 function draws(): (most: number) => number {
   let state = 20_261
   return most => {
@@ -49,7 +48,10 @@ function draws(): (most: number) => number {
   }
 }
 
-/** Plays for so long, while every `everyMs` somebody leaves and returns, in each way in turn. */
+/**
+ * Plays a round for the given time. At each interval one student leaves and later returns, cycling through the leave
+ * modes.
+ */
 export async function churn(
   programs: Programs,
   { forMs, everyMs, clickMs }: { forMs: number; everyMs: number; clickMs: number },
@@ -81,7 +83,7 @@ export async function churn(
     const away = new Map<number, number>()
     let turn = 0
     for (const endMs = performance.now() + forMs; performance.now() < endMs; await wait(everyMs)) {
-      // Nobody leaves twice before they were back for a while.
+      // A student leaves again only after having been back for a while.
       for (const [who, untilMs] of away) if (performance.now() > untilMs) away.delete(who)
       let who = draw(STUDENTS)
       while (away.has(who)) who = (who + 1) % STUDENTS
@@ -97,7 +99,7 @@ export async function churn(
       told = await laptops.tell()
     )
       await wait(200)
-    // Nobody clicks when the round is over, so that every click has its answer.
+    // Pause first, so that clicking stops and every click gets its reply.
     await done(host.command({ kind: 'pause' }))
     await wait(1_000)
     told = await laptops.tell()

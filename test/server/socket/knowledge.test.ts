@@ -12,8 +12,8 @@ beforeAll(keepFrames)
 afterAll(dropFrames)
 
 /**
- * What a student's page is sent, looked at as bytes. The mission is `election` with a word of its own in every disk,
- * every memory and every message, so that what leaks can be named: zq-disk-C, zq-memory-C, zq-A>C-17.
+ * Searches the raw frames sent to students for leaks. The mission is `election` with a unique marker in every disk,
+ * memory and message, so that a leak can be identified: zq-disk-C, zq-memory-C, zq-A>C-17.
  */
 let messagesSent = 0
 
@@ -55,7 +55,7 @@ afterAll(async () => {
   delete registry['planted']
 })
 
-/** Names that only facts of the world carry, and plans; no page of a student has a use for them. */
+/** Strings that occur only in global facts and fault plans, and so must never reach a student. */
 const FORBIDDEN = [
   'released',
   'turned',
@@ -99,20 +99,20 @@ const FORBIDDEN = [
 ]
 
 /**
- * Everything in these frames that the student at `node` could not know. `lost`: words of messages that never arrived at
- * it.
+ * Returns everything in these frames that the student at `node` could not know. `lost` has the markers of undelivered
+ * messages.
  */
 function leaksIn(frames: readonly Uint8Array[], node: string, lost: ReadonlySet<string>): string[] {
   const text = textOf(frames)
   const leaks = FORBIDDEN.filter(name => text.includes(name))
-  // What a node finds waiting when it wakes up it may count.
+  // `heldCount` is allowed: a node may count the messages that are waiting when it resumes.
   if (/held(?!Count)/.test(text)) leaks.push('held')
   for (const [word, , of] of text.matchAll(/zq-(disk|memory)-([A-G])\./g)) if (of !== node) leaks.push(word)
   for (const [word, from, to] of text.matchAll(/zq-([A-G])>([A-G])-\d+\./g)) {
     if (from !== node && to !== node) leaks.push(word)
     if (to === node && lost.has(word)) leaks.push(`${word} which never arrived`)
   }
-  // Identities of messages count other nodes' attempts.
+  // A message id would reveal another node's number of attempts.
   for (const [id] of text.matchAll(/[A-G]>[A-G] [a-z-]+ [\d.]+ #\d+/g)) leaks.push(id)
   return [...new Set(leaks)]
 }
@@ -121,8 +121,8 @@ const factsOf = (host: TestPage): Fact[] => unpackedAll(host.all('facts').flatMa
 const wordOf = (fact: Fact): string =>
   'body' in fact && 'word' in fact.body && typeof fact.body.word === 'string' ? fact.body.word : ''
 
-describe('the knowledge boundary, on the wire', () => {
-  test('three students are sent nothing that their nodes could not know, in a round with a cut, loss, a crash and a pause', async () => {
+describe('what a student receives over the wire', () => {
+  test('contains nothing that the node could not know, under a partition, loss, a crash and a pause', async () => {
     const { host, students } = await classOf(served.url, 3)
     await startRound(host, 5, false, { scenario: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
@@ -170,14 +170,14 @@ describe('the knowledge boundary, on the wire', () => {
       const node = everybody[index]!
       const frames = framesOf(page.room.sessionId)
       expect(frames.length).toBeGreaterThan(5)
-      // It does get what is its own.
+      // The student does receive their own node's data.
       expect(textOf(frames)).toContain(`zq-disk-${node}.`)
       expect(textOf(frames)).toMatch(new RegExp(`zq-[A-E]>${node}-`))
       expect(leaksIn(frames, node, lost)).toEqual([])
-      // Another node's number, as MessagePack writes it.
+      // A's timeout, 66,613, as MessagePack encodes it.
       const planted = Buffer.from([0xce, 0x00, 0x01, 0x04, 0x35])
       expect(frames.some(frame => Buffer.from(frame).includes(planted))).toBe(node === 'A')
-      // Whatever is sent follows a step of its own node.
+      // Every update is caused by a fact of the student's own node.
       expect(page.all('step').every(step => step.seen.length > 0)).toBe(true)
       const own = facts.filter(fact => fact.node === node).length
       expect(page.all('step').length).toBeLessThanOrEqual(own)
@@ -188,7 +188,7 @@ describe('the knowledge boundary, on the wire', () => {
       ).toEqual([])
     }
 
-    // The same look finds what the instructor's page is sent, so it can fail; and one frame too many is enough.
+    // The search can fail: it finds leaks in the instructor's frames, and in a single extra frame.
     const seenByHost = leaksIn(framesOf(host.room.sessionId), 'B', lost)
     for (const name of ['because', 'before', 'arrivals', 'fault', 'clockOffsetsMs']) expect(seenByHost).toContain(name)
     expect(seenByHost.some(leak => /zq-[ACDE]>[ACDE]/.test(leak))).toBe(true)
@@ -199,7 +199,7 @@ describe('the knowledge boundary, on the wire', () => {
     await done(host.command({ kind: 'end' }))
   })
 
-  test('nor in a round with bent clocks, holds, rate limits, faults that come and go, and a plan', async () => {
+  test('contains no leak under clock faults, holds, rate limits, flapping and a fault plan', async () => {
     const { host, students } = await classOf(served.url, 3)
     await startRound(host, 5, false, { scenario: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
@@ -260,23 +260,23 @@ describe('the knowledge boundary, on the wire', () => {
       const frames = framesOf(page.room.sessionId)
       expect(leaksIn(frames, node, lost)).toEqual([])
       expect(textOf(frames)).not.toMatch(/zq-(plan|step)/)
-      // Beside what it lived through it is told that its clock shows something else, as often as that happened.
+      // An update without facts is sent at most once per change of the node's clock.
       const bends = facts.filter(fact => fact.kind === 'clock-bent' && fact.node === node).length
       expect(page.all('step').filter(step => step.seen.length === 0).length).toBeLessThanOrEqual(bends)
     }
     expect(students[0]!.all('step').some(step => step.seen.length === 0)).toBe(true)
-    // A page that stands still is told nothing until its node wakes up: then all at once.
+    // A paused node's page receives nothing until the node resumes, and then a single update.
     const types = students[2]!.heard.filter(({ type }) => type !== 'ack').map(({ type }) => type)
     const from = types.indexOf('frozen')
     expect(types.slice(from + 1, types.indexOf('frozen', from + 1))).toEqual(['step'])
-    // The same look finds all of it on the instructor's page.
+    // The same search finds all of these in the instructor's frames.
     const seenByHost = leaksIn(framesOf(host.room.sessionId), 'B', lost)
     for (const name of ['held', 'released', 'turned', 'bent', 'driftPpm', 'byMs', 'inMs'])
       expect(seenByHost).toContain(name)
     await done(host.command({ kind: 'end' }))
   })
 
-  test('a recording is not given away while its round is played', async () => {
+  test('contains no recording id while the round is in progress', async () => {
     const { host } = await classOf(served.url, 1)
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))

@@ -3,11 +3,11 @@ import { Packr, unpack } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
 import { isPlain } from '#server/socket/msgpack-guard.ts'
 
-/** As the SDK writes the messages of our pages. */
+/** Encodes messages as the Colyseus SDK does. */
 const sdk = new Packr()
 const bytes = (...all: number[]): Uint8Array => Uint8Array.from(all)
 
-/** How many values stand in one, each place counted. */
+/** Counts the values nested in `value`, including each occurrence of a shared one. Stops just above `max`. */
 function placesIn(value: unknown, most: number): number {
   let places = 0
   for (const open = [value]; open.length > 0 && places <= most; places++) {
@@ -17,15 +17,15 @@ function placesIn(value: unknown, most: number): number {
   return places
 }
 
-describe('a message is read only if it is plain', () => {
-  test('whatever a page can say in JSON is', () => {
+describe('isPlainMsgpack', () => {
+  test('accepts every JSON value', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), value => {
         expect(isPlain(sdk.pack(value))).toBe(true)
       }),
       { numRuns: 2_000 },
     )
-    // Many objects of one kind, more fields than one byte can count, and a field that is there without a value.
+    // Many objects of one shape, a record with more than 15 fields, and an undefined field.
     const wide = Object.fromEntries(Array.from({ length: 40 }, (_, n) => [`field ${n}`, n * 1e6]))
     expect(
       isPlain(
@@ -54,9 +54,9 @@ describe('a message is read only if it is plain', () => {
     ['two values', bytes(1, 2)],
     ['a list of more than there is', bytes(0xdc, 255, 255, 1)],
     ['a record whose fields are no texts', bytes(0xd4, 0x72, 0x40, 0x91, 0x91, 0x40, 1)],
-  ])('%s is not', (_, all) => expect(isPlain(all)).toBe(false))
+  ])('rejects %s', (_, all) => expect(isPlain(all)).toBe(false))
 
-  test('of any bytes at all, those that are plain unfold to no more values than bytes', () => {
+  test('accepts only inputs that decode to no more values than they have bytes', () => {
     const first = fc.constantFrom(
       0x40,
       0x41,

@@ -20,8 +20,8 @@ import type { Self } from '#shared/sim/model/types.ts'
 import { readCode } from '#shared/classroom/class-code.ts'
 import { memoryStore } from '../store/memory.ts'
 
-describe('the pace of a round', () => {
-  test('whatever is done to it, simulated time never goes back and never jumps', () => {
+describe('the simulation clock', () => {
+  test('never jumps or runs backwards when paused, resumed or changed in speed', () => {
     fc.assert(
       fc.property(
         fc.array(
@@ -68,8 +68,8 @@ const self = (inbox: readonly number[], requests: readonly number[], clockMs: nu
 const patchOf = (before: Self, after: Self): Operation[] =>
   patchTo(before, after, left => ({ ...after, disk: copyDisk(after.disk as Disk, left.disk as Disk) })).patch
 
-describe("the patch of a node's self", () => {
-  test('turns what the page holds into what the node is', () => {
+describe("the JSON patch of a node's state", () => {
+  test('transforms the previous state into the new one', () => {
     const lists = fc
       .uniqueArray(fc.integer({ min: 1, max: 40 }), { maxLength: 24 })
       .map(list => [...list].sort((a, b) => a - b))
@@ -84,7 +84,7 @@ describe("the patch of a node's self", () => {
     )
   })
 
-  test('stays small when a full inbox moves up by one', () => {
+  test('stays small when a full inbox shifts by one', () => {
     const numbers = Array.from({ length: 24 }, (_, n) => n + 1)
     const patch = patchOf(self(numbers, [], 1), self([...numbers.slice(1), 25], [], 2))
     expect(patch.length).toBeLessThan(6)
@@ -93,14 +93,14 @@ describe("the patch of a node's self", () => {
 })
 
 describe('codes and tokens', () => {
-  test('a code is read as people type it, and nothing else is one', () => {
+  test('accepts a code in any case and with separators, and rejects anything else', () => {
     for (let n = 0; n < 200; n++) expect(readCode(newCode())).not.toBeNull()
     expect(readCode(' k7q-x2m ')).toBe('K7QX2M')
     for (const bad of ['', 'K7QX2', 'K7QX2MM', 'K7QX20', 'K7QX2I', '../../', 'K7QX2\u0000', 'x'.repeat(10_000)])
       expect(readCode(bad)).toBeNull()
   })
 
-  test('a token fits its own hash alone, and says whose it is', () => {
+  test("a token contains its student's id and matches only its own hash", () => {
     const { id, token } = newSeatToken()
     expect(idOf(token)).toBe(id)
     expect(fits(token, hashOf(token))).toBe(true)
@@ -110,8 +110,8 @@ describe('codes and tokens', () => {
   })
 })
 
-describe('limits by address', () => {
-  test('so many in a window, by network; then anew', () => {
+describe('rate limits', () => {
+  test('WindowCounter limits each network per window and then resets', () => {
     const tally = new WindowCounter(3, 1_000)
     for (let n = 0; n < 3; n++) {
       expect(tally.isOver('a', n)).toBe(false)
@@ -124,14 +124,14 @@ describe('limits by address', () => {
     expect(networkOf('2001:db8:1:2:aaaa::1')).toBe(networkOf('2001:db8:1:2:bbbb::9'))
   })
 
-  test('a bucket lets a burst through, then a steady stream', () => {
+  test('TokenBucket allows a burst, then a steady rate', () => {
     const bucket = new TokenBucket(5, 10, 0)
     expect(Array.from({ length: 7 }, () => bucket.take(0))).toEqual([true, true, true, true, true, false, false])
     expect([bucket.take(50), bucket.take(100), bucket.take(150)]).toEqual([false, true, false])
     expect(bucket.take(1_000_000)).toBe(true)
   })
 
-  test('what the libraries say is one line each, and few a minute', () => {
+  test('quietLogger truncates library messages to one line and limits their rate', () => {
     const lines: string[] = []
     let now = 0
     const logger = quietLogger(
@@ -155,7 +155,7 @@ const record = (clientSeq: number | null, author: string | null = 'host'): NewRe
   body: { clientSeq },
 })
 
-describe('the log of a class', () => {
+describe('ClassLog', () => {
   const open = async (change: Partial<Store> = {}): Promise<{ log: ClassLog; memory: Store; said: string[] }> => {
     const memory = memoryStore()
     await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
@@ -168,7 +168,7 @@ describe('the log of a class', () => {
     return { log, memory, said }
   }
 
-  test('what is asked for at once is one write, in order', async () => {
+  test('stores concurrent appends in order and tracks their sequence numbers', async () => {
     const { log, memory } = await open()
     await Promise.all(Array.from({ length: 20 }, (_, n) => log.append([record(n + 1)])))
     expect((await memory.read('CLASS2')).map(one => one.clientSeq)).toEqual(Array.from({ length: 20 }, (_, n) => n + 1))
@@ -178,7 +178,7 @@ describe('the log of a class', () => {
     expect(log.sent('host', 21)).toBeUndefined()
   })
 
-  test('what was refused may be sent again under its number, and leaves no gap', async () => {
+  test('lets a refused input be resent with the same sequence number, without a gap', async () => {
     let full = true
     const memory = memoryStore()
     await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
@@ -195,7 +195,7 @@ describe('the log of a class', () => {
     expect(await memory.lastSeq('CLASS2')).toBe(1)
   })
 
-  test('after a failure it asks the disk, and believes it, whichever way', async () => {
+  test('polls the store after a failure to learn whether the write was stored', async () => {
     for (const stored of [true, false]) {
       const memory = memoryStore()
       await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
@@ -219,7 +219,7 @@ describe('the log of a class', () => {
     }
   })
 
-  test('an older owner stops for good', async () => {
+  test('stops permanently once its epoch is stale', async () => {
     const { log, memory, said } = await open()
     await memory.claim('CLASS2')
     await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStored)
@@ -229,8 +229,8 @@ describe('the log of a class', () => {
   })
 })
 
-describe('addresses', () => {
-  test('those that a classroom reaches come first', () => {
+describe('reachableAddresses', () => {
+  test('ranks addresses that a classroom can reach first', () => {
     const at = (address: string, family: 'IPv4' | 'IPv6' = 'IPv4', internal = false): NetworkInterfaceInfo[] => [
       family === 'IPv4'
         ? { address, family, internal, netmask: '', mac: '', cidr: null }
@@ -253,8 +253,8 @@ describe('addresses', () => {
   })
 })
 
-describe('what may reach a socket of a room', () => {
-  test('frames as our pages send them, and no others', () => {
+describe('isPageFrame', () => {
+  test('accepts only the frames that the browser code sends', () => {
     const frame = (...bytes: number[]) => new Uint8Array(bytes)
     const act = [0xa3, 0x61, 0x63, 0x74]
     for (const good of [frame(10), frame(12), frame(13, ...act), frame(13, ...act, 0x81, 0xa1, 0x6e, 1)])

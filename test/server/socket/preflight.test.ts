@@ -33,8 +33,8 @@ function open(headers: { [name: string]: string } = {}): Tried {
   return tried
 }
 
-describe('a line that tries the network out', () => {
-  test('gives each number back, in more than one packet', async () => {
+describe('a preflight connection', () => {
+  test("echoes each probe's number in a reply larger than one packet", async () => {
     const tried = open()
     await until('the line', () => tried.opened)
     for (const n of [1, 2, 70_000]) tried.line.send(questionOf(n))
@@ -55,7 +55,7 @@ describe('a line that tries the network out', () => {
       },
     ],
     ['a sign of life that nobody asked for', line => line.ping()],
-  ])('ends at %s', async (_what, harm) => {
+  ])('is terminated on %s', async (_what, harm) => {
     const tried = open()
     await until('the line', () => tried.opened)
     harm(tried.line)
@@ -63,13 +63,13 @@ describe('a line that tries the network out', () => {
     expect(tried.answers.length).toBeLessThan(25)
   })
 
-  test('is none for pages of other sites', async () => {
+  test('is refused for other origins', async () => {
     const tried = open({ origin: 'http://evil.example' })
     await until('the end', () => tried.ended)
     expect(tried.opened).toBe(false)
   })
 
-  test('two hundred from one network; the next is told that too many are open, and has its turn when one goes', async () => {
+  test('is closed as busy beyond 200 per network, until one closes', async () => {
     const all = Array.from({ length: 200 }, () => open())
     await until('all lines', () => all.every(({ opened }) => opened))
     const late = open()

@@ -3,7 +3,7 @@ import { WebSocket } from 'ws'
 import { openAt, serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 
-/** How often a line is asked whether it still stands, in ms, and how long one that never answers may last. */
+/** The ping interval, and the longest that an unresponsive connection may last. */
 const PING_MS = 3_000
 const BROKEN_AFTER_MS = 9_500
 const LINES = 12
@@ -14,7 +14,7 @@ beforeAll(async () => {
 })
 afterAll(() => served.stop())
 
-/** A student's line, bare: when it was pinged and whether it was closed. */
+/** Opens a student's raw WebSocket and records when it is pinged and closed. */
 async function lineTo(code: string, name: string, autoPong: boolean) {
   const answer = await fetch(`${served.url}/matchmake/joinById/${code}`, {
     method: 'POST',
@@ -43,7 +43,7 @@ async function lineTo(code: string, name: string, autoPong: boolean) {
   return line
 }
 
-test('lines are pinged each at its own moment; one that never answers is ended, and those that do are left alone', async () => {
+test('staggers pings, and terminates only a connection that never responds', async () => {
   const { code } = await openAt(served.url)
   const deaf = await lineTo(code, 'Deaf', false)
   const lines = await Promise.all(Array.from({ length: LINES }, (_, n) => lineTo(code, `Student ${n}`, true)))
@@ -52,7 +52,7 @@ test('lines are pinged each at its own moment; one that never answers is ended, 
   expect((deaf.closedMs ?? Infinity) - beganMs).toBeLessThan(BROKEN_AFTER_MS)
   expect(lines.filter(({ closedMs }) => closedMs !== null)).toEqual([])
   for (const { pingsMs } of lines) expect(pingsMs.length).toBeGreaterThanOrEqual(2)
-  // They came together; the pings are spread over the interval, so no quarter of it has half of them.
+  // The connections opened together, but no quarter of the interval has half of their pings.
   const phases = lines.map(({ pingsMs }) => (pingsMs[0] ?? 0) % PING_MS)
   for (const quarter of [0, 1, 2, 3]) {
     expect(

@@ -2,8 +2,8 @@ import { openPostgresStore } from '#server/store/postgres.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 
 /**
- * A process to be killed in the middle of its work: appends to class C of the folder, or the database, named by its
- * first argument as fast as it can, a few appends in flight at once, and prints the number of each acknowledged record.
+ * A child process for kill tests. It appends to class C as fast as it can, with a few appends in flight, and prints
+ * each acknowledged sequence number. Its argument is a data directory or a PostgreSQL URL.
  */
 const APPENDS_IN_FLIGHT = 4
 

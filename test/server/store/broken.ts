@@ -1,7 +1,7 @@
 import type { Share, Store } from '#server/store/types.ts'
 import { memoryStore } from './memory.ts'
 
-/** A store that lets a stale owner write: it puts the current epoch in the place of the one it was given. */
+/** Returns a store that lets a stale owner write, by replacing the given epoch with the current one. */
 export function storeWithoutEpochs(): Store {
   const store = memoryStore()
   const epochs = new Map<string, number>()
@@ -23,13 +23,13 @@ export function storeWithoutEpochs(): Store {
   }
 }
 
-/** A store that gives a class to whoever asks, whatever lease is on it. */
+/** Returns a store that lets any server acquire a class, regardless of leases. */
 export function storeWithoutLeases(): Store {
   const store = memoryStore()
   return { ...store, claim: classId => store.claim(classId) }
 }
 
-/** A store that does not know an input again. */
+/** Returns a store that does not detect duplicate inputs. */
 export function storeWithoutIdentity(): Store {
   const store = memoryStore()
   return {
@@ -44,7 +44,7 @@ export function storeWithoutIdentity(): Store {
   }
 }
 
-/** A store that takes every write for a use, and keeps nothing because somebody asked. */
+/** Returns a store that counts every write as a use, and ignores chosen retention dates. */
 export function storeThatCountsWrites(): Store {
   const store = memoryStore()
   return {
@@ -54,7 +54,7 @@ export function storeThatCountsWrites(): Store {
   }
 }
 
-/** A store that puts nothing into the bin: what is old is deleted at once, and no date is doubted or mended. */
+/** Returns a store that deletes expired classes immediately and has no clock history. */
 export function storeWithoutBin(): Store {
   const store = memoryStore()
   return {
@@ -69,7 +69,7 @@ export function storeWithoutBin(): Store {
   }
 }
 
-/** A store in which a share outlives its class, and is removed by whoever names it. */
+/** Returns a store in which share links outlive their class and can be removed through any recording. */
 export function storeThatKeepsShares(): Store {
   const store = memoryStore()
   const made = new Map<string, Share>()

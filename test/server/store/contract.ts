@@ -7,8 +7,8 @@ import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts
 import { workPromises } from './work-contract.ts'
 
 /**
- * What every store promises. `make` gives an empty store.
- * `broken` lists the beginnings of the titles of tests that this store must fail, which shows that they can fail.
+ * Declares the tests that every store must pass. `make` creates an empty store. `expectedFailures` lists title prefixes
+ * of the tests that this store must fail, which shows that they can fail.
  */
 export function storeContract(name: string, make: () => Promise<Store>, broken: readonly string[] = []): void {
   function promise(title: string, check: () => Promise<void>): void {
@@ -311,7 +311,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
         await store.renewLease({ serverId: 'second', address: 'http://10.0.0.2:2567' }, 60_000)
         expect(await store.claim('C', 'second')).toEqual({ ownerEpoch: 3 })
         await expectRefusal(store.append('C', 2, 1, [anInput(1)]), 'stale-owner')
-        // What nobody claimed meanwhile is still the first one's, and is safe again.
+        // A class that no other server acquired still belongs to the first, and the new lease protects it.
         expect(await store.renewLease(first, 60_000)).toEqual([{ classId: 'D', ownerEpoch: 1 }])
         await expectRefusal(store.claim('D', 'second'), 'leased')
         await store.endLease('first')
@@ -405,7 +405,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
         fc.asyncProperty(fc.array(operation, { minLength: 1, maxLength: 60, size: 'max' }), async operations => {
           run += 1
           const model = modelOf()
-          // Calls go out together, so that a backend that groups them is tried with real groups.
+          // Issue the calls concurrently, so that group commit forms real groups.
           const planned = operations.map(call => ({
             call,
             nextSeq: nextSeqOf(model, call.classId),
@@ -422,7 +422,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
   })
 }
 
-/** The answer, or the code of the refusal. */
+/** Resolves to the call's result, or to the code of its error. */
 async function settled(call: Promise<unknown>): Promise<unknown> {
   return call.catch((error: unknown) => (error instanceof Error && 'code' in error ? error.code : error))
 }

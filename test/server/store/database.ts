@@ -8,18 +8,18 @@ import { Client } from 'pg'
 import { postgresFolder } from '../../needs.ts'
 
 const USER = 'netsplit'
-/** One that has to be written otherwise in a URL, and that no message may repeat. */
+/** A password that needs escaping in a URL. No error message may contain it. */
 export const PASSWORD = 'p@ss/w?rd#1'
 const START_MS_MAX = 60_000
 
-/** PostgreSQL refuses to run as root; tests that do run it as nobody. */
+/** Returns the account to run PostgreSQL as. It refuses to run as root, so root uses `nobody`. */
 function account(): { uid?: number; gid?: number } {
   if (process.getuid?.() !== 0) return {}
   const idOf = (option: string): number => Number(spawnSync('id', [option, 'nobody'], { encoding: 'utf8' }).stdout)
   return { uid: idOf('-u'), gid: idOf('-g') }
 }
 
-/** A PostgreSQL server of the tests' own: in a temporary folder, reached by a socket in it and by no network. */
+/** A private PostgreSQL server in a temporary directory, reachable only through a Unix socket there. */
 export class DatabaseServer {
   readonly #folder = mkdtempSync(join(tmpdir(), 'netsplit-pg-'))
   readonly #as = account()
@@ -50,8 +50,8 @@ export class DatabaseServer {
   }
 
   /**
-   * Resolves when it takes connections. After a kill a process that came up just then may have to end first: until it
-   * has, the new ones give up.
+   * Starts the server and resolves once it accepts connections. After a kill, retries while a leftover process still
+   * blocks the start.
    */
   async start(endMs = performance.now() + START_MS_MAX): Promise<void> {
     const server = spawn(
@@ -92,22 +92,22 @@ export class DatabaseServer {
     )
   }
 
-  /** What `DATABASE_URL` says for this server. */
+  /** Returns the `DATABASE_URL` for this server. */
   url(): string {
     return `postgres://${USER}:${encodeURIComponent(PASSWORD)}@localhost/postgres?host=${this.#folder}`
   }
 
-  /** The URL of a place without tables. It is a schema: making a database takes a second. */
+  /** Returns the URL of a new empty schema. Creating a database instead would take a second. */
   async emptyUrl(): Promise<string> {
     const name = `test${++this.#schemas}`
     await this.query(`CREATE SCHEMA ${name}`)
     return `${this.url()}&options=-csearch_path%3D${name}`
   }
 
-  /** A connection beside the store's. The caller ends it. */
+  /** Opens a separate connection, which the caller must close. */
   async connect(url = this.url()): Promise<Client> {
     const client = new Client({ connectionString: url })
-    client.on('error', () => {}) // the tests kill the server under it
+    client.on('error', () => {}) // tests kill the server while it is connected
     await client.connect()
     return client
   }
@@ -121,7 +121,7 @@ export class DatabaseServer {
     }
   }
 
-  /** Kills all of its processes at once, as a machine that fails does. */
+  /** Kills all server processes at once, as a machine failure would. */
   async kill(): Promise<void> {
     const processes = await this.query<{ pid: number }>('SELECT pid FROM pg_stat_activity')
     await this.#end('SIGKILL')
@@ -129,7 +129,7 @@ export class DatabaseServer {
       try {
         process.kill(pid, 'SIGKILL')
       } catch {
-        // It has ended by itself.
+        // The process has already exited.
       }
     }
   }
@@ -143,7 +143,7 @@ export class DatabaseServer {
     await exited
   }
 
-  /** Stops it without waiting for anybody, and removes its folder. */
+  /** Stops the server immediately and removes its directory. */
   async remove(): Promise<void> {
     await this.#end('SIGQUIT')
     rmSync(this.#folder, { recursive: true, force: true })

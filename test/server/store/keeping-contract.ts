@@ -2,7 +2,10 @@ import { expect } from 'vitest'
 import type { Store } from '#server/store/types.ts'
 import { aClass, aShare, expectRefusal } from './samples.ts'
 
-/** What every store promises of how long a class is kept, of the bin, and of dates. `made`: the store of the test. */
+/**
+ * Declares the contract tests for retention, the bin and the clock history. `getStore` returns the current test's
+ * store.
+ */
 export function keepingPromises(promise: (title: string, check: () => Promise<void>) => void, made: () => Store): void {
   promise(
     'of the classes that were not used for long the oldest is put into the bin first, one at a time, and an open one later than a closed one',
@@ -19,7 +22,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
         await store.createClass(aClass(id))
         await store.updateBody(id, 1, {}, usedAtMs)
         if (id !== 'OPEN' && id !== 'LEFT') await store.closeClass(id, 1, 9_000)
-        // What is written without a time is no use.
+        // A write without a time does not count as a use.
         await store.updateBody(id, 1, {})
       }
       expect(await store.readKeeping('AGED')).toEqual({ usedAtMs: 3_000, keepUntilMs: null, binnedAtMs: null })
@@ -30,7 +33,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
         await store.binUnused(times),
       ]).toEqual(['OLDER', 'LEFT', 'AGED', null])
       expect(await store.readKeeping('AGED')).toEqual({ usedAtMs: 3_000, keepUntilMs: null, binnedAtMs: 10_000 })
-      // Who served it before is not its owner any more.
+      // The previous owner's epoch is now stale.
       await expectRefusal(store.updateBody('LEFT', 1, {}, 9_999), 'stale-owner')
       for (const id of ['YOUNG', 'OPEN'])
         expect(await store.readClass(id)).toMatchObject({ hostSecretHash: 'hash', body: {} })
@@ -90,10 +93,10 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
       expect([await store.readClass('OLD'), await store.readBinned('OLD')]).toEqual([null, null])
       await expectRefusal(store.unbin('OLD', 20_000), 'unknown-class')
       await expectRefusal(store.trimClass('OLD', 2), 'stale-owner')
-      // Whoever took it may have ended in the middle: the next one gets it, whatever time it is.
+      // The caller may have crashed midway, so the next call takes the class again, regardless of the time.
       expect(await store.takeBinned({ nowMs: 1, binnedBeforeMs: 0 })).toEqual({ classId: 'OLD', ownerEpoch: 4 })
       await expectRefusal(store.trimClass('OLD', 3), 'stale-owner')
-      // Also one that its host began to delete, however long it was to be kept.
+      // The same holds for a deletion that the instructor began, regardless of the chosen retention.
       await store.createClass(aClass('MINE'))
       await store.keepClass('MINE', 99_000)
       await store.updateBody('MINE', 1, null, 0)

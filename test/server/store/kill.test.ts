@@ -22,7 +22,10 @@ beforeEach(async () => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Runs an appender, kills it once it has acknowledged so many records, and says which it acknowledged last. */
+/**
+ * Runs an appender, kills it after `acknowledgedMin` more acknowledgements, and returns the last acknowledged sequence
+ * number.
+ */
 async function appendUntilKilled(acknowledgedMin: number): Promise<number> {
   const child = spawn(process.execPath, [APPENDER, folder], { stdio: ['ignore', 'pipe', 'inherit'] })
   const closed = once(child, 'close')
@@ -38,7 +41,7 @@ async function appendUntilKilled(acknowledgedMin: number): Promise<number> {
   return acknowledged()
 }
 
-/** Every record that is there must be whole and in its place. */
+/** Checks that every stored record is intact and in order. */
 async function expectWhole(store: Store, atLeast: number): Promise<void> {
   const records = await store.read('C')
   expect(records.length).toBeGreaterThanOrEqual(atLeast)
@@ -61,13 +64,13 @@ describe('a process killed in the middle of appends', () => {
     await store.close()
   })
 
-  test('a torn end of the log costs the torn record and nothing before it', async () => {
+  test('loses only the last records if the write-ahead log has a torn tail', async () => {
     const acknowledged = await appendUntilKilled(50)
     const log = join(folder, 'netsplit.sqlite-wal')
     truncateSync(log, statSync(log).size - 100)
     appendFileSync(log, Buffer.alloc(60, 0xa5))
     const store = await openSqliteStore({ folder })
-    // The groups in flight at the kill and the torn one: at most two groups of four appends and what they overlap.
+    // The tear can cost up to two groups of four appends.
     await expectWhole(store, acknowledged - 8)
     const { ownerEpoch } = await store.claim('C')
     const next = (await store.lastSeq('C')) + 1
@@ -79,14 +82,14 @@ describe('a process killed in the middle of appends', () => {
     await again.close()
   })
 
-  test('another live process in the folder is refused, with its number', async () => {
+  test('refuses a directory that another live process uses, and names its pid', async () => {
     const child = spawn(process.execPath, [APPENDER, folder], { stdio: ['ignore', 'pipe', 'inherit'] })
     const closed = once(child, 'close')
     try {
       await once(child.stdout, 'data')
       await expectRefusal(openSqliteStore({ folder }), 'in-use')
       await expect(openSqliteStore({ folder })).rejects.toThrow(`process ${child.pid}`)
-      // Without the mark, as in two starts at the same moment, SQLite's own lock still keeps the second one out.
+      // Without the lock file, as when two processes start at once, SQLite's own lock still refuses the second.
       rmSync(join(folder, 'netsplit.lock'))
       await expectRefusal(openSqliteStore({ folder }), 'in-use')
     } finally {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Store } from '#server/store/types.ts'
 
-/** A store so simple that it is plainly right: what two classes hold, and nothing about how. */
+/** The state of one class in the reference model of a store. */
 interface ModelClass {
   epoch: number
   open: boolean
@@ -11,8 +11,8 @@ export type Model = Map<string, ModelClass>
 export const modelOf = (): Model => new Map()
 
 /**
- * One random call: how to make it, and what the model says its answer must be (a value, or a refusal's code).
- * `nextSeq` is the right next number as the model sees it: an append that guessed would hardly ever get through.
+ * A random call, with the result or error code that the model expects. `nextSeq` is the model's next sequence number,
+ * without which an append would almost never succeed.
  */
 export interface Operation {
   readonly text: string
@@ -125,7 +125,10 @@ const readAll = id.map((classId): Operation => ({
   expected: model => [...(model.get(classId)?.inputs ?? [])],
 }))
 
-/** Mostly appends, and now and then what takes a class from under them. A failing run prints its `text`s. */
+/**
+ * Generates mostly appends, and occasionally calls that acquire, close or delete a class. A failing run prints each
+ * `text`.
+ */
 export const operation: fc.Arbitrary<Operation> = fc.oneof(
   { arbitrary: create, weight: 4 },
   { arbitrary: append, weight: 20 },

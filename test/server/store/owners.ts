@@ -1,20 +1,17 @@
 import type { Store } from '#server/store/types.ts'
 
-/**
- * What an owner of class C does, in order: takes the class over, or writes to it with the last epoch that it was given.
- */
+/** One step of an owner: acquire the class, or append with the last epoch that it received. */
 export type Deed = 'claim' | 'append'
 
 interface Claimed {
   readonly epoch: number
-  /** The last record that stood there at that moment. */
+  /** The last sequence number at the time of the acquisition. */
   readonly lastSeq: number
 }
 
 /**
- * Lets two owners of one class loose at the same time, each on a store of its own, and judges the log that they leave.
- * Gives a sentence for each record of an owner that another had replaced, and for each difference between the log and
- * what was acknowledged.
+ * Runs two owners of one class concurrently, each on its own store, and checks the resulting log. Returns a sentence
+ * for each record that a stale owner wrote, and for each difference between the log and the acknowledged appends.
  */
 export async function meet(
   stores: readonly [Store, Store],
@@ -33,13 +30,13 @@ export async function meet(
       try {
         await store.append(classId, epoch, seq, [{ round: epoch, cluster: null, author: name, clientSeq: count, body }])
       } catch {
-        return // Refused; whether rightly is seen in the log.
+        return // Refused. The log shows whether that was correct.
       }
       acknowledged.set(seq, body)
     }
     for (const deed of script) {
       if (deed === 'claim') {
-        // Asked together they are one transaction, so nothing comes between them.
+        // Issued together, so that no other write comes between the two calls.
         const [claimed, lastSeq] = await Promise.all([store.claim(classId), store.lastSeq(classId)])
         epoch = claimed.ownerEpoch
         claims.push({ epoch, lastSeq })
@@ -50,7 +47,7 @@ export async function meet(
     }
   }
 
-  // At the end each tries once more, undisturbed: whoever is not the owner by then must fail.
+  // Finally, an owner with epoch 1 appends once more, which must fail if the class has been acquired since.
   await Promise.all(deeds.map((script, index) => live(stores[index]!, `owner ${index}`, script)))
   await live(stores[0], 'the first of all', ['append'])
 

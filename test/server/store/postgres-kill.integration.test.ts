@@ -16,10 +16,10 @@ import type { Deed } from './owners.ts'
 
 const KILLS = 6
 const APPENDER = fileURLToPath(new URL('./appender.ts', import.meta.url))
-/** A class of a server that is gone must be back by then. */
+/** Time limit for taking over the class of a failed server. */
 const TAKE_OVER_MS_MAX = 10_000
 
-describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and owners who meet', () => {
+describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', () => {
   let server: DatabaseServer
   let url: string
   beforeAll(async () => {
@@ -31,7 +31,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
   })
   afterAll(() => server.remove())
 
-  test(`${KILLS} kills of the database in the middle of appends: what was acknowledged is there, what was refused is not, and the class goes on by itself`, async () => {
+  test(`${KILLS} database kills during appends: the log has exactly the acknowledged records, and recovers`, async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const said: string[] = []
@@ -73,16 +73,16 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
     const inLog = (await store.read('C')).map(({ clientSeq }) => Number(clientSeq))
     expect(inLog.toSorted((a, b) => a - b)).toEqual(stored.toSorted((a, b) => a - b))
     expect(refused.filter(error => !(error instanceof NotStored))).toEqual([])
-    // Each kill stopped the class once, and each time it went on.
+    // Each kill caused one failure and one recovery.
     expect(said).toEqual(Array.from({ length: KILLS }, () => ['failed', 'recovered']).flat())
     await log.close()
     await store.close()
   })
 
-  test('whoever is cut off in the middle of a write, and finds the records of the next owner in its place, does not take them for its own', async () => {
+  test("an owner that is disconnected mid-write does not mistake the next owner's records for its own", async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
-    // The write itself got lost; the next owner's is there when the line is back.
+    // The write is lost, and the next owner's record has taken its place when the connection returns.
     const cutOff: Store = {
       ...store,
       append: async () => {
@@ -102,7 +102,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
     await store.close()
   })
 
-  test('two owners of one class never both append after a claim', async () => {
+  test('a former owner never appends after another has acquired the class', async () => {
     const script = fc.array(fc.constantFrom<Deed[]>('claim', 'append', 'append', 'append'), {
       minLength: 3,
       maxLength: 12,
@@ -117,14 +117,14 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
       { numRuns: 40 },
     )
     await Promise.all(stores.map(store => store.close()))
-    // The judge can tell: a store that takes every epoch for the newest lets the first owner go on.
+    // The check can fail: it detects a store that ignores epochs.
     const broken = storeWithoutEpochs()
     expect(await meet([broken, broken], [['append', 'claim'], ['append']], 'C')).toContainEqual(
       expect.stringMatching(/was written after the claim of 2$/),
     )
   })
 
-  test('two servers that want one class all the time never both hold its lease, by what each of them may believe', async () => {
+  test("two competing servers never believe that they hold a class's lease at the same time", async () => {
     const leaseMs = 40
     const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })]
     await stores[0]!.createClass(aClass('C'))
@@ -143,7 +143,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
               () => false,
             ))
           if (isOurs) held.push({ server, fromMs: performance.now(), untilMs: sentMs + leaseMs })
-          // At times for longer than the lease, so that it changes hands.
+          // Sometimes wait longer than the lease, so that the owner changes.
           await new Promise(wake => {
             setTimeout(wake, Math.random() < 0.2 ? leaseMs * 1.5 : Math.random() * 10)
           })
@@ -160,14 +160,14 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
     await Promise.all(stores.map(store => store.close()))
   })
 
-  test('an owner that stands still in the middle of a write keeps nobody from its class for long, and writes nothing when it goes on', async () => {
+  test('an owner that stalls mid-transaction blocks a takeover only briefly, and cannot write afterwards', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const child = spawn(process.execPath, [APPENDER, url], { stdio: ['ignore', 'pipe', 'ignore'] })
     const ended = once(child, 'close')
     try {
       await once(child.stdout, 'data')
-      // Until it is caught between two statements of a transaction, and so with its class locked.
+      // Repeat until the process is stopped inside a transaction, with its class locked.
       for (let caught = false; !caught;) {
         child.kill('SIGCONT')
         await new Promise(wake => {
@@ -188,7 +188,7 @@ describe.skipIf(needs('postgres'))('with a PostgreSQL server that fails, and own
       const [{ ownerEpoch }, last] = await Promise.all([store.claim('C'), store.lastSeq('C')])
       expect(performance.now() - beganMs).toBeLessThan(TAKE_OVER_MS_MAX)
       child.kill('SIGCONT')
-      expect(await ended).not.toEqual([0, null]) // its next answer was a refusal
+      expect(await ended).not.toEqual([0, null]) // its next call was refused
       expect(await store.lastSeq('C')).toBe(last)
       expect(await store.append('C', ownerEpoch, last + 1, [anInput(1, 'new owner')])).toEqual({ lastSeq: last + 1 })
     } finally {

@@ -21,18 +21,18 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
 
   storeContract('PostgreSQL', () => openPostgresStore({ url }))
 
-  test('what arrives while a write is out is one group', async () => {
+  test('groups the calls that arrive during a write into one commit', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const before = store.counts()
     await Promise.all(Array.from({ length: 100 }, (_, index) => store.append('C', 1, index + 1, [anInput(index)])))
     const after = store.counts()
-    // the first alone, the other 99 together
+    // The first call forms one group, and the other 99 the second.
     expect([after.calls - before.calls, after.groups - before.groups]).toEqual([100, 2])
     await store.close()
   })
 
-  test("classes, epochs and inputs are another server's as well: a retry there is refused", async () => {
+  test('shares classes, epochs and input deduplication between servers', async () => {
     const first = await openPostgresStore({ url })
     const second = await openPostgresStore({ url })
     await first.createClass(aClass('C'))
@@ -45,7 +45,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await Promise.all([first.close(), second.close()])
   })
 
-  test('a mistake in one append fails that one alone', async () => {
+  test('fails only the invalid append of a group', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     const answers = await Promise.allSettled([
@@ -59,14 +59,14 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await store.close()
   })
 
-  test('servers that start at the same moment on an empty database make its tables once', async () => {
+  test('migrates an empty database once when several servers start together', async () => {
     const stores = await Promise.all([1, 2, 3, 4].map(() => openPostgresStore({ url })))
     await stores[0]!.createClass(aClass('C'))
     for (const store of stores) expect(await store.openClasses()).toHaveLength(1)
     await Promise.all(stores.map(store => store.close()))
   })
 
-  test('a database of an older version keeps all that is in it and gets what it lacks; one of a newer version is left alone', async () => {
+  test('migrates an older database without losing data, and refuses a newer one', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
     await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }, 1)
@@ -84,7 +84,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await expect(openPostgresStore({ url })).rejects.toThrow(/newer version of Netsplit/)
   })
 
-  test('two servers that delete old classes at the same moment do not keep each other from it, and leave the others', async () => {
+  test('lets two servers delete expired classes concurrently, leaving the others', async () => {
     const stores = [await openPostgresStore({ url }), await openPostgresStore({ url })] as const
     const [first, second] = stores
     let nowMs = 100 * DAY_MS
@@ -119,10 +119,10 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await Promise.all(stores.map(store => store.close()))
   })
 
-  test('who asks what is stored is told only when a write that is still under way has ended', async () => {
+  test('makes lastSeq wait for a transaction that is still in progress', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
-    // What is left of a line that broke in the middle of a commit: the server knows nothing of it yet.
+    // Simulate a connection lost mid-commit, whose transaction is still open in the database.
     const lost = await server.connect(url)
     await lost.query(
       `BEGIN; SELECT 1 FROM classes WHERE class_id = 'C' FOR UPDATE; INSERT INTO records VALUES ('C', 1, 1, 0, 'host', 1, 'null')`,
@@ -141,7 +141,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await store.close()
   })
 
-  test('a URL that leads nowhere is refused in one clear line, without the password', async () => {
+  test('rejects an invalid or unreachable URL with one line that omits the password', async () => {
     const written = encodeURIComponent(PASSWORD)
     const cases: [string, RegExp][] = [
       [
@@ -160,7 +160,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
         `postgres://netsplit:${written}@localhost:port/postgres`,
         /^The database of DATABASE_URL cannot be used: Invalid URL$/,
       ],
-      // Characters that end the password too early, so that the rest of it would pass for a host or a database.
+      // Unescaped characters end the password early, so the rest could be taken for a host or database name.
       [url.replace(written, PASSWORD), /^DATABASE_URL must read postgres:\/\/USER:PASSWORD@HOST:5432\/DATABASE, /],
       ['postgres://netsplit:12/secret@localhost/postgres', /^DATABASE_URL must read /],
       ['mysql://netsplit@localhost/postgres', /^DATABASE_URL must read /],

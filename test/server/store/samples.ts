@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { NewRecord, Share, StoreErrorCode } from '#server/store/types.ts'
 
-/** What the tests of the stores put into them, and how they expect a refusal. */
+/** Sample data and assertions for store tests. */
 
 export const aClass = (classId: string, createdAtMs = 1_000) => ({
   classId,
@@ -30,7 +30,7 @@ export const aWatermark = (toMs: number, round = 1, cluster: number | null = nul
   body: { toMs },
 })
 
-/** Expects a typed refusal with a sentence that a person can read. */
+/** Expects a `StoreError` with this code and a readable message. */
 export async function expectRefusal(call: Promise<unknown>, code: StoreErrorCode): Promise<void> {
   await expect(call).rejects.toMatchObject({
     name: 'StoreError',

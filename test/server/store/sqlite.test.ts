@@ -8,7 +8,7 @@ import { openSqliteStore } from '#server/store/sqlite.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
 import { temporaryFolder } from './folder.ts'
 
-/** The tables as the first version made them. */
+/** The schema of version 1. */
 const FIRST_VERSION = `CREATE TABLE classes (class_id TEXT PRIMARY KEY, created_at_ms INTEGER NOT NULL, host_secret_hash TEXT NOT NULL, body TEXT NOT NULL, owner_epoch INTEGER NOT NULL, closed_at_ms INTEGER) STRICT;
   CREATE TABLE records (class_id TEXT NOT NULL REFERENCES classes ON DELETE CASCADE, seq INTEGER NOT NULL, round INTEGER NOT NULL, cluster INTEGER, author TEXT, client_seq INTEGER, body TEXT NOT NULL, PRIMARY KEY (class_id, seq)) STRICT;
   CREATE INDEX records_of_round ON records (class_id, round, seq);
@@ -24,7 +24,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const wide = (clientSeq: number) => ({ ...anInput(clientSeq), body: { text: 'x'.repeat(20_000) } })
 
 describe('the SQLite store', () => {
-  test('what arrives while a write is out is one group', async () => {
+  test('groups the calls that arrive during a write into one commit', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
     const before = store.counts()
@@ -35,7 +35,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('classes, epochs and inputs outlive the process: a retry after reopening is refused', async () => {
+  test('preserves classes, epochs and input deduplication across a reopen', async () => {
     const first = await openSqliteStore({ folder })
     await first.createClass(aClass('C'))
     await first.claim('C')
@@ -49,7 +49,7 @@ describe('the SQLite store', () => {
     await second.close()
   })
 
-  test('a folder that cannot be made or written is refused at once in one line', async () => {
+  test('rejects a directory that cannot be created or written, with one line', async () => {
     const file = join(folder, 'file')
     writeFileSync(file, '')
     const opening = openSqliteStore({ folder: join(file, 'data') })
@@ -57,11 +57,11 @@ describe('the SQLite store', () => {
     await expect(opening).rejects.toThrow(/^The data folder .* cannot be used: [^\n]*$/)
     mkdirSync(join(folder, 'netsplit.sqlite'))
     await expectRefusal(openSqliteStore({ folder }), 'storage-failed')
-    // Linux answers ENOENT here although the parent exists, and a recursive mkdir would go round in circles.
+    // Linux returns ENOENT here although the parent exists, which would make a recursive mkdir loop forever.
     await expectRefusal(openSqliteStore({ folder: join('/proc', 'nowhere', 'data') }), 'storage-failed')
   })
 
-  test('the same folder twice in one process is refused, and free again after close', async () => {
+  test('refuses to open a directory twice in one process until it is closed', async () => {
     const store = await openSqliteStore({ folder })
     await expectRefusal(openSqliteStore({ folder }), 'in-use')
     await store.close()
@@ -70,7 +70,7 @@ describe('the SQLite store', () => {
     await again.close()
   })
 
-  test('a mark left by a dead process with a number that is in use again does not block', async () => {
+  test('ignores a stale lock file, even if its pid has been reused', async () => {
     for (const mark of [`${process.pid}\nan earlier start\n`, 'torn']) {
       writeFileSync(join(folder, 'netsplit.lock'), mark)
       const store = await openSqliteStore({ folder })
@@ -79,7 +79,7 @@ describe('the SQLite store', () => {
     }
   })
 
-  test('a full disk refuses writes, loses nothing, and is forgotten when there is room again', async () => {
+  test('refuses writes on a full disk without losing data, and recovers once there is space', async () => {
     const store = await openSqliteStore({ folder, databaseBytesMax: 400_000 })
     await store.createClass(aClass('C'))
     await store.createClass(aClass('BIG'))
@@ -113,7 +113,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('a damaged file is named, and the store works again once it is put back', async () => {
+  test('names a corrupt file in the error, and opens it once it is restored', async () => {
     const first = await openSqliteStore({ folder })
     await first.createClass(aClass('C'))
     await first.close()
@@ -129,7 +129,7 @@ describe('the SQLite store', () => {
     await second.close()
   })
 
-  test('a worker that dies rejects what is pending, and the next call starts another', async () => {
+  test('rejects pending calls if the worker dies, and starts a new worker for the next call', async () => {
     const workers: Worker[] = []
     const note = (worker: Worker) => {
       workers.push(worker)
@@ -157,7 +157,7 @@ describe('the SQLite store', () => {
     }
   })
 
-  test('what may wait is bounded: one more is refused and nothing of it stored', async () => {
+  test('rejects calls beyond the pending limits without storing them', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
     const answers = await Promise.allSettled(
@@ -172,7 +172,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('a mistake in one append fails that one alone', async () => {
+  test('fails only the invalid append of a group', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
     const answers = await Promise.allSettled([
@@ -185,7 +185,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('a file of a newer version is left alone and said to be so', async () => {
+  test('refuses a file of a newer version', async () => {
     const file = join(folder, 'netsplit.sqlite')
     const db = new DatabaseSync(file)
     db.exec('PRAGMA user_version = 99')
@@ -195,7 +195,7 @@ describe('the SQLite store', () => {
     await (await openSqliteStore({ folder })).close()
   })
 
-  test('what is deleted is gone from the files too', async () => {
+  test('leaves no trace of a deleted class in its files', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass({ ...aClass('C'), body: { names: ['Zebulon Quartermain'] } })
     const files = () =>
@@ -208,9 +208,9 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('what is written over, and what was not used for long, is gone from the files too', async () => {
+  test('leaves no trace of rewritten or expired data in its files', async () => {
     const store = await openSqliteStore({ folder })
-    const long = 'Quartermain '.repeat(2_000) // on pages of its own, which are given back
+    const long = 'Quartermain '.repeat(2_000) // fills overflow pages, which are freed later
     for (const classId of ['C', 'D']) {
       await store.createClass({ ...aClass(classId), body: { names: ['Zebulon', long] } })
       await store.append(classId, 1, 1, [
@@ -229,7 +229,7 @@ describe('the SQLite store', () => {
     await store.binUnused({ nowMs: 9_000, closedBeforeMs: 2_000, openBeforeMs: 1_000 })
     const taken = await store.takeBinned({ nowMs: 9_000, binnedBeforeMs: 9_000 })
     while (await store.trimClass('D', taken?.ownerEpoch ?? 0)) {
-      /* in parts */
+      /* Delete batch by batch. */
     }
     await store.deleteClass('D', taken?.ownerEpoch ?? 0)
     expect(files()).toContain('Zebulon')
@@ -243,7 +243,7 @@ describe('the SQLite store', () => {
     await store.close()
   })
 
-  test('a file of the first version keeps all that is in it, and takes shares from then on', async () => {
+  test('migrates a version 1 file without losing data', async () => {
     const db = new DatabaseSync(join(folder, 'netsplit.sqlite'))
     db.exec(`${FIRST_VERSION} INSERT INTO classes VALUES ('C', 1000, 'hash', '{"names":["Ada"]}', 3, NULL);
       INSERT INTO records VALUES ('C', 1, 1, 0, 'seat:1', 1, '{"clientSeq":1}'); INSERT INTO recordings VALUES ('R', 'C', 1, 0, '{"seed":7}', x'00ff');
@@ -255,7 +255,7 @@ describe('the SQLite store', () => {
     expect(await store.readRecorded('R', 1, 9)).toMatchObject([{ seq: 1 }])
     expect(await store.readFacts('R')).toEqual(Uint8Array.of(0, 255))
     expect(await store.listShares('R')).toEqual([])
-    // A server ran when the class was made: a date far from then is doubted at once.
+    // The clock history starts at the class's creation, so a date far from that is distrusted at once.
     expect(await store.readDates()).toEqual({ ranMs: 1_000, sureMs: 1_000, dayMs: 1_000, doubtedDays: 0 })
     await store.createShare(aShare('S', 5_000))
     await store.close()

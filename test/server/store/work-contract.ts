@@ -15,7 +15,7 @@ export const aPiece = (student: string, more: Partial<WorkRow> = {}): WorkRow =>
   ...more,
 })
 
-/** What every store promises of students' work. `made`: the store of the test. */
+/** Declares the contract tests for students' work. `getStore` returns the current test's store. */
 export function workPromises(promise: (title: string, check: () => Promise<void>) => void, made: () => Store): void {
   const withClasses = async (...ids: string[]): Promise<Store> => {
     for (const id of ids) await made().createClass(aClass(id))

@@ -5,20 +5,20 @@ import type { Access } from '#client/link/api/access.ts'
 import type { Item } from '#shared/wire/work.ts'
 import { openAt } from '../harness/classroom.ts'
 
-/** A class that hands in work through the very functions that its pages use. */
+/** Helpers for testing work submission through the browser's own API functions. */
 
 export const ITEM: Item = { kind: 'sheet', name: 'explain', occasion: 'r0' }
 
 const realFetch = fetch
 
-/** Pages ask their own server by a path: until the test ends, that is the one at `url()`. */
+/** Stubs `fetch` so that paths resolve against `url()`, as they would on a page of that server. */
 export function pagesAsk(url: () => string): void {
   vi.stubGlobal('fetch', (path: string, sent?: RequestInit) =>
     realFetch(path.startsWith('/') ? url() + path : path, sent),
   )
 }
 
-/** What must succeed. */
+/** Returns the value of a successful result, and throws otherwise. */
 export async function sure<T>(asking: Promise<Asked<T>>): Promise<T> {
   const told = await asking
   if (!told.ok) throw new Error(`refused: ${told.reason}`)

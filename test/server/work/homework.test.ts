@@ -39,7 +39,7 @@ async function withHomework() {
   return { host, ada: students[0]!, ben: students[1]!, exercise, task, handIn }
 }
 
-test('the server plays what is handed in: no claimed result, easier network or early clock is believed', async () => {
+test('replays a submission, refusing a forged result or an easier seed, and timestamps it itself', async () => {
   const { host, ada, exercise, task, handIn } = await withHomework()
   const { solution } = solve(task)
   const { claimed } = solution
@@ -60,7 +60,7 @@ test('the server plays what is handed in: no claimed result, easier network or e
   ])
 })
 
-test('only an instructor sets, moves and withdraws it, and only what can be played', async () => {
+test('only an instructor creates, changes or withdraws homework, and only with valid settings', async () => {
   const { host, ada, exercise, task, handIn } = await withHomework()
   const { id } = exercise
   const refused = [
@@ -81,7 +81,7 @@ test('only an instructor sets, moves and withdraws it, and only what can be play
   expect((await sure(askOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
 })
 
-test("a typed name leads to nobody's work, online or in a code, also after the class has ended", async () => {
+test("a typed name gives no access to another student's work, even after the class has closed", async () => {
   const { host, ada, ben, exercise } = await withHomework()
   const cockpit = await joinAt(served.url, host.code, { role: 'host', secret: host.key })
   await done(cockpit.command({ kind: 'close' }))

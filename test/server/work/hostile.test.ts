@@ -50,7 +50,7 @@ const isOnDisk = (words: string): boolean =>
 test.for([
   ['its names', eraseNames],
   ['itself', eraseClass],
-] as const)('who keeps asking for a place does not keep an ended class from losing %s', async ([what, erase]) => {
+] as const)('concurrent enrolments do not keep a closed class from erasing %s', async ([what, erase]) => {
   const { host, ada } = await withHomework('ended')
   const words = `to go with ${what}`
   await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(words)))
@@ -62,12 +62,12 @@ test.for([
   expect(isOnDisk(words)).toBe(false)
 })
 
-test('rounds are played again one at a time, and who sends many waits for themselves', async () => {
+test('replays run one at a time, and a heavy sender delays mostly its own requests', async () => {
   const replays = new Replays()
   const order: string[] = []
   function* steps(code: string): Generator<void, void> {
     order.push(code)
-    // Longer than a slice.
+    // Block for longer than one time slice.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6)
     yield
     order.push(code.toLowerCase())
@@ -79,7 +79,7 @@ test('rounds are played again one at a time, and who sends many waits for themse
   expect([order.join(''), refused]).toMatchObject([`AaZzBbCc${'Aa'.repeat(7)}`, [{ reason: { status: 429 } }]])
 })
 
-test('nothing is handed in for an occasion that the class never had: it would be a column of the term', async () => {
+test('refuses a submission for an occasion that the class never had', async () => {
   const { eve, exercise } = await withHomework()
   const odd = [
     ...['r1', 'hnone', 'whenever'].map(occasion => ({ ...ITEM, occasion })),
@@ -89,7 +89,7 @@ test('nothing is handed in for an occasion that the class never had: it would be
 })
 
 test.for(['open', 'ended'] as const)(
-  'an instructor takes invented names off the list of an %s class, with their work',
+  'an instructor removes fake names and their work from an %s class',
   async state => {
     const { host, ada, eve } = await withHomework(state)
     const words = `invented in an ${state} class`
@@ -104,7 +104,7 @@ test.for(['open', 'ended'] as const)(
   },
 )
 
-test('a class is not deleted before the last day of its homework', async () => {
+test('retains a class until a week after its homework is due', async () => {
   const { host, exercise } = await withHomework()
   const dueAtMs = Date.now() + 100 * DAY_MS
   await sure(changeExercise(host, exercise.id, { dueAtMs }))
@@ -114,7 +114,7 @@ test('a class is not deleted before the last day of its homework', async () => {
   expect((await sure(askKeeping(host.code, host.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
 })
 
-test('a write that is on its way when its student leaves an ended class leaves nothing behind', async () => {
+test('stores nothing from a write in flight when its student is removed from a closed class', async () => {
   const { host, eve } = await withHomework('ended')
   const words = 'sent slowly'
   const headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' }
@@ -126,8 +126,8 @@ test('a write that is on its way when its student leaves an ended class leaves n
   expect([answer.resume().statusCode, isOnDisk(words)]).toEqual([422, false])
 })
 
-// The last one: it leaves this network without guesses.
-test('who has a seat opens their homework, however many keys a neighbour has guessed', async () => {
+// Must be the last test, because it blocks this network.
+test('a valid token opens homework even if its network has exceeded the limit on failed attempts', async () => {
   const { ada, exercise } = await withHomework()
   for (let n = 0; n < 60; n++) await askOwnWork({ ...ada, key: 'guess' })
   expect((await openExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)

@@ -13,7 +13,7 @@ const { id, token } = newSeatToken()
 const body = { ...newClass('Term'), students: [{ id, name: 'Ada', tokenHash: hashOf(token) }] }
 const aClass = (classId: string, createdAtMs: number) => ({ classId, createdAtMs, hostSecretHash: hashOf('key'), body })
 
-test('a class with work stays open over the holidays, and is deleted half a year after its last use', async () => {
+test('a class with submitted work stays open over the holidays, and expires after half a year', async () => {
   const store = memoryStore()
   const classes = [
     ['PLAYED', 7, 0],
@@ -31,14 +31,14 @@ test('a class with work stays open over the holidays, and is deleted half a year
   await served.stop()
 })
 
-test('a dormant class is woken by a hand-in', async () => {
+test('a submission wakes a dormant class', async () => {
   const store = memoryStore()
   const nowMs = Date.now()
   for (let n = 0; n < 200; n++) await store.createClass(aClass(`FULL${n}`, nowMs - 1_000))
   await store.createClass(aClass('ASK222', nowMs))
   const served = await serve({ store })
   pagesAsk(() => served.url)
-  // The oldest have all places in memory.
+  // The 200 older classes fill the memory, so the newest is dormant.
   expect(served.running.restored).toBe(200)
   await sure(pieceWriter({ code: 'ASK222', key: token }, ITEM, 0).handIn(aSheet('done')))
   expect((await sure(askClassWork({ code: 'ASK222', key: 'key' }))).pieces).toHaveLength(1)

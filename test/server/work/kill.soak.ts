@@ -12,7 +12,7 @@ import { DatabaseServer } from '../store/database.ts'
 import { classAtWork, ITEM, pagesAsk, sure } from './class-at-work.ts'
 
 const STUDENTS = 40
-/** They hand in eight at a time, so that the kill meets writes that are under way. */
+/** Students submit eight at a time, so that the kill interrupts writes in flight. */
 const TOGETHER = 8
 const WITHIN_MS = 10_000
 
@@ -28,8 +28,8 @@ afterEach(() => {
 })
 
 /**
- * Forty hand in within ten seconds. `die` is called with the answer to the 17th, the first of its eight, and told who
- * has had an answer. Afterwards each piece is there, once.
+ * Has forty students submit within ten seconds, and checks that each submission is stored once. `killServer` is called
+ * at the 17th acknowledgement, the first of its batch, with the ids acknowledged so far.
  */
 async function handInAll(url: () => string, die: (acknowledged: string[]) => Promise<void>, opensAt = url()) {
   pagesAsk(url)
@@ -57,14 +57,14 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
   console.log(`all ${STUDENTS} were in after ${Math.round(allMs)} ms; the longest wait: ${Math.round(longestMs)} ms`)
 }
 
-test('forty hand in and the server is killed: the disk has all that was acknowledged, and the rest arrives', async () => {
+test('a kill during forty submissions loses no acknowledged one, and the rest arrive on retry', async () => {
   let server = await programs.serve()
   await handInAll(
     () => server.url,
     async acknowledged => {
       server.child.kill('SIGKILL')
       await server.exited
-      // Looked at before any server runs again: what is sent once more cannot hide a loss.
+      // Inspect the store before a server runs again, so that a retry cannot hide a loss.
       const store = await openSqliteStore({ folder })
       const [row] = await store.openClasses()
       const stored = (await store.listWork(row?.classId ?? '', null)).map(({ student }) => student)
@@ -78,7 +78,7 @@ test('forty hand in and the server is killed: the disk has all that was acknowle
 })
 
 test.skipIf(needs('postgres'))(
-  'the same on PostgreSQL, asked of a server that passes all on to the owner, until that one is killed',
+  'submissions forwarded by another server survive a kill of the owner on PostgreSQL',
   async () => {
     const database = new DatabaseServer()
     await database.start()

@@ -17,7 +17,7 @@ import { aPiece } from '../store/work-contract.ts'
 import { classAtWork, ITEM, pagesAsk, sure } from './class-at-work.ts'
 
 const memory = memoryStore()
-/** So many of the next writes are stored, and said to have failed. */
+/** The number of upcoming writes that are stored but reported as failed. */
 let answersToLose = 0
 const store: Store = {
   ...memory,
@@ -35,7 +35,7 @@ beforeAll(async () => {
 afterAll(() => served.stop())
 beforeEach(() => pagesAsk(() => served.url))
 
-/** A class with Ada, who has a page open on the sheet. */
+/** Creates a class in which Ada has the worksheet open. */
 async function withAda(students = 1) {
   const { host, students: all } = await classAtWork(served.url, students)
   const ada = all[0]!
@@ -50,7 +50,7 @@ async function withAda(students = 1) {
   }
 }
 
-test("a draft is its student's alone; the instructor reads what was handed in, not what came after", async () => {
+test('a draft is private, and the instructor sees only the submitted content', async () => {
   const { host, ada, page, hers, pieces } = await withAda()
   await sure(page.save(aSheet('half a thought')))
   expect([await pieces(), (await api.askPiece(host, hers)).ok]).toEqual([[], false])
@@ -60,7 +60,7 @@ test("a draft is its student's alone; the instructor reads what was handed in, n
   expect(await sure(api.askOwnPiece(ada, ITEM))).toMatchObject({ content: aSheet('second thoughts'), hasDraft: true })
 })
 
-test('an old draft from a second laptop overwrites nothing, and is told what is there', async () => {
+test('a stale draft from a second laptop overwrites nothing and receives the newer version', async () => {
   const { ada, page } = await withAda()
   const old = api.pieceWriter(ada, ITEM, 0)
   await sure(page.save(aSheet('new')))
@@ -73,7 +73,7 @@ test('an old draft from a second laptop overwrites nothing, and is told what is 
   expect((await sure(page.save(aSheet('now this one is old')))).outcome).toBe('newer')
 })
 
-test('a write whose answer is lost is applied once, and its page is not taken for another', async () => {
+test('a write whose reply is lost is applied once and causes no conflict', async () => {
   const { page } = await withAda()
   answersToLose = 2
   expect(await page.save(aSheet('one'))).toMatchObject({ ok: false, passing: true })
@@ -84,7 +84,7 @@ test('a write whose answer is lost is applied once, and its page is not taken fo
   expect(answersToLose).toBe(0)
 })
 
-test('a mark belongs to the content that was read', async () => {
+test('a grade refers to the submission that was graded', async () => {
   const { host, ada, page, hers, pieces } = await withAda()
   const standing = async () => (await pieces()).map(standingOf)
   const mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
@@ -100,7 +100,7 @@ test('a mark belongs to the content that was read', async () => {
   expect(await standing()).toEqual(['unmarked'])
 })
 
-test('what is no sheet, another one, or for a look-alike is not handed in, and puts no name on the list', async () => {
+test('refuses an invalid or wrong worksheet and a look-alike name, without enrolling anyone', async () => {
   const { host, ada, page, pieces } = await withAda()
   expect(await page.handIn({ sheet: 'explain' })).toMatchObject({
     ok: false,
@@ -114,7 +114,7 @@ test('what is no sheet, another one, or for a look-alike is not handed in, and p
   expect([await pieces(), (await sure(api.askClassWork(host))).students.length]).toEqual([[], 1])
 })
 
-test('a class that has ended takes work and marks, and new names from its instructor', async () => {
+test('a closed class accepts work and grades, and new names only from its instructor', async () => {
   const { host, page, hers, pieces, cockpit } = await withAda()
   await (await cockpit()).command({ kind: 'close' })
   await expect.poll(async () => (await store.readClass(host.code))?.open).toBe(false)
@@ -128,7 +128,7 @@ test('a class that has ended takes work and marks, and new names from its instru
   expect((await sure(askOwnWork({ ...host, key: token }))).student.name).toBe('Zoe')
 })
 
-test('a seat that is given back has its work, and the old token and its page have nothing', async () => {
+test("a renewed token gives access to the student's work, and invalidates the old token and page", async () => {
   const { host, ada, page } = await withAda()
   const old = await joinAt(served.url, host.code, { role: 'student', name: 'Ada', token: ada.key })
   await sure(page.save(aSheet('mine')))
@@ -138,7 +138,7 @@ test('a seat that is given back has its work, and the old token and its page hav
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSED.removed)
 })
 
-test('in a full list the one gives way who has no work', async () => {
+test('a full roster evicts a student without work', async () => {
   const { host, all, page } = await withAda(STUDENTS_MAX)
   await sure(page.save(aSheet('mine')))
   await sure(api.enrol(host.code, 'One more'))
@@ -146,7 +146,7 @@ test('in a full list the one gives way who has no work', async () => {
   expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
 })
 
-test('work goes with its student, with the names, and with the class', async () => {
+test('work is deleted with its student, with the names and with the class', async () => {
   const left = async (code: string) => (await store.listWork(code, null)).length
   for (const erase of [eraseNames, eraseClass]) {
     const { host, ada, all, cockpit } = await withAda(2)
@@ -158,7 +158,7 @@ test('work goes with its student, with the names, and with the class', async () 
   }
 })
 
-test('with the first hand-in a class is kept for a term', async () => {
+test("the first submission extends a class's retention to 180 days", async () => {
   const { host, page } = await withAda()
   const days = async () => (await sure(askKeeping(host.code, host.key))).keepDays
   await sure(page.save(aSheet('draft')))
@@ -167,7 +167,7 @@ test('with the first hand-in a class is kept for a term', async () => {
   expect(await days()).toBe(180)
 })
 
-test("a student's pieces are counted, and a network that wrote too much still has a class's first MB", async () => {
+test("limits pieces per student and growth per network, exempting each class's first MB", async () => {
   const own = memoryStore()
   const quota = new WorkQuota(own, 2)
   for (const id of ['BIG', 'SMALL']) await own.createClass(aClass(id))

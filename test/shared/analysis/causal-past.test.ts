@@ -12,7 +12,7 @@ import { engineMissions } from '../../missions.ts'
 
 const NODES = 5
 const TRIPLES = draws({ test: 250, soak: 1_000 })
-/** Times at which nodes are asked: so that the slow way need not be walked for each. */
+/** Number of distinct query times. Few enough that the brute-force results can be cached. */
 const TIMES = draws({ test: 12, soak: 50 })
 const WAYS = draws({ test: 40, soak: 200 })
 const KNOWERS = draws({ test: 30, soak: 120 })
@@ -28,24 +28,24 @@ function factsOf(id: string, seed: number): Fact[] {
   return facts
 }
 
-/** All that has a fact in its past, itself included: by the same edges, the other way. */
+/** Returns a fact and all facts that depend on it, by brute force. */
 function futureOf(facts: readonly Fact[], from: FactNo): Set<FactNo> {
   const future = new Set([from])
   for (const { n, before } of facts) if (before.some(cause => future.has(cause))) future.add(n)
   return future
 }
 
-/** The past of a node at a time: of all that it lived through until then. */
+/** Returns the causal past of a node's facts up to a time, by brute force. */
 const knownTo = (facts: readonly Fact[], node: NodeId, untilMs: number): Set<FactNo> =>
   pastOf(facts, ...facts.filter(fact => fact.node === node && fact.atMs <= untilMs).map(({ n }) => n))
 
-describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of %s', id => {
+describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id => {
   const facts = factsOf(id, 11)
   const knowledge = new Knowledge(facts, ids)
   const draw = (what: string, n: number, most: number): number => drawBetween(11, what, n, 0, 0, most)
   const untilOf = (ms: number): FactNo => facts.findLastIndex(fact => fact.atMs <= ms)
 
-  test(`is exact, for ${TRIPLES} random (event, node, time): by clocks as by reachability`, () => {
+  test(`agrees with graph reachability for ${TRIPLES} random (event, node, time) triples`, () => {
     const endMs = facts.at(-1)!.atMs
     const kept = new Map<string, Set<FactNo>>()
     let known = 0
@@ -56,7 +56,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
       const key = `${node} ${ms}`
       const past = kept.get(key) ?? knownTo(facts, node, ms)
       kept.set(key, past)
-      // Half of them near the horizon, where a mistake would show.
+      // Draw half of the events near the horizon, where errors would show.
       const until = untilOf(ms)
       const event =
         n % 2 === 0
@@ -66,18 +66,18 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
       if (past.has(event)) known++
       if (facts[event]!.node === null) worldly++
     }
-    // Both answers must be common. Where all talk to one node alone, each knows less than where all talk to all.
+    // Both outcomes must be common. Nodes know less in a star topology than in a full mesh.
     expect(known).toBeGreaterThan(TRIPLES / 6)
     expect(known).toBeLessThan((TRIPLES * 4) / 5)
     expect(worldly).toBeGreaterThan(0)
   })
 
-  test('the way of the news is a chain of causes, and ends where the node first could know', () => {
+  test('causalPathTo returns a causal chain that ends where the node first learns of the fact', () => {
     let ways = 0
     let none = 0
     for (let n = 0; n < WAYS; n++) {
       const node = ids[draw('to', n, NODES - 1)]!
-      // Where all tell all, only the last news has not come round.
+      // In a full mesh, only the very last fact is sure not to have spread.
       const event =
         n === 0
           ? facts.findLastIndex(fact => fact.node !== null && fact.node !== node)
@@ -97,7 +97,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
     expect(none).toBeGreaterThan(0)
   })
 
-  test('a node could know all of some facts from the first fact that has each of them in its past; the last news is of one that came no earlier', () => {
+  test('firstAwareOfAll returns the first fact that depends on all given facts, and the last one learned', () => {
     let all = 0
     let never = 0
     for (let n = 0; n < KNOWERS; n++) {
@@ -119,7 +119,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
     expect(never).toBeGreaterThan(0)
   })
 
-  test('the horizon names the last fact of every node that is known, and none after it is', () => {
+  test('horizon returns the latest known fact of each node', () => {
     for (let n = 0; n < 40; n++) {
       const node = ids[n % NODES]!
       const until = draw('until', n, facts.length - 1)
@@ -133,7 +133,7 @@ describe.each(Object.keys(engineMissions))('the knowledge horizon in a round of 
   })
 })
 
-test('nobody can know of a cut, of a loss, or of a fault', () => {
+test('no node can know of a fault, a lost message or a held message', () => {
   const facts = factsOf('election', 3)
   const knowledge = new Knowledge(facts, ids)
   const unknowable = facts.filter(({ kind }) => kind === 'lost' || kind === 'fault-started' || kind === 'held')

@@ -16,7 +16,7 @@ const SEEDS = firstOf([1, 2, 3, 4, 5, 6], 2)
 const missions = Object.entries(engineMissions)
 const levels: readonly Level[] = ['L0', 'L1', 'L2']
 
-/** All decisions of a student over several rounds. */
+/** Collects a student's decisions over several rounds. */
 function over(scenario: Scenario, how: Omit<Play, 'seed'>): { offered: number; agreed: number; decisions: Decision[] } {
   const all = SEEDS.flatMap(seed => play(scenario, { seed, ...how }).watched ?? [])
   return {
@@ -29,15 +29,15 @@ const inWords = ({ atMs, about, choice }: Decision): string => `${atMs} ${about}
 const election = scenarios['election'] as Scenario
 const heartbeat = scenarios['heartbeat'] as Scenario
 
-describe.each(missions)('decisions in %s', (_id, scenario) => {
-  test.each(levels)('who plays by the rules at %s is right each time but for what it had no time for', level => {
+describe.each(missions)('decision quality in %s', (_id, scenario) => {
+  test.each(levels)('a student who follows the rules at %s makes no unsound action', level => {
     const { decisions, offered, agreed } = over(scenario, { level, who: 'good' })
     expect(decisions.filter(one => !one.agreed && one.choice !== 'nothing').map(inWords)).toEqual([])
     expect(offered).toBeGreaterThan(0)
     expect(agreed / offered).toBeGreaterThan(0.98)
   })
 
-  test('who does nothing has decided nothing else, and is often wrong', () => {
+  test('an idle student makes only `nothing` decisions, many of them unsound', () => {
     const { decisions, offered, agreed } = over(scenario, { level: 'L2', who: 'idle' })
     expect([...new Set(decisions.map(({ choice }) => choice))]).toEqual(['nothing'])
     expect(agreed / offered).toBeLessThan(0.7)
@@ -58,18 +58,18 @@ test.each<[string, string, Level, string]>([
   ['quorum-store', 'no-overlap', 'L2', 'set-quorum'],
   ['quorum-store', 'last-clock-wins', 'L2', 'store-by-clock'],
   ['quorum-store', 'no-write-back', 'L2', 'reply-value'],
-])('%s: who believes %s, at %s, is told of each wrong %s, and of no other choice', (id, who, level, choice) => {
+])('%s: misconception %s at %s makes only its %s decisions unsound', (id, who, level, choice) => {
   const { decisions } = over(scenarios[id] as Scenario, { level, who })
   const wrong = decisions.filter(({ agreed }) => !agreed)
   expect([...new Set(wrong.map(one => one.choice))]).toEqual([choice])
   expect(wrong.filter(({ choice: one, would }) => one === 'nothing' && would.length === 0)).toEqual([])
 })
 
-describe('the edges', () => {
+describe('decision quality edge cases', () => {
   const first = (how: Partial<Play>, scenario = election): SeatQuality =>
     play(scenario, { seed: 3, level: 'L2', who: 'idle', chaos: false, ...how }).watched as SeatQuality
 
-  test('a recording gives what was seen while it was made, and watching changes no fact', () => {
+  test('gives the same result live and from the recording, without changing any fact', () => {
     for (const [, scenario] of missions) {
       const { recording, watched, digest } = play(scenario, { seed: 9, level: 'L1', who: 'good' })
       expect(qualityOf(recording, scenario)).toEqual([watched])
@@ -78,7 +78,7 @@ describe('the edges', () => {
     }
   })
 
-  test("to let something pass is decided after ten seconds of the node's own running: a pause lengthens it, a crash takes it away", () => {
+  test('counts inaction after 10 s of running time: a pause extends it and a crash cancels it', () => {
     const [one] = first({}).decisions
     if (one === undefined) throw new Error('a decision was offered')
     const beganMs = one.atMs - DECIDE_MS
@@ -87,14 +87,14 @@ describe('the edges', () => {
         .decisions[0]
     expect(fault('pause', 7_000)).toMatchObject({ fact: one.fact, atMs: one.atMs + 7_000 })
     expect(fault('crash', 7_000)?.fact).not.toBe(one.fact)
-    // At nine seconds and more it is not too late to take the seat over; at eleven it is.
+    // A bot that takes over the seat within ten seconds cancels the offer.
     const taken = (afterMs: number) =>
       first({ more: [{ kind: 'seat', atMs: beganMs + afterMs, seat: 0, playedBy: 'bot' }] })
     expect(taken(9_900).decisions).toEqual([])
     expect(taken(11_000).decisions).toEqual([one])
   })
 
-  test('while a bot holds the seat nothing counts; a seat that no student ever held is not there', () => {
+  test('counts nothing while a bot plays, and omits seats that never had a student', () => {
     const { recording, watched } = play(election, {
       seed: 5,
       level: 'L2',
@@ -105,7 +105,7 @@ describe('the edges', () => {
     expect(qualityShare({ offered: 0, agreed: 0 })).toBeNull()
   })
 
-  test('a key pressed unasked is judged by what the node knew: to suspect at once is wrong, after a long silence it is not', () => {
+  test('evaluates an unprompted action by what the node knew', () => {
     const suspect = (atMs: number) =>
       first(
         { more: [{ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } }] },
@@ -124,7 +124,7 @@ describe('the edges', () => {
     expect(silent.decisions.find(({ choice }) => choice === 'suspect')).toMatchObject({ agreed: true })
   })
 
-  test('what was pressed in a pause stands behind letters that the student could not see: it is not held against them', () => {
+  test('does not blame an action taken while the node was paused or slow', () => {
     const wrong = (at: string, type: string, params = {}) =>
       first(
         {
@@ -139,7 +139,7 @@ describe('the edges', () => {
     expect([wrong('C', 'pause'), wrong('C', 'slow-node', { workMs: 4_000 })]).toEqual([1, 1])
   })
 
-  test('a number that is pushed about for a while is one decision, the last', () => {
+  test('counts quick successive changes to a parameter as one decision', () => {
     const set = (atMs: number, write: number) => ({
       kind: 'act' as const,
       atMs,
@@ -155,7 +155,7 @@ describe('the edges', () => {
     expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum true', 'set-quorum false'])
   })
 
-  test('a student is told of the first twelve that were wrong, and of all how many', () => {
+  test('summarises the total counts and the first twelve mistakes', () => {
     const all = first({ who: 'idle', minutes: 20, chaos: true }, scenarios['quorum-store'])
     const told = toldAt({ take: () => undefined, result: () => [all] }, all.seat)
     expect(all.offered - all.agreed).toBeGreaterThan(12)

@@ -18,7 +18,10 @@ import { changesOf, isOf } from './nights.ts'
 import { triggerOf } from '#shared/sim/model/types.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 
-/** Students who play by rules: the good ones, those of a misconception, or none at all. One at A, or five. */
+/**
+ * Simulated students who follow the correct rules, a misconception, or no rules. Either only A or all five nodes are
+ * students.
+ */
 
 const NODES = 5
 const MINUTE_MS = 60_000
@@ -26,7 +29,7 @@ const MINUTE_MS = 60_000
 export interface Played {
   recording: Recording
   watched: SeatQuality | undefined
-  /** Of each student. */
+  /** The decision quality of each student. */
   all: readonly SeatQuality[]
   digest: string
 }
@@ -34,15 +37,15 @@ export interface Played {
 export interface Play {
   seed: number
   level: Level
-  /** `good`, `idle`, a misconception, or one of the ways of `nights.ts`. */
+  /** `good`, `idle`, a misconception id, or a strategy from `strategies.ts`. */
   who: string
-  /** The role that is idle, refusing or agreeing, while the others play well; absent: all. */
+  /** The role that follows the strategy while the others play correctly. Defaults to all. */
   role?: string | undefined
-  /** Five students; absent: one at A, with bots. */
+  /** Makes all five nodes students. By default only A is. */
   together?: true
   minutes?: number
   chaos?: boolean
-  /** Other inputs, in order of their times. */
+  /** Additional inputs, in chronological order. */
   more?: readonly Input[]
 }
 

@@ -20,18 +20,18 @@ const NIGHTS = draws({ test: 4, soak: 500 })
 describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
   const good = meanOf(mission, 'good', NIGHTS).total
 
-  test.each(['idle', 'refusing'])('a class that is %s earns less than one that plays well', way => {
+  test.each(['idle', 'refusing'])('a cluster that is %s scores less than one that plays correctly', way => {
     expect(meanOf(mission, way, NIGHTS).total).toBeLessThan(good)
   })
 
-  // A gamble that mostly goes well needs many nights to lose.
+  // A gamble that usually pays off needs many rounds to show its cost.
   const gambles = Object.entries(mission.misconceptions).flatMap(([id, { breaks }]) => (breaks.length > 0 ? [id] : []))
-  test.each(NIGHTS > 100 ? gambles : [])('nor does it pay that all believe "%s"', way => {
+  test.each(NIGHTS > 100 ? gambles : [])('misconception "%s" does not score more than correct play', way => {
     expect(meanOf(mission, way, NIGHTS).total).toBeLessThanOrEqual(good)
   })
 })
 
-test('a customer who was served counts, unless the answer was wrong, which costs', () => {
+test('rewards a served client and penalises a wrong answer', () => {
   const store = scenarios['quorum-store'] as Scenario
   const watch = watchEarned(store, { seed: 1, settings: { nodes: 3, level: 'L2', chosen: { wrongCosts: 7 } } })
   const facts = [
@@ -45,7 +45,7 @@ test('a customer who was served counts, unless the answer was wrong, which costs
   expect(watch.result(1_000)).toEqual({ right: 1, wrong: 1, wrongCosts: 7, forfeited: 0, total: -6, seats: [-6, 0, 0] })
 })
 
-test('breaches that follow a paid one closely are not paid again; a later one is, and a wrong answer never earns', () => {
+test('penalises a cascade of violations once, and never rewards a wrong answer', () => {
   const log = scenarios['replicated-log'] as Scenario
   const watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } })
   const { cascadeMs = 0 } = log.pay
@@ -60,7 +60,7 @@ test('breaches that follow a paid one closely are not paid again; a later one is
   expect(watch.result(cascadeMs)).toMatchObject({ right: 0, wrong: 2 })
 })
 
-test('par is the median of rounds that bots play under the same faults; the same each time, and near what bots got', () => {
+test('the reference score is a deterministic median close to what bots scored', () => {
   const election = scenarios['election'] as Scenario
   const recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' })
   const replayed = replay(recording)
@@ -73,7 +73,7 @@ test('par is the median of rounds that bots play under the same faults; the same
   expect(PAR_ROUNDS).toBe(100)
   expect(round(1)).toEqual(rounds[0])
   expect(par.low).toBeLessThan(par.high)
-  // Every answer is somebody's.
+  // Every reply is credited to some seat.
   expect(rounds.map(({ seats, right }) => seats.reduce((sum, one) => sum + one, 0) - right)).toEqual(
     rounds.map(() => 0),
   )
@@ -82,7 +82,7 @@ test('par is the median of rounds that bots play under the same faults; the same
   expect(Math.abs(par.total - watch.result(replayed.endMs).total)).toBeLessThan(10)
 })
 
-test('par of a recording as text, as the debrief asks for it; none of one that is damaged, or of another version', () => {
+test('computes the reference score from text, but not for a damaged or foreign recording', () => {
   const recording = recordRound(scenarios['election'] as Scenario, {
     seed: 3,
     nodes: 3,
@@ -100,7 +100,7 @@ test('par of a recording as text, as the debrief asks for it; none of one that i
   ])
 })
 
-test('a stale read that breaks two claims costs once, and the right answer before it stays right', () => {
+test('penalises a stale read once even if it violates two invariants', () => {
   const watch = watchEarned(scenarios['quorum-store'] as Scenario, startOf({ seed: 1, nodes: 3 }))
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
@@ -113,9 +113,9 @@ test('a stale read that breaks two claims costs once, and the right answer befor
   expect(earned).toMatchObject({ right: 1, wrong: 1, seats: [1, -earned.wrongCosts, 0] })
 })
 
-test('without customers a seat earns the share of time in which it believed right, and pays its own breaches', () => {
+test('without clients, scores a seat by its share of correct beliefs minus its violations', () => {
   const watch = watchEarned(scenarios['heartbeat'] as Scenario, startOf({ seed: 1, nodes: 3 }))
-  // C is dead for the second half of the round. A says so at once, B never does.
+  // C is down for the second half of the round. A suspects it at once, and B never does.
   const facts = [
     { kind: 'crashed', node: 'C' },
     { kind: 'acted', node: 'A', action: { kind: 'suspect', peer: 'C' } },
@@ -126,7 +126,7 @@ test('without customers a seat earns the share of time in which it believed righ
   expect(seats).toEqual([100, 75 - wrongCosts, 100])
 })
 
-test('bots that play well are at par, though faults were aimed at their leader and par has other leaders', () => {
+test('correct bots match the reference score when faults target the leader', () => {
   const election = scenarios['election'] as Scenario
   const overPar = seedsTo(12).map(seed => {
     const replayed = replay(
@@ -136,11 +136,11 @@ test('bots that play well are at par, though faults were aimed at their leader a
     for (const fact of replayed.facts) watch.take(fact)
     return watch.result(replayed.endMs).total - parOf(seedsTo(7).map(parRounds(originOf(election, replayed, 0))))!.total
   })
-  // With faults at the same letters instead, they are six customers below it.
+  // If faults hit the same node ids instead, the bots would score six points less.
   expect(Math.abs(overPar.reduce((sum, one) => sum + one, 0) / overPar.length)).toBeLessThan(2.5)
 })
 
-test('in heartbeat, never to suspect anybody does not win a round with a long cut', () => {
+test('in heartbeat, never suspecting a peer loses a round with a long partition', () => {
   const heartbeat = scenarios['heartbeat'] as Scenario
   const more = [
     { kind: 'fault', atMs: 20_000, id: 'cut', type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 },
@@ -162,7 +162,7 @@ test('in heartbeat, never to suspect anybody does not win a round with a long cu
   expect(idle).toBeLessThan(good - 10)
 })
 
-test('bots put quorums right that do not overlap: par is never so low that silence beats it', () => {
+test('reference bots fix non-overlapping quorums, so doing nothing cannot beat them', () => {
   const store = scenarios['quorum-store'] as Scenario
   const replayed = seedsTo(12)
     .map(seed => {

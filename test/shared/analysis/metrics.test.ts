@@ -47,14 +47,14 @@ function folded(
   return state
 }
 
-/** Nearest rank over the exact times, each rounded up to its step. */
+/** Brute-force nearest-rank percentile, with each latency rounded up to its histogram boundary. */
 function slowPercentile(tookMs: readonly number[], percent: number): number | null {
   const sorted = tookMs.map(ms => Math.max(1, Math.ceil(ms / STEP_MS)) * STEP_MS).toSorted((a, b) => a - b)
   return sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? null
 }
 
-describe('the figures of a cluster over time', () => {
-  test.each([1, 2, 3, 4, 5, 6])('agree with what the facts say one by one, seed %i', seed => {
+describe('time series metrics', () => {
+  test.each([1, 2, 3, 4, 5, 6])('match a brute-force computation from the facts, seed %i', seed => {
     const { facts, nodes } = factsOf(seed)
     const figures = metricsOf(folded(facts, nodes), mission)
     const replied = facts.filter((fact): fact is FactOf<'replied'> => fact.kind === 'replied')
@@ -96,7 +96,7 @@ describe('the figures of a cluster over time', () => {
     expect(nodes.map(node => figures.behind?.by[node])).toEqual(terms.map(term => Math.max(...terms) - term))
   })
 
-  test.each([1, 2, 4, 5])('count what waits at each node as the nodes themselves hold it, seed %i', seed => {
+  test.each([1, 2, 4, 5])('report the queue depth that each node actually has, seed %i', seed => {
     const replayed = replay(
       recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' }),
     )
@@ -124,7 +124,7 @@ describe('the figures of a cluster over time', () => {
   })
 
   test.each(['quorum-store', 'logical-clocks'])(
-    'of %s tell how far who was cut off is behind, and that it catches up; nobody misses a heartbeat where nobody sends one',
+    'in %s, show a partitioned node lagging and catching up, and no missed heartbeats',
     id => {
       const scenario = scenarios[id] as Scenario
       const settings = settingsFor(scenario, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
@@ -152,14 +152,14 @@ describe('the figures of a cluster over time', () => {
     },
   )
 
-  test('are the same when the state goes through JSON at every fact', () => {
+  test('survive a JSON round trip after every fact', () => {
     const { facts, nodes } = factsOf(7)
     expect(folded(facts, nodes, state => JSON.parse(JSON.stringify(state)) as MetricsState)).toEqual(
       folded(facts, nodes),
     )
   })
 
-  test('take no more room after an hour than after ten minutes', () => {
+  test('use bounded space', () => {
     const { facts, nodes } = factsOf(8, 60)
     const state = newMetrics(nodes)
     const sizes: number[] = []
@@ -175,7 +175,7 @@ describe('the figures of a cluster over time', () => {
     expect(Math.max(...sizes)).toBeLessThan((sizes[0] ?? 0) * 1.3)
   })
 
-  test('a long silence makes no more buckets than are kept', () => {
+  test('create at most BUCKETS_MAX buckets after a long gap', () => {
     const { facts, nodes } = factsOf(9)
     const last = facts.at(-1)!
     const state = folded(
@@ -187,7 +187,7 @@ describe('the figures of a cluster over time', () => {
     expect(ERROR_CAUSES.every(cause => state.buckets.at(-1)?.errors[cause] === 0)).toBe(true)
   })
 
-  test('an answer that a breach names counts as wrong, once for each breach', () => {
+  test('count a reply as wrong if a violation cites it', () => {
     const nodes = ['A', 'B', 'C']
     const base = { before: [], because: [], atMs: 1_000 }
     const answer = {

@@ -7,25 +7,25 @@ import type { Rule, Scenario } from '#shared/sim/model/scenario.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 
 /**
- * Whole classes that play in one way, under the plan of their mission every other night, and under random faults else:
- * what comes of waiting, refusing and gambling.
+ * Degenerate strategies for a whole cluster, to measure what idling, refusing and gambling score. Rounds alternate
+ * between the mission's fault plan and random faults.
  */
 
 const NODES = 5
 const NIGHT_MS = 300_000
 
-/** What a customer is told at once: no word of what it asked for. */
+/** Responds to every client request at once with the given action. */
 const turnAway = (kind: string): Changed => ({
   act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
 })
 type Changed = Partial<Rule<Shape>>
 const never: Changed = { when: () => false }
-/** A key is pressed on every card that has it. */
+/** Fires a rule for every message that offers its action. */
 const onEvery = (mission: string, kind: string): Changed => ({
   when: (self, event) => event.on === 'message' && scenarios[mission]!.actions[kind]!.offered(self, event.letter),
 })
 const isOpenLetter: Rule<Shape>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
-/** The one key that every withdrawal gets at once in `cap`, and the one for every balance. */
+/** Rules for `cap` that answer every withdrawal and every balance query at once with a fixed action. */
 const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]: Changed } => ({
   ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
   pay: {
@@ -36,7 +36,7 @@ const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]
         : [],
   },
 })
-/** Rules with which a whole cluster turns everybody away: its customers, its voters, its peers. */
+/** Rule overrides with which a cluster refuses all clients, voters and peers. */
 const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed } } = {
   heartbeat: {
     suspect: {
@@ -74,7 +74,7 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'latency-budget': { degrade: { on: ['request'], when: () => true, ...turnAway('degrade') } },
 }
 
-/** Rules with which a whole cluster says yes to everybody at once, and looks at nothing first. */
+/** Rule overrides with which a cluster accepts everything at once, without checks. */
 const agreeing: typeof refusing = {
   heartbeat: { suspect: { when: () => false }, trust: { when: () => true } },
   'logical-clocks': {
@@ -129,7 +129,7 @@ const agreeing: typeof refusing = {
     give: { act: ({ peers }) => [{ kind: 'give', to: peers[0] }, { kind: 'serve-on' }] },
   },
   lease: {
-    // A worker who writes whenever it can, and keeps the lock until it runs out.
+    // A worker that writes whenever it can, and holds the lock until it expires.
     write: { when: self => scenarios['lease']!.actions['write']!.offered(self, null) },
     release: { on: ['alarm over'] },
     grant: onEvery('lease', 'grant'),
@@ -150,16 +150,16 @@ const agreeing: typeof refusing = {
   'latency-budget': { whole: { on: ['request'], when: () => true, ...turnAway('whole') } },
 }
 
-/** Whether a rule is one of those who play in a way: of this role, or without one of all. */
+/** Returns true if a rule belongs to `role`, or if no role is given. */
 export const isOf = (rule: Rule<Shape> | undefined, role?: string): boolean => role === undefined || rule?.role === role
 
-/** The roles of a mission, and before them `undefined` for the whole cluster. */
+/** Returns `undefined` (the whole cluster), followed by the mission's roles. */
 export const playersOf = ({ lesson }: Scenario): (string | undefined)[] => [
   undefined,
   ...Object.keys(lesson.roles ?? {}),
 ]
 
-/** What is changed of a mission's rules by whoever plays in a way; nothing for good rules. */
+/** Returns a strategy's rule overrides. Empty for correct play. */
 export const changesOf = (mission: Scenario, way: string, role?: string): { readonly [rule: string]: Changed } =>
   Object.fromEntries(
     Object.entries((way === 'refusing' ? refusing : way === 'agreeing' ? agreeing : {})[mission.id] ?? {}).filter(
@@ -168,22 +168,22 @@ export const changesOf = (mission: Scenario, way: string, role?: string): { read
   )
 
 /**
- * The mission as a whole cluster plays it: `good`, `idle`, `refusing`, `agreeing`, or with the misconception
- * that all believe. `role`: only its nodes are idle, refusing or agreeing, and the others play well.
+ * Returns the mission with a strategy applied: `good`, `idle`, `refusing`, `agreeing`, or a misconception that all
+ * nodes hold. With `role`, only its nodes are idle, refusing or agreeing.
  */
 export function playedBy(mission: Scenario, way: string, level: 'L0' | 'L2' = 'L2', role?: string): Scenario {
   const { rules, levels, misconceptions } = mission
   const belief = misconceptions[way]
   if (belief !== undefined) return { ...mission, misconceptions: { [way]: { ...belief, heldBy: 'all' } } }
   const changed = changesOf(mission, way, role)
-  // Where nobody touches a key, what the help level does by itself is all that is done.
+  // An idle node runs only the rules that the help level automates.
   const kept = Object.entries(rules).filter(
     ([id, rule]) => way !== 'idle' || !isOf(rule, role) || levels[level].includes(id),
   )
   return { ...mission, rules: Object.fromEntries(kept.map(([id, rule]) => [id, { ...rule, ...changed[id] }])) }
 }
 
-/** `chaos`: under that alone. `role`: the one that plays in the way; absent: all. */
+/** `chaos` fixes the kind of faults. `role` limits the strategy to one role. */
 interface Nights {
   chaos?: 'default' | 'monkey'
   role?: string | undefined
@@ -211,7 +211,7 @@ function earnedBy(
   return earned.result(NIGHT_MS)
 }
 
-/** The mean over so many nights. */
+/** Returns a strategy's mean score over `rounds` rounds. */
 export function meanOf(mission: Scenario, way: string, nights: number, how: Nights = {}): Earned {
   const all = Array.from({ length: nights }, (_, n) => earnedBy(mission, way, n + 1, how))
   const mean = (of: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>

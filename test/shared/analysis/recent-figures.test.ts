@@ -7,7 +7,7 @@ import { start } from '#shared/sim/simulation.ts'
 
 const LATE_MS = 20 * 60_000
 
-/** Three students at L3, late in a round in which nothing broke. */
+/** Starts a fault-free round with three students at L3. `after` advances to a time after the warm-up. */
 function lateIn(id: string) {
   const scenario = scenarios[id]!
   const settings = settingsFor(scenario, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student'])
@@ -31,7 +31,7 @@ test.each([
   ],
   ['logical-clocks', 'messages', [{ kind: 'set-repeat', repeatMs: 2_000 }]],
   ['quorum-store', 'write-time', [{ kind: 'set-quorum', read: 1, write: 1 }]],
-])('%s: a slider that is moved late shows in the recent %s, and hardly in that of the round', (id, figure, actions) => {
+])('%s: a late parameter change shows in the recent %s, but barely in the overall value', (id, figure, actions) => {
   const { sim, after } = lateIn(id)
   const before = after(0)
   for (const seat of [0, 1, 2]) for (const action of actions) sim.submit({ kind: 'act', atMs: LATE_MS, seat, action })
@@ -40,7 +40,7 @@ test.each([
   expect(moved('recent')).toBeGreaterThan(4 * moved('values'))
 })
 
-test('time without a leader fills the recent figure, and leaves it again', () => {
+test('a leaderless period enters and leaves the recent window', () => {
   const { sim, after } = lateIn('election')
   sim.submit({
     kind: 'fault',

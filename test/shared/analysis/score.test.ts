@@ -10,10 +10,10 @@ const ids = ['A', 'B', 'C', 'D', 'E']
 const deadlineMs = 20_000
 
 type Loose = { [name: string]: unknown }
-/** Facts by hand: what a score does not look at is filled in. */
+/** Builds a fact, with defaults for the fields that the score ignores. */
 const at = (atMs: number, kind: Fact['kind'], rest: Loose = {}): Fact =>
   ({ n: 0, atMs, kind, before: [], because: [], node: null, ...rest }) as unknown as Fact & Draft
-/** To ask a node that is paused or slow. */
+/** A request to a node that is paused or slow. */
 const kept = (atMs: number, node: string) =>
   at(atMs, 'asked', {
     to: node,
@@ -47,7 +47,7 @@ const cut = (atMs: number, side: string[], fault = 'f') =>
 const healed = (atMs: number, fault = 'f') => at(atMs, 'fault-ended', { fault, type: 'partition', healed: true })
 const breach = (severity: Severity) => at(1, 'breached', { claim: 'c', key: 'k', severity, values: {} })
 
-/** A mission in which some answers are none. */
+/** A mission in which some replies are failures. */
 const mission: Pick<Scenario, 'outcome' | 'needs'> = {
   outcome: ({ kind }) => (kind === 'sorry' ? 'refused' : kind === 'perhaps' ? 'unknown' : 'served'),
 }
@@ -58,7 +58,7 @@ const score = (...facts: Fact[]) => {
   return scoreOf(state, true)
 }
 
-test('who asks a node that is cut off is excused, unless that node alone could have served them, or whom it needed was on its side', () => {
+test('excuses a request to a partitioned node unless the nodes that it needs are reachable', () => {
   const cutOff = (needs: Need) => {
     const state = newScore(ids)
     for (const fact of [cut(0, ['A', 'B']), asked(1_000, 'A'), expired(1_000 + deadlineMs)])
@@ -71,70 +71,70 @@ test('who asks a node that is cut off is excused, unless that node alone could h
 })
 
 describe('safety', () => {
-  test('is whole without a breach', () => expect(score(replied(2, 1)).safety).toBe(100))
-  test.each(['severe', 'minor', 'liveness'] as const)('a %s breach costs its price', severity =>
+  test('is 100 without violations', () => expect(score(replied(2, 1)).safety).toBe(100))
+  test.each(['severe', 'minor', 'liveness'] as const)('deducts the cost of a %s violation', severity =>
     expect(score(breach(severity)).safety).toBe(100 - SAFETY_COST[severity]),
   )
-  test('is none where nothing tried it', () => expect(scoreOf(newScore(ids), false).safety).toBeNull())
+  test('is null if no safety invariant was exercised', () => expect(scoreOf(newScore(ids), false).safety).toBeNull())
   test('never falls below 0', () => expect(score(...Array.from({ length: 40 }, () => breach('severe'))).safety).toBe(0))
 })
 
 describe('availability', () => {
   const wait = asked(1_000, 'A')
   const gone = expired(21_000)
-  test('says nothing before the first request is over', () => expect(score(wait).inTime).toBeNull())
-  test('an answer in time counts', () =>
+  test('is null until a request has finished', () => expect(score(wait).inTime).toBeNull())
+  test('counts a reply before the deadline', () =>
     expect(score(wait, replied(3_000, 2_000))).toMatchObject({ inTime: 100, served: 1 }))
-  test('what is not all is never 100%', () => {
+  test('never rounds up to 100%', () => {
     const most = Array.from({ length: 300 }, (_, n) => replied(n, 1, `c0/${n + 2}`))
     expect(score(...most, wait, gone)).toMatchObject({ inTime: 99, served: 300, missed: 1 })
   })
-  test.each(['sorry', 'perhaps'])('an error is no answer: %s', kind => {
+  test.each(['sorry', 'perhaps'])('does not count the error reply "%s" as served', kind => {
     const said = (atMs: number): Fact => ({ ...replied(atMs, atMs - 1_000), reply: { kind } }) as Fact
     expect(score(wait, said(1_400))).toMatchObject({ inTime: 0, served: 0, missed: 1, p99Ms: null })
-    // At once, before any time went by.
+    // An immediate refusal.
     expect(score(wait, said(1_000))).toMatchObject({ missed: 1, excused: 0 })
-    // Who is cut off can do no better.
+    // A partitioned node could not have done better.
     expect(score(cut(500, ['A']), wait, said(1_400))).toMatchObject({ missed: 0, excused: 1 })
     expect(score(cut(500, ['A']), wait, said(1_000))).toMatchObject({ missed: 0, excused: 1 })
   })
-  test('no answer from a cluster that was whole counts against it', () =>
+  test('counts a timeout in a healthy cluster as missed', () =>
     expect(score(wait, gone)).toMatchObject({ inTime: 0, missed: 1 }))
-  test('no answer from the smaller side of a cut is excused', () =>
+  test('excuses a timeout on the minority side of a partition', () =>
     expect(score(cut(500, ['A', 'B']), wait, gone)).toMatchObject({ inTime: null, excused: 1 }))
-  test('no answer from the larger side of a cut is not', () =>
+  test('counts a timeout on the majority side of a partition as missed', () =>
     expect(score(cut(500, ['D', 'E']), wait, gone)).toMatchObject({ missed: 1 }))
-  test('a cut that leaves half of the time counts, one that leaves less is excused', () => {
+  test('excuses a request only if it was servable for less than half of its time', () => {
     expect(score(cut(500, ['A']), wait, healed(11_000), gone)).toMatchObject({ missed: 1, excused: 0 })
     expect(score(cut(500, ['A']), wait, healed(11_001), gone)).toMatchObject({ missed: 0, excused: 1 })
   })
-  test('only an unbroken stretch counts', () => {
+  test('considers only the longest continuous servable period', () => {
     const broken = [wait, cut(8_000, ['A']), healed(8_001), cut(17_000, ['A'], 'g'), gone]
     expect(score(...broken)).toMatchObject({ excused: 1 })
     expect(score(wait, cut(11_000, ['A']), gone)).toMatchObject({ missed: 1 })
   })
-  test('two cuts at once: healing one leaves the other', () =>
+  test('tracks overlapping partitions separately', () =>
     expect(score(cut(1, ['A']), cut(2, ['A', 'B'], 'g'), healed(3), wait, gone)).toMatchObject({ excused: 1 }))
-  test('a node that is down, or that finds a majority down, is excused', () => {
+  test('excuses a request if the node or a majority is down', () => {
     expect(score(wait, at(1_500, 'paused', { node: 'A' }), gone)).toMatchObject({ excused: 1 })
     expect(score(...['C', 'D', 'E'].map(node => at(500, 'crashed', { node })), wait, gone)).toMatchObject({
       excused: 1,
     })
     expect(score(...['C', 'D'].map(node => at(500, 'crashed', { node })), wait, gone)).toMatchObject({ missed: 1 })
   })
-  test('the time of a request that a node keeps waiting begins when its customer asks', () => {
+  test('measures a queued request from when the client sent it', () => {
     const paused = at(500, 'paused', { node: 'A' })
     const woken = (atMs: number) => at(atMs, 'resumed', { node: 'A', pausedMs: atMs - 500, heldCount: 1 })
     const taken = (atMs: number) => ({ ...asked(atMs, 'A'), deadlineAtMs: 21_000 })
-    // Awake for the last half of its time, and for a little less.
+    // The node runs for exactly half of the request's time, and then for slightly less.
     expect(score(paused, kept(1_000, 'A'), woken(11_000), taken(11_000), gone)).toMatchObject({ missed: 1, excused: 0 })
     expect(score(paused, kept(1_000, 'A'), woken(11_001), taken(11_001), gone)).toMatchObject({ missed: 0, excused: 1 })
   })
-  test('a slow node that never comes to a request misses it; one that never wakes is excused', () => {
+  test('counts a request that a slow node never handles, but excuses a paused node', () => {
     expect(score(kept(1_000, 'A'), gone)).toMatchObject({ missed: 1, excused: 0 })
     expect(score(at(500, 'paused', { node: 'A' }), kept(1_000, 'A'), gone)).toMatchObject({ missed: 0, excused: 1 })
   })
-  test('deaf one way is as good as cut off', () => {
+  test('treats a one-way partition as a partition', () => {
     const deaf = at(500, 'fault-started', {
       fault: 'f',
       type: 'one-way',
@@ -145,7 +145,7 @@ describe('availability', () => {
     })
     expect(score(deaf, wait, gone)).toMatchObject({ excused: 1 })
   })
-  test('a link that loses everything is cut, one that loses a half is not', () => {
+  test('treats 100% loss as a partition, but not 50%', () => {
     const lossy = (share: number) =>
       at(500, 'fault-started', {
         fault: 'f',
@@ -158,12 +158,12 @@ describe('availability', () => {
     expect(score(lossy(100), wait, gone)).toMatchObject({ excused: 1 })
     expect(score(lossy(50), wait, gone)).toMatchObject({ missed: 1 })
   })
-  test('a request sent on belongs to the node asked first', () =>
+  test('attributes a redirected request to the first node', () =>
     expect(score(cut(500, ['A', 'B']), wait, asked(1_600, 'C', 'c0/1', 1), gone)).toMatchObject({ excused: 1 }))
-  test('a request sent round until the customer gave up is counted when its customer asks again', () => {
+  test('counts a request lost in a redirect loop when its client sends the next', () => {
     expect(score(wait, asked(30_000, 'B', 'c0/2'))).toMatchObject({ missed: 1, excused: 0 })
   })
-  test('turned away: by a crashed node is excused, by one without room is not', () => {
+  test('excuses a rejection by a crashed node, but not by a full one', () => {
     expect(
       score(at(500, 'crashed', { node: 'A' }), at(600, 'unreached', { request: 'c0/1', customer: 0, to: 'A' })),
     ).toMatchObject({ excused: 1 })
@@ -172,14 +172,14 @@ describe('availability', () => {
 })
 
 describe('latency', () => {
-  test('p99 by nearest rank, as a sorted list has it, up to the next step', () => {
+  test('is the nearest-rank p99, rounded up to a histogram boundary', () => {
     const took = Array.from({ length: 250 }, (_, n) => ((n * 7_919) % 19_000) + 1)
     const expected = took.toSorted((a, b) => a - b)[Math.ceil(250 * 0.99) - 1] ?? 0
     const { p99Ms } = score(...took.map((ms, n) => replied(n, ms, `c0/${n}`)))
     expect(p99Ms).toBeGreaterThanOrEqual(expected)
     expect((p99Ms ?? 0) - expected).toBeLessThan(STEP_MS)
   })
-  test('of fewer than a hundred answers it is the slowest, which is said', () => {
+  test('flags a p99 of fewer than 100 replies', () => {
     const fewOf = (answers: number): boolean => {
       const state = newScore(ids)
       for (let n = 0; n < answers; n++) foldScore(state, replied(n, n + 1, `c0/${n}`), mission)
@@ -187,10 +187,10 @@ describe('latency', () => {
     }
     expect([fewOf(10), fewOf(99), fewOf(100)]).toEqual([true, true, false])
   })
-  test('says nothing before the first answer', () => expect(score().p99Ms).toBeNull())
+  test('is null before the first reply', () => expect(score().p99Ms).toBeNull())
 })
 
-test('whole rounds: every request is counted once, the state is plain JSON, and good rules keep safety whole', () => {
+test('over whole rounds, counts each request once and gives correct bots full safety', () => {
   for (const seed of [1, 2, 3]) {
     const state = newScore(ids)
     const ended = new Set<string>()
@@ -216,7 +216,7 @@ test('whole rounds: every request is counted once, the state is plain JSON, and 
   }
 })
 
-test('five who tell every customer that it failed serve nobody', () => {
+test('a cluster that fails every request serves nobody', () => {
   const store = scenarios['quorum-store'] as Scenario
   const state = newScore(ids)
   const refusers: Scenario = {

@@ -15,8 +15,8 @@ const calm = (cluster: number, rest: Partial<Played> = {}): Played => ({
   ...rest,
 })
 
-describe('the replay most worth showing', () => {
-  test('is that of the worst breach, not of the newest or the most', () => {
+describe('pickReplay', () => {
+  test('prefers the most severe violation to newer or more numerous ones', () => {
     const minor = { n: 9, atMs: 200_000, severity: 'minor' } as const
     expect(
       worthShowing([
@@ -27,7 +27,7 @@ describe('the replay most worth showing', () => {
     ).toEqual({ cluster: 1, atMs: 151_000, why: 'breach', n: 412 })
   })
 
-  test('else that of the longest time without a leader, from when it began', () => {
+  test('otherwise picks the start of the longest leaderless period', () => {
     expect(
       worthShowing([
         calm(0, { leaderless: { fromMs: 0, toMs: 30_000 }, overPar: -90 }),
@@ -36,7 +36,7 @@ describe('the replay most worth showing', () => {
     ).toEqual({ cluster: 3, atMs: 70_000, why: 'leaderless', forMs: 64_000 })
   })
 
-  test('else that of the cluster furthest from par; of a round in which nothing is known there is none', () => {
+  test('otherwise picks the cluster furthest from the reference score, or null', () => {
     expect(worthShowing([calm(0, { overPar: 4 }), calm(1, { overPar: -9 }), calm(2)])).toEqual({
       cluster: 1,
       atMs: 0,
@@ -47,7 +47,7 @@ describe('the replay most worth showing', () => {
   })
 })
 
-test('the longest time without a leader is what one sees who looks ten times a second', () => {
+test('the longest leaderless period matches sampling every 100 ms', () => {
   const election = scenarios['election']!
   const endMs = 300_000
   for (let seed = 1; seed <= 8; seed++) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { worstFirst } from '#shared/analysis/worst-first.ts'
 
-test('two leaders come before the small things that broke after them; of equal ones the newest is first', () => {
+test('sorts violations by severity, then newest first', () => {
   const breaches = [
     { claim: 'one-vote', severity: 'severe', atMs: 10 },
     { claim: 'two-leaders', severity: 'severe', atMs: 20 },

@@ -7,7 +7,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 
-test('a plan that waits for what cannot come in its round is refused', () => {
+test('rejects a plan with a condition that can never hold in its round', () => {
   const wrong = (when: PlanCondition, id: string, position: string | null = null): string | null => {
     const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
     const plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }

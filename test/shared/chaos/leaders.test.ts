@@ -18,7 +18,9 @@ const at = (atMs: number, type: string, params: PlannedFault['params'], duration
   params,
   durationMs,
 })
-/** The leader is cut off. The others elect another one, while the old one still leads: "the leader" is the new one. */
+/**
+ * Isolates the leader. The others elect a new one while the old one still leads, so `leader` then selects the new one.
+ */
 const COUP: readonly PlanStep[] = [
   at(60_000, 'partition', { side: ['leader'] }, 90_000),
   at(110_000, 'partition', { side: ['leader'] }, 5_000),
@@ -40,7 +42,7 @@ const played = (mission: Scenario, seed: number): { inputs: Input[]; digest: str
   return { inputs, digest: sim.digest() }
 }
 
-/** The mission with other words on its nodes. */
+/** Returns the mission with different node labels. */
 const labelled = (words: (badge: Badge) => Partial<Badge>): Scenario => ({
   ...english,
   badge(state, self) {
@@ -53,11 +55,11 @@ test.each<[string, Scenario]>([
   ['in Spanish', spanish],
   ['with the term written out', labelled(({ tab }) => ({ tab: `Mandato ${tab.slice(1)}` }))],
   ['with no word on any node', labelled(() => ({ tab: '', words: '', pennant: false, fill: 'empty' }))],
-])('a plan that aims at the leader does the same %s', (_how, mission) => {
+])('the leader selector picks the same nodes %s', (_how, mission) => {
   for (const seed of SEEDS) expect(played(mission, seed), `seed ${seed}`).toEqual(played(english, seed))
 })
 
-test('of two who lead it aims at the one of the higher term', () => {
+test('of two leaders, the selector picks the one with the higher term', () => {
   const targets = SEEDS.map(seed =>
     played(english, seed).inputs.flatMap(one => (one.kind === 'fault' ? [JSON.stringify(one.params)] : [])),
   )

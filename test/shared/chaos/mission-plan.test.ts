@@ -14,16 +14,16 @@ const crashAt = (atMs: number): MissionStep => ({
   durationMs: 5_000,
 })
 
-describe.each(Object.entries(scenarios))('the plan of %s', (_, mission) => {
+describe.each(Object.entries(scenarios))('default fault plan of %s', (_, mission) => {
   const planOf = (seed: number, durationMs = LAP_MS) => missionSteps(mission, seed, durationMs)
 
-  test('has other times with another seed, and the same with the same', () => {
+  test('has times that are determined by the seed and vary between seeds', () => {
     const plans = seeds.map(seed => planOf(seed))
     expect(new Set(plans.map(plan => timesOf(plan).join())).size).toBeGreaterThan(0.9 * seeds.length)
     expect(seeds.map(seed => planOf(seed))).toEqual(plans)
   })
 
-  test('begins a step at any whole second that `lateMs` allows and at no other, and changes nothing else', () => {
+  test('delays each step by every whole second up to `jitterMs` and changes nothing else', () => {
     const plans = seeds.map(seed => planOf(seed))
     for (const [place, { lateMs = 0, ...step }] of mission.chaos.entries()) {
       const allowed = Array.from({ length: lateMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
@@ -32,7 +32,7 @@ describe.each(Object.entries(scenarios))('the plan of %s', (_, mission) => {
     }
   })
 
-  test('draws anew in each lap', () => {
+  test('draws new delays in each lap', () => {
     const repeats = seeds.filter(seed => {
       const times = timesOf(planOf(seed, 2 * LAP_MS)).map(atMs => atMs % LAP_MS)
       expect(times).toHaveLength(2 * mission.chaos.length)
@@ -41,7 +41,7 @@ describe.each(Object.entries(scenarios))('the plan of %s', (_, mission) => {
     expect(repeats.length).toBeLessThan(3)
   })
 
-  test('is, in a shorter round, the beginning of a longer one, with no fault in the last ten seconds', () => {
+  test("is a prefix of a longer round's plan, with no fault in the last ten seconds", () => {
     for (const seed of seeds.slice(0, 20))
       for (let durationMs = 30_000; durationMs < 3 * LAP_MS; durationMs += 30_000) {
         const plan = planOf(seed, durationMs)
@@ -51,13 +51,13 @@ describe.each(Object.entries(scenarios))('the plan of %s', (_, mission) => {
   })
 })
 
-test('a step fits a round that goes on for 20 s after it; what holds from the start fits any', () => {
+test('keeps a step only if it is at time 0 or at least 20 s before the end', () => {
   const chaos = [0, 40_000, 40_001].map(crashAt)
   expect(timesOf(fittedSteps({ chaos }, 60_000))).toEqual([0, 40_000])
   expect(timesOf(fittedSteps({ chaos }, 5_000))).toEqual([0])
 })
 
-test('steps without `lateMs`, as in a plan from a file, keep their times', () => {
+test('does not delay steps without `jitterMs`', () => {
   const steps = [crashAt(1_234), crashAt(50_000)]
   for (const seed of seeds) expect(drawnSteps(steps, seed)).toEqual(steps)
 })

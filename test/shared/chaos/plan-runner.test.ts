@@ -32,8 +32,8 @@ interface World {
 }
 
 /**
- * Plays a plan in a world of paper: who leads and what is broken are functions of time, and a fault acts for as long as
- * it says.
+ * Runs a plan against a fake world, in which the leader and the violations are functions of time and each fault stays
+ * active for its duration.
  */
 function play(
   plan: RunningPlan,
@@ -62,13 +62,13 @@ function play(
 const begun = (put: readonly PlanInput[]): [string, number][] =>
   put.map(one => [one.kind === 'fault' ? one.id : `halt ${one.step}`, one.atMs])
 
-describe('a step that waits', () => {
-  test('for a leader of so long: not before its time, and not while leaders come and go', () => {
+describe('a conditional step', () => {
+  test('waits until it is due and there has been a leader for the given time', () => {
     const leader = (atMs: number): NodeId | null => (atMs < 3_000 || (atMs >= 6_000 && atMs < 7_000) ? null : 'B')
     expect(begun(play(new RunningPlan([waits(1_000, { kind: 'leader', forMs: 5_000 })]), 60_000, { leader }))).toEqual([
       ['waits', 12_000],
     ])
-    // Who has led for long when the step's time comes has led for long.
+    // Time as leader before the step is due counts too.
     expect(begun(play(new RunningPlan([waits(20_000, { kind: 'leader', forMs: 5_000 })]), 60_000, { leader }))).toEqual(
       [['waits', 20_000]],
     )
@@ -77,7 +77,7 @@ describe('a step that waits', () => {
     ])
   })
 
-  test('for a time without a leader', () => {
+  test('waits until there has been no leader for the given time', () => {
     const leader = (atMs: number): NodeId | null => (atMs >= 4_000 && atMs < 9_000 ? null : 'C')
     expect(
       begun(play(new RunningPlan([waits(1_000, { kind: 'no-leader', forMs: 3_000 })]), 60_000, { leader })),
@@ -87,7 +87,7 @@ describe('a step that waits', () => {
     ).toEqual([])
   })
 
-  test("for so long after another step's fault: it must have begun, and be over", () => {
+  test("waits for the given time after another step's fault has ended", () => {
     const steps = [
       cut(2_000, { id: 'first' }),
       waits(0, { kind: 'after', fault: 'first', ms: 4_000 }, 'second'),
@@ -98,7 +98,7 @@ describe('a step that waits', () => {
       ['second', 16_000],
       ['third', 26_000],
     ])
-    // A halt ends a fault as well; the next look sees it.
+    // A halt also ends the fault, which the next poll detects.
     expect(begun(play(new RunningPlan([...steps, { do: 'halt', atMs: 5_000 }]), 12_000))).toEqual([
       ['first', 2_000],
       ['halt plan3', 5_000],
@@ -111,7 +111,7 @@ describe('a step that waits', () => {
     expect(begun(play(new RunningPlan(never), 60_000))).toEqual([])
   })
 
-  test('for a breach: of one claim, or of any', () => {
+  test('waits for a violation of a given invariant, or of any', () => {
     const broken = (atMs: number): { [claim: string]: string[] } => ({
       ...(atMs >= 4_000 ? { 'one-vote': ['A 3'] } : {}),
       ...(atMs >= 8_200 ? { 'one-leader': ['3'] } : {}),
@@ -127,7 +127,7 @@ describe('a step that waits', () => {
     ])
   })
 
-  test('in vain is left out, and keeps nobody from the steps behind it', () => {
+  test('is skipped if its condition never holds, without blocking later steps', () => {
     const plan = new RunningPlan([waits(1_000, { kind: 'no-leader', forMs: 0 }), cut(5_000)])
     expect(begun(play(plan, 60_000))).toEqual([['plan1', 5_000]])
     expect(plan.nextStepMs()).toBeNull()
@@ -135,8 +135,8 @@ describe('a step that waits', () => {
   })
 })
 
-describe('a running plan', () => {
-  test('steps of one time come in the order of the plan, a halt in its place', () => {
+describe('RunningPlan', () => {
+  test('runs simultaneous steps, including halts, in plan order', () => {
     const steps: PlanStep[] = [
       cut(9_000, { id: 'late' }),
       cut(5_000, { id: 'b' }),
@@ -153,7 +153,7 @@ describe('a running plan', () => {
     ])
   })
 
-  test('words mean who is there when the step comes; without a leader the first node stands in', () => {
+  test('resolves selectors when the step runs, using the first node if there is no leader', () => {
     const leader = (atMs: number): NodeId | null => (atMs < 4_000 ? 'B' : atMs < 8_000 ? 'D' : null)
     const put = play(
       new RunningPlan([cut(1_000), cut(5_000), cut(9_000), cut(10_000, { params: { side: ['C', 'A'] } })]),
@@ -168,7 +168,7 @@ describe('a running plan', () => {
     ])
   })
 
-  test("chance is the plan's own when it has a seed, else the round's", () => {
+  test("uses the plan's seed if it has one, otherwise the round's", () => {
     const half = (seed: number | null, round: number): string =>
       JSON.stringify(
         play(new RunningPlan([cut(1_000, { params: { side: ['half'] } })], { seed }), 5_000, { seed: round }),
@@ -179,7 +179,7 @@ describe('a running plan', () => {
     expect(new Set(rounds.map(seed => half(seed, 1))).size).toBeGreaterThan(3)
   })
 
-  test('begun by hand: its times count from then, and its faults bear its name, in conditions too', () => {
+  test('offsets times by its start time and prefixes ids with its name, also in conditions', () => {
     const steps = [
       cut(0, { id: 'x' }),
       waits(0, { kind: 'after', fault: 'x', ms: 1_000 }, 'y'),
@@ -190,13 +190,13 @@ describe('a running plan', () => {
       ['p4.y', 41_100],
       ['halt p4.plan2', 90_100],
     ])
-    // The fault of another plan, of the same step's name, is none of its business.
+    // Inputs of another plan with the same step ids are ignored.
     const other = new RunningPlan(steps, { name: 'p5', fromMs: 0 })
     for (const input of play(new RunningPlan(steps, { name: 'p4' }), 200_000)) other.took(input)
     expect(begun(play(other, 5_000))).toEqual([['p5.x', 0]])
   })
 
-  test('two steps of one name are our own mistake', () => {
+  test('throws if two steps have the same id', () => {
     expect(() => new RunningPlan([cut(1, { id: 'plan1' }), cut(2)])).toThrow(/a name of its own/)
   })
 })
@@ -229,8 +229,8 @@ const STEPS: readonly PlanStep[] = [
 ]
 
 /**
- * Plays a real cluster with `STEPS`, from the inputs that are on disk at a kill, if there was one. `recalls`: whether
- * the past is looked at again.
+ * Runs a real cluster with `STEPS`, restoring it from the inputs that were persisted before `killedMs`. `replaysPolls`
+ * sets whether the polls before that time are repeated.
  */
 function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls = true): Input[] {
   const settings = botSettings(mission, { seed, nodes: 5, durationMs: DURATION_MS, rules: 'good', chaos: 'none' })
@@ -246,7 +246,7 @@ function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls
   const recall = (toMs: number): void => {
     for (let atMs = plan.nextAtMs(); recalls && atMs !== null && atMs <= toMs; atMs = plan.nextAtMs()) {
       sim.runUntil(atMs)
-      // What it puts in is on disk.
+      // The resulting inputs are already persisted.
       plan.look(sceneOf(sim, leaders))
     }
   }
@@ -263,8 +263,8 @@ function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls
   return inputs
 }
 
-describe('a plan that is taken up from a recording', () => {
-  test('goes on where it left off: the same inputs, to the millisecond, wherever it was killed', () => {
+describe('a plan restored from a recording', () => {
+  test('produces the same inputs at the same times, wherever it was interrupted', () => {
     let differing = 0
     const met = new Set<string>()
     for (let seed = 1; seed <= 25; seed++) {
@@ -278,7 +278,7 @@ describe('a plan that is taken up from a recording', () => {
       }
     }
     expect([...met].toSorted()).toEqual(['crash', 'cut', 'halt', 'lonely', 'plan3', 'plan5'])
-    // Without a look at the past it would not: conditions would begin to count anew.
+    // Without repeating the polls the inputs differ, because conditions start timing again.
     expect(differing).toBeGreaterThan(5)
   })
 })

@@ -17,7 +17,7 @@ const FROM_MS = 5_000
 const UNTIL_MS = 180_000
 const SEEDS = 300
 
-/** What in a plan is not within the limits, in words. */
+/** Returns a description of everything in the plan that exceeds the limits. */
 function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Scenario, ids: readonly NodeId[]): string[] {
   const last = plan.at(-1)
   const wrong = last?.do === 'halt' && last.atMs === UNTIL_MS ? [] : ['it does not end with a halt']
@@ -64,9 +64,9 @@ const sizes = missions.flatMap(mission =>
   ),
 )
 
-describe('a monkey', () => {
+describe('generateRandomPlan', () => {
   test.each(sizes)(
-    '%s with %i nodes: within the limits of the mission, healed at the end, and every fault that it allows is met',
+    '%s with %i nodes: stays within the limits, ends with a halt and uses every allowed fault',
     (id, nodes) => {
       const mission = scenarios[id] as Scenario
       const ids = nodeIds(nodes)
@@ -76,13 +76,13 @@ describe('a monkey', () => {
         expect(beyond(plan, mission.chaosLimits, mission, ids), `seed ${seed}`).toEqual([])
         for (const step of plan) if (step.do === 'fault') met.add(step.type)
       }
-      // A ring of majorities is none among three.
+      // A ring of majorities needs at least four nodes.
       const possible = Object.keys(mission.chaosLimits).filter(type => type !== 'ring' || nodes > 3)
       expect([...met].toSorted()).toEqual(possible.toSorted())
     },
   )
 
-  test('the look at a plan finds what is beyond the limits', () => {
+  test('the limit check used by these tests detects steps that exceed the limits', () => {
     const mission = scenarios['election'] as Scenario
     const good = monkeyPlan(4, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS)
     const fault = (type: string, params: FaultParams, durationMs: number | null, atMs = 10_000): PlanStep => ({
@@ -106,7 +106,7 @@ describe('a monkey', () => {
     expect(beyond(good.slice(0, -1), mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(/does not end/)
   })
 
-  test('the same seed gives the same plan, another one another', () => {
+  test('gives the same plan for the same seed, and different plans for different seeds', () => {
     const mission = scenarios['election'] as Scenario
     const text = (seed: number): string =>
       JSON.stringify(monkeyPlan(seed, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS))
@@ -115,12 +115,12 @@ describe('a monkey', () => {
     expect(new Set(seeds.map(text)).size).toBe(100)
   })
 
-  test('refuses limits that name a fault that there is not; without any limits it does nothing', () => {
+  test('throws for an unknown fault type, and returns only a halt if no fault is allowed', () => {
     expect(() => monkeyPlan(1, { earthquake: {} }, nodeIds(5), FROM_MS, UNTIL_MS)).toThrow(/earthquake/)
     expect(monkeyPlan(1, {}, nodeIds(5), FROM_MS, UNTIL_MS)).toEqual([{ do: 'halt', atMs: UNTIL_MS }])
   })
 
-  test('its faults begin as planned, none is refused, and after the halt none acts', () => {
+  test('starts every planned fault without refusal, and leaves none active after the halt', () => {
     for (const { id } of missions) {
       const mission = scenarios[id] as Scenario
       for (let seed = 1; seed <= 10; seed++) {

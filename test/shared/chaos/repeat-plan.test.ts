@@ -12,11 +12,11 @@ const isFault = (step: PlanStep): step is PlannedFault => step.do === 'fault'
 const inLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
   steps.filter(({ atMs }) => Math.floor(atMs / LAP_MS) === lap)
 
-/** For so long a step of a mission's plan may have to wait for its condition, where bots play. */
+/** Longest time that a step of a mission's plan may wait for its condition when bots play. */
 const WAIT_MS_MAX = 60_000
 
-describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: Scenario) => {
-  test('is in a round of the usual length as it is written, and in a longer one begins again until that is over', () => {
+describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission: Scenario) => {
+  test('is unchanged within one lap, and repeats in a longer round', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
       expect(lapsOf(durationMs, () => mission.chaos)).toEqual(mission.chaos)
     const long = lapsOf(2.5 * LAP_MS, () => mission.chaos)
@@ -33,7 +33,7 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
     expect(new Set(long.map(idOf)).size).toBe(long.length)
   })
 
-  test('breaks the same things in every lap, at the times that it drew, and chooses others where it leaves a choice', () => {
+  test('starts the same fault types in every lap at the drawn times, on varying targets', () => {
     const started: FactOf<'fault-started'>[] = []
     playRound(mission, { seed: 3, nodes: 5, durationMs: 8 * LAP_MS, rules: 'good', chaos: 'default' }, (fact: Fact) => {
       if (fact.kind === 'fault-started') started.push(fact)
@@ -42,7 +42,7 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
     const drawn = missionSteps(mission, 3, 8 * LAP_MS).toSorted((a, b) => a.atMs - b.atMs)
     expect(started.map(({ type }) => type)).toEqual(drawn.map(step => step.do === 'fault' && step.type))
     for (const [at, { atMs, when }] of drawn.entries()) {
-      // A step that waits for a leader or a holder comes later now and then.
+      // A step that waits for a leader or a lock holder may start late.
       const lateMs = started[at]!.atMs - atMs
       expect(lateMs).toBeGreaterThanOrEqual(0)
       expect(lateMs).toBeLessThanOrEqual(when === undefined ? 0 : WAIT_MS_MAX)
@@ -53,7 +53,7 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
     ).toBeGreaterThan(2)
   })
 
-  test('a monkey goes on as it began, with other faults; what a person wrote happens once', () => {
+  test('continues a random plan with new faults, but runs a custom plan only once', () => {
     const steps = monkeyLap(mission, 7, 5)
     const chosen = { seed: 7, steps: JSON.parse(JSON.stringify(steps)) as PlanStep[] }
     const long = chosenSteps(chosen, mission, 5, 3 * LAP_MS)
@@ -64,13 +64,13 @@ describe.each(Object.entries(engineMissions))('the plan of %s', (_id, mission: S
     expect(new Set([first, second, third].map(faults)).size).toBe(3)
     for (const lap of [second, third]) expect(lap.length).toBeGreaterThan(3)
     expect(new Set(long.map(idOf)).size).toBe(long.length)
-    // One step taken off, or another cluster size, and it is somebody's own plan.
+    // Without its seed, or with a step removed, the plan counts as a custom one.
     expect(chosenSteps({ ...chosen, steps: steps.slice(1) }, mission, 5, 3 * LAP_MS)).toEqual(steps.slice(1))
     expect(chosenSteps({ seed: null, steps }, mission, 5, 3 * LAP_MS)).toEqual(steps)
   })
 })
 
-test('a step of a later lap that waits for another one waits for that of its own lap', () => {
+test('an `after` condition in a later lap refers to the step of the same lap', () => {
   const cut: PlanStep = { do: 'fault', atMs: 1_000, type: 'partition', params: { side: ['A'] }, durationMs: 5_000 }
   const next: PlanStep = { ...cut, id: 'next', when: { kind: 'after', fault: 'plan0', ms: 100 } }
   expect(lapsOf(2 * LAP_MS, () => [cut, next, { do: 'halt', atMs: 90_000 }]).slice(3)).toEqual([

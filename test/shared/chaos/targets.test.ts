@@ -7,7 +7,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 const ids = ['A', 'B', 'C', 'D', 'E']
 const list = (value: unknown): string[] => value as string[]
 
-test('a node that is alone at one end of the links is not named at the other, and the same links are meant', () => {
+test('removes the only node at one end of a link fault from the other end, selecting the same links', () => {
   let overlapped = 0
   for (let seed = 1; seed <= 100; seed++) {
     const pick = (what: string, least: number, most: number): number => drawBetween(seed, what, 0, 0, least, most)
@@ -28,7 +28,7 @@ test('a node that is alone at one end of the links is not named at the other, an
   expect(overlapped).toBeGreaterThan(20)
 })
 
-test('a word for a role means who has it, and fits a plan only in a mission with that role', () => {
+test('resolves a role selector to its nodes, and accepts it only in a mission with that role', () => {
   const roles = { A: 'till', B: 'till', C: 'bank', D: 'till', E: 'till' }
   const pick = (_what: string, _least: number, most: number): number => most
   expect(resolve(oneWay, { from: ['bank'], to: ['any-till'] }, { ids, leader: 'A', roles, pick })).toEqual({

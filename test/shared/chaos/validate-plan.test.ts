@@ -51,7 +51,7 @@ const refusal = (value: unknown, use = {}): string => {
   return read.ok ? 'it was taken' : planErrorWords(read.error)
 }
 
-// Plans of all sorts: every fault, words and nodes, every condition.
+// Arbitrary plans, covering every fault, selectors, node ids and conditions.
 
 function valueOf(field: FaultField): fc.Arbitrary<Json> {
   switch (field.type) {
@@ -118,13 +118,13 @@ const plans: fc.Arbitrary<ChaosPlan> = fc.nat(8).chain(count =>
   }),
 )
 
-describe('a plan as a file', () => {
-  test('comes back as it was, and is written the same again', () => {
+describe('plan files', () => {
+  test('round-trip through encoding and parsing', () => {
     let taken = 0
     fc.assert(
       fc.property(plans, one => {
         const read = readPlan(encodePlan(one), { mission: lenient })
-        // Nodes drawn at random need not go together; of what is taken nothing may be lost.
+        // Random nodes may form invalid parameters. An accepted plan must round-trip unchanged.
         expect(read.ok ? 'steps[0].params' : planErrorWords(read.error)).toMatch(/^steps\[\d\]\.params/)
         if (!read.ok) return
         taken++
@@ -136,7 +136,7 @@ describe('a plan as a file', () => {
     expect(taken).toBeGreaterThan(100)
   })
 
-  test('is the same text whatever the order in which its fields were written', () => {
+  test('encode to the same text regardless of field order', () => {
     const backwards = (value: unknown): unknown =>
       value === null || typeof value !== 'object' || Array.isArray(value)
         ? Array.isArray(value)
@@ -153,7 +153,7 @@ describe('a plan as a file', () => {
     expect(encodePlan(plan).split('\n')).toHaveLength(12)
   })
 
-  test('a plan of the mission and what a monkey makes are plans', () => {
+  test('accept the default and random plans of every mission', () => {
     for (const [id, mission] of Object.entries(scenarios)) {
       for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
         expect(wrongPlan({ ...plan, scenario: id, steps: mission.chaos }, { mission, nodes })).toBeNull()
@@ -169,7 +169,7 @@ describe('a plan as a file', () => {
   })
 })
 
-describe('what is wrong is said with its path', () => {
+describe('plan errors name the offending path', () => {
   const step = (more: object): object => ({ ...plan, steps: [cut, { ...lossy, ...more }] })
   const condition = (when: unknown): object => step({ when })
   const cases: [name: string, value: unknown, error: string | RegExp][] = [
@@ -442,7 +442,7 @@ describe('what is wrong is said with its path', () => {
     'in Spanish: %s',
     (here, error) => {
       const there = inSpanish(error)
-      // Paths and what can be chosen are called the same in every language, and what is no JSON the browser says.
+      // Paths and option names are the same in every language, and the JSON error comes from the browser.
       expect(
         englishIn(there.replace(/steps\[\S*|^steps|(?<=uno de ).*?(?=, or? null|, no "|;|\.$)|(?<=JSON: ).*$/gu, '')),
       ).toBeNull()
@@ -452,7 +452,7 @@ describe('what is wrong is said with its path', () => {
     },
   )
 
-  test('a plan must fit where it is used: the mission, and the size of its clusters', () => {
+  test('rejects a plan that does not fit the mission or the cluster size', () => {
     expect(refusal(plan, { mission: { ...election, id: 'other' } })).toBe(
       'scenario: this plan was made for election, not for other.',
     )
@@ -479,7 +479,7 @@ describe('what is wrong is said with its path', () => {
   })
 })
 
-describe('damaged plans', () => {
+describe('parsing corrupted plans', () => {
   const junk: fc.Arbitrary<unknown> = fc.oneof(
     fc.constantFrom<unknown>(
       null,
@@ -504,7 +504,7 @@ describe('damaged plans', () => {
     fc.anything(),
   )
 
-  /** All places in a value. */
+  /** Returns the path of every nested value. */
   const places = (value: unknown, path: (string | number)[] = []): (string | number)[][] => [
     path,
     ...(value === null || typeof value !== 'object'
@@ -531,7 +531,7 @@ describe('damaged plans', () => {
     return copy
   }
 
-  test('never throw, and every refusal names a path that begins in the plan', () => {
+  test('never throws on a mutated value, and reports a path within the plan', () => {
     const where = places(plan).slice(1)
     let refused = 0
     fc.assert(
@@ -551,7 +551,7 @@ describe('damaged plans', () => {
           refused++
           const said = planErrorWords(read.error)
           expect(said).toMatch(/^(format|title|scenario|seed|steps|[a-z]+x)\b.*\.$/s)
-          // What was damaged, or what no longer goes with it.
+          // The error names the mutated field, or a step that no longer fits it.
           const top = String(path[0])
           expect(said.startsWith(top) || said.startsWith('steps'), `${path.join('.')}: ${said}`).toBe(true)
         },
@@ -561,7 +561,7 @@ describe('damaged plans', () => {
     expect(refused).toBeGreaterThan(1_500)
   })
 
-  test('as text: never throw', () => {
+  test('never throws on mutated text or arbitrary values', () => {
     const text = encodePlan(plan)
     fc.assert(
       fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 5 }), (at, cutOut, put) => {
@@ -582,7 +582,7 @@ describe('damaged plans', () => {
 test.each([
   ['fields', 1, 1_000],
   ['steps', PLAN_STEPS_MAX, 1],
-])('of a plan with many wrong %s, no more is read than of one with a single mistake', (_, steps, fields) => {
+])('reads no more of a plan with many invalid %s than of one with a single error', (_, steps, fields) => {
   const readsOf = (stepCount: number, fieldCount: number): number => {
     let reads = 0
     const params = {}

@@ -10,11 +10,11 @@ test.each([
   'HT۵MQM',
   'HT५MQM',
   '\u200eHT5\u00a0MQM\u200f',
-])('%s is HT5MQM, to page and server alike', typed =>
+])('normalises %s to HT5MQM', typed =>
   expect([readCode(typed), cleanCode(typed), leftOut(typed)]).toEqual(['HT5MQM', 'HT5MQM', null]),
 )
 
-test('the figures of every numbering system are read as Intl writes them', () => {
+test('parses the digits of every numbering system that Intl supports', () => {
   const written = Intl.supportedValuesOf('numberingSystem')
     .map(numberingSystem => (234_789).toLocaleString('en', { numberingSystem, useGrouping: false }))
     .filter(figures => /^\p{Nd}+$/u.test(figures))
@@ -27,12 +27,14 @@ test.each([
   'school.example/netsplit/ht5mqm/',
   'school.example/#HT5MQM',
   'https://school.example/HT5MQM?lang=es',
-])('%s is pasted', pasted => expect([cleanCode(pasted), leftOut(pasted)]).toEqual(['HT5MQM', null]))
+])('extracts the code from the URL %s', pasted =>
+  expect([cleanCode(pasted), leftOut(pasted)]).toEqual(['HT5MQM', null]),
+)
 
 test.each([
   ['НТ5', '5', 'otherScript', 'НТ'],
   ['aß', 'A', 'otherScript', 'ß'],
   ['a０l', 'A', 'lookAlike', '0L'],
-])('of %s is left %s, and the page can say why', (typed, code, why, letters) =>
+])('cleans %s to %s and reports the dropped characters', (typed, code, why, letters) =>
   expect([cleanCode(typed), leftOut(typed)]).toEqual([code, { why, letters }]),
 )

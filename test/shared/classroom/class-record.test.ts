@@ -27,8 +27,8 @@ const classOf = (students: number, size = 5): ClassRecord => {
 const ids = (record: ClassRecord): string[] => record.students.map(({ id }) => id)
 const named = (record: ClassRecord) => record.clusters.map((_, index) => ({ recordingId: `r${index}`, seed: index }))
 
-describe('the record of a class', () => {
-  test('everybody has exactly one seat, humans are spread evenly, and bots fill up', () => {
+describe('ClassRecord', () => {
+  test('seats every student once, spreads them evenly and fills up with bots', () => {
     expect(
       formClusters(
         Array.from({ length: 36 }, (_, n) => `s${n}`),
@@ -62,7 +62,7 @@ describe('the record of a class', () => {
     )
   })
 
-  test('from round to round everybody keeps their seat, whoever else comes or goes', () => {
+  test('students retain their seats between rounds as others join and leave', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 26 }),
@@ -89,7 +89,7 @@ describe('the record of a class', () => {
     )
   })
 
-  test("a latecomer takes a bot's seat where the fewest humans are, never one that waits for its student", () => {
+  test("gives a latecomer a bot's seat in the cluster with the fewest students", () => {
     let record = must(brief(classOf(5, 3), ['s0', 's1', 's2', 's3', 's4']))
     record = must(startRound(record, named(record), true, new Set(['s0'])))
     expect(freeSeat(record)).toEqual({ cluster: 1, seat: 2 })
@@ -99,12 +99,12 @@ describe('the record of a class', () => {
       'This class is full: every seat has its student. Try again after this round.',
     )
     expect(takeSeat(record, 's1')).toEqual({ ok: true, record })
-    // Who has no seat any more finds one when it is free.
+    // A seat becomes available when its student is removed.
     record = must(removeStudent(record, 's0'))
     expect(seatOf(must(joinClass(record, 'last', 'Last', 'hash')), 'last')).toEqual({ cluster: 0, seat: 0 })
   })
 
-  test('phases come in their order only', () => {
+  test('allows only valid phase transitions', () => {
     const lobby = classOf(3)
     expect(refusal(startRound(lobby, [], false, new Set()))).toBe('A round starts from the briefing.')
     expect(refusal(debrief(lobby))).toBe('No round is being played.')
@@ -132,7 +132,7 @@ describe('the record of a class', () => {
     expect(refusal(closeClass(closed))).toBe('This class has ended.')
   })
 
-  test("a round lasts as long as was said by the wall's clock, at the speed of its level", () => {
+  test("converts a round's wall-clock minutes at the speed of its help level", () => {
     for (const [scenario, mission] of Object.entries(scenarios)) {
       for (const level of LEVELS) {
         for (const minutes of [undefined, 3, 10]) {
@@ -144,7 +144,7 @@ describe('the record of a class', () => {
     }
   })
 
-  test('where the world runs ten times as fast a round of an hour is refused, with how long it may be; a class that was set up so before has the longest', () => {
+  test('rejects a round that is too long for its speed, and caps one in an older record', () => {
     const of = (level: Level, minutes: number) =>
       setUp(newClass('A class'), { scenario: 'heartbeat', level, clusterSize: 5, minutes })
     expect(refusal(of('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
@@ -155,15 +155,15 @@ describe('the record of a class', () => {
     expect(must(startRound(old, named(old), true, new Set())).playing).toMatchObject({ durationMs: ROUND_MS_MAX })
   })
 
-  test('after a round a question has its answers with it, one of each student, and the next briefing takes it off', () => {
+  test('stores one answer per student outside a round, until the next briefing', () => {
     const briefing = must(brief(classOf(3), ['s0', 's1', 's2']))
     const round = must(startRound(briefing, named(briefing), true, new Set()))
     const over = must(debrief(round))
     const question = { n: 1, text: 'Who led?', options: ['A', 'B'] }
     expect(refusal(ask(must(closeClass(over)), question))).toBe('This class has ended.')
-    // What was asked in the briefing is over when the round starts.
+    // Starting a round clears a question from the briefing.
     expect(must(startRound(must(ask(briefing, question)), named(briefing), true, new Set())).question).toBeUndefined()
-    // In a round answers are the recordings' business.
+    // During a round, answers go into the recordings.
     expect(must(ask(round, question)).question).toEqual({ ...question, open: true })
     expect(refusal(answerAfter(must(ask(round, question)), 's0', 1, { option: 0, confidence: 50 }))).toBe(
       'This question is closed.',
@@ -183,7 +183,7 @@ describe('the record of a class', () => {
     expect(must(brief(closed, ['s0'])).question).toBeUndefined()
   })
 
-  test('what cannot be set up, named or found is refused in words', () => {
+  test('rejects invalid settings, names and students with a reason', () => {
     const record = classOf(2)
     expect(refusal(setUp(record, { scenario: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
       'There is no such mission.',
@@ -203,7 +203,7 @@ describe('the record of a class', () => {
     expect(refusal(joinClass(classOf(84, 7), 'x', 'X', 'hash'))).toBe('This class is full.')
   })
 
-  test('the latest commands that changed it are remembered, and no more', () => {
+  test('remembers only the latest 64 applied commands', () => {
     let record = classOf(0)
     for (let seq = 1; seq <= 100; seq++) record = applied(record, { author: 'host', seq })
     expect(record.applied).toHaveLength(64)
@@ -211,7 +211,7 @@ describe('the record of a class', () => {
     expect(applied(record, { author: 'host:tablet', seq: 1 }).applied.at(-1)).toBe('host:tablet 1')
   })
 
-  test('numbers of the whole cluster are chosen with the mission, and a round is played with them', () => {
+  test('validates cluster parameters and passes them to the round', () => {
     const lobby = classOf(3)
     const store = { ...lobby.setUp, scenario: 'quorum-store', clusterSize: 5 }
     expect(refusal(setUp(lobby, { ...store, chosen: { read: 6 } }))).toBe('read must be a whole number from 1 to 5.')
@@ -226,7 +226,7 @@ describe('the record of a class', () => {
     ])
   })
 
-  test('the plan of the next rounds is chosen between rounds, and a round keeps the one that it began with', () => {
+  test('sets the fault plan only between rounds, without affecting a started round', () => {
     const plan: ChaosPlan = {
       format: PLAN_FORMAT,
       title: 'Halt',

@@ -29,7 +29,7 @@ describe('names', () => {
     ['a tower with joiners in it', `ب${'\u064e\u200d'.repeat(30)}`, 'ب\u064e\u200d\u064e\u064e'],
     ['marks on nothing', '\u0301Ada \u0301', 'Ada'],
     ['a lone half of a pair', 'Ada\ud800', 'Ada'],
-  ])('%s', (_what, raw, name) => {
+  ])('sanitises %s', (_what, raw, name) => {
     expect(cleaned(raw)).toBe(name)
   })
 
@@ -42,14 +42,14 @@ describe('names', () => {
     ['twenty-one characters', 'x'.repeat(21)],
     ['emoji joined without end', '😀\u200d'.repeat(100)],
     ['a page of text', 'x'.repeat(100_000)],
-  ])('refused: %s', (_what, raw) => {
+  ])('rejects %s', (_what, raw) => {
     expect(cleanName(raw)).toEqual({
       ok: false,
       reason: expect.stringMatching(/^A name (needs at least one letter|has at most 20 characters)\.$/) as string,
     })
   })
 
-  test('whatever comes in, what comes out is clean, fits, and stays as it is', () => {
+  test('sanitising any input gives a clean, bounded name, and is idempotent', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'binary', maxLength: 30 }), fc.string({ unit: 'grapheme', maxLength: 30 })),
@@ -81,7 +81,7 @@ describe('names', () => {
     ['Yoruba', 'Ọ\u0300ṣun', 4],
     ['joined emoji', '👩🏽\u200d💻🏳\ufe0f\u200d🌈👨\u200d👩\u200d👧\u200d👦', 3],
     ['flags and keys', '🇪🇸1\ufe0f\u20e3🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}', 3],
-  ])('%s stays as it was written', (_script, name, length) => {
+  ])('preserves %s', (_script, name, length) => {
     expect([cleaned(name), charactersOf(name).length]).toEqual([name, length])
   })
 
@@ -97,16 +97,16 @@ describe('names', () => {
     ['Mia', 'Mi\u0307a'],
     ['Zoë', 'Zo\u0451'],
     ['رضا', 'ر\u200cضا'],
-  ])('beside %s, its double %s gets a number', (first, second) => {
+  ])('given %s, numbers the look-alike %s', (first, second) => {
     expect(distinctName(second, [first])).toBe(`${second} 2`)
   })
 
-  test('names that a reader tells apart get none', () => {
+  test('does not number names that look different', () => {
     const names = ['Jose', 'José', 'Ada', 'Ада', 'Eli', 'Ell', 'ကျော်', 'ကျေ', '王', '玉']
     expect(names.map((name, at) => distinctName(name, names.slice(0, at)))).toEqual(names)
   })
 
-  test('no two names are the same, however long and however many', () => {
+  test('makes long duplicate names distinct within the length limit', () => {
     const taken: string[] = []
     for (let n = 0; n < 84; n++)
       taken.push(distinctName(n % 2 === 0 ? 'Maximilian Alexander' : 'MAXIMILIAN ALEXANDER', taken))
@@ -115,14 +115,14 @@ describe('names', () => {
     expect(taken.slice(0, 3)).toEqual(['Maximilian Alexander', 'MAXIMILIAN ALEXAND 2', 'Maximilian Alexand 3'])
   })
 
-  test.each(['en', 'es'] as const)('proposed names (%s) and names of clusters are names', language => {
+  test.each(['en', 'es'] as const)('suggested names (%s) and cluster names are valid', language => {
     const proposed = Array.from({ length: 576 }, (_, n) => proposeName(n, language))
     expect(new Set(proposed).size).toBe(576)
     for (const name of [...proposed, ...CLUSTER_NAMES]) expect(cleaned(name)).toBe(name)
     expect(proposeName(-1.5, language)).toBe(proposeName(1, language))
   })
 
-  test('a page in Spanish proposes Spanish names, and none of them is English', () => {
+  test('suggests Spanish names for Spanish pages', () => {
     const english = new Set(Array.from({ length: 576 }, (_, n) => proposeName(n).split(' ')).flat())
     // Some words are the same in both.
     const shared = new Set(

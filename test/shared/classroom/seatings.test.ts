@@ -38,27 +38,27 @@ const playing = (): ClassRecord =>
   )
 const seats = (record: ClassRecord, round = 1) => seatingOf(record, round)?.clusters
 
-describe('who sat where', () => {
-  test("is noted as the round begins, and a bot's seat is nobody's", () => {
+describe('seating history', () => {
+  test('records the seats when a round starts, with null for bots', () => {
     expect(seats(playing())).toEqual([['ann', 'bob', null]])
   })
 
-  test('a latecomer is noted in the seat that they take', () => {
+  test("records a latecomer's seat", () => {
     expect(seats(join(playing(), 'cyd'))).toEqual([['ann', 'bob', 'cyd']])
   })
 
-  test('of two students who change seats each is noted where they end, and of two after one another the last', () => {
+  test('records the last student in each seat', () => {
     expect(seats(must(moveStudent(playing(), 'ann', { cluster: 0, seat: 1 })))).toEqual([['bob', 'ann', null]])
     const freed = must(removeStudent(playing(), 'ann'))
     expect(seats(join(freed, 'cyd'))).toEqual([['cyd', 'bob', null]])
   })
 
-  test('who left their seat for an empty one had both, and who was removed is still the one who played', () => {
+  test('attributes a vacated seat to its previous student', () => {
     expect(seats(must(moveStudent(playing(), 'ann', { cluster: 0, seat: 2 })))).toEqual([['ann', 'bob', 'ann']])
     expect(seats(must(removeStudent(playing(), 'ann')))).toEqual([['ann', 'bob', null]])
   })
 
-  test('what happens to seats between rounds changes no round that was played', () => {
+  test('is unaffected by seat changes between rounds', () => {
     const over = must(debrief(playing()))
     for (const later of [
       join(over, 'cyd'),
@@ -70,18 +70,18 @@ describe('who sat where', () => {
     expect([seats(second, 1), seats(second, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
   })
 
-  test('the latest rounds are remembered in full, and those before them packed: a term loses none', () => {
+  test('packs older rounds without losing them', () => {
     let record = started(must(moveStudent(must(debrief(playing())), 'ann', { cluster: 0, seat: 2 })))
     for (let round = 3; round <= SEATINGS_KEPT_MAX + 2; round++) record = started(must(debrief(record)))
     expect(record.seatings).toHaveLength(SEATINGS_KEPT_MAX)
     expect([seats(record, 1), seats(record, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
     expect([3, record.round].map(round => seatingOf(record, round)?.round)).toEqual([3, SEATINGS_KEPT_MAX + 2])
-    // Places in the list change when a student goes.
+    // Roster indices shift when a student is removed.
     const later = started(must(removeStudent(must(debrief(record)), 'ann')))
     expect([seats(later, 1), later.earlierSeatings?.students]).toEqual([[[null, 'bob', null]], ['bob']])
   })
 
-  test('packed rounds have an end too', () => {
+  test('drops the oldest packed rounds beyond the limit', () => {
     const rounds = Array.from({ length: EARLIER_SEATINGS_MAX }, (_, at) => ({ round: -1 - at, clusters: [[0]] }))
     let record: ClassRecord = { ...playing(), earlierSeatings: { students: ['bob'], rounds } }
     for (let round = 2; round <= SEATINGS_KEPT_MAX + 1; round++) record = started(must(debrief(record)))
@@ -92,18 +92,18 @@ describe('who sat where', () => {
     ])
   })
 
-  test('a record from before this was noted is read, and a change in its round begins to note', () => {
+  test('accepts an older record without seatings, and starts recording on a change', () => {
     const { seatings: _none, ...old } = playing()
     expect(seatingOf(old, 1)).toBeNull()
     expect(seats(join(old, 'cyd'))).toEqual([['ann', 'bob', 'cyd']])
   })
 })
 
-describe('the rare role', () => {
+describe('the single-node role', () => {
   const classOf = (students: string[], clusterSize: number): ClassRecord =>
     students.reduce(join, must(setUp(newClass('A class'), { scenario: 'exactly-once', level: 'L2', clusterSize })))
 
-  /** Who is the bank of each cluster, by the headers of so many rounds. `between`: what happens after each. */
+  /** Returns who plays the bank in each cluster over several rounds. `between` runs after each round. */
   function banks(first: ClassRecord, rounds: number, between = (record: ClassRecord): ClassRecord => record): string[] {
     let record = first
     return Array.from({ length: rounds }, () => {
@@ -116,15 +116,15 @@ describe('the rare role', () => {
     })
   }
 
-  test('goes round the students of each cluster, and passes the bots by', () => {
+  test("rotates among each cluster's students, skipping bots", () => {
     expect(banks(classOf(['a', 'b', 'c', 'd', 'e'], 4), 4)).toEqual(['a b', 'c d', 'e b', 'a d'])
   })
 
-  test('is a lone student’s every other round', () => {
+  test('goes to a lone student every other round', () => {
     expect(banks(classOf(['a'], 3), 4)).toEqual(['a', 'bot', 'a', 'bot'])
   })
 
-  test('goes by who has had it, not by the seat, and other missions between do not count', () => {
+  test('rotates by student and not by seat, ignoring rounds of other missions', () => {
     const swapped = (record: ClassRecord): ClassRecord =>
       must(moveStudent(record, 'a', { cluster: 0, seat: record.round % 3 }))
     const other = (record: ClassRecord): ClassRecord =>
@@ -133,7 +133,7 @@ describe('the rare role', () => {
       expect(banks(classOf(['a', 'b', 'c'], 3), 3, between).toSorted()).toEqual(['a', 'b', 'c'])
   })
 
-  test('leaves no trace in a round without roles', () => {
+  test('is not stored for a mission without roles', () => {
     expect(JSON.stringify([playing(), headersOf(playing().playing!)])).not.toContain('turn')
   })
 })

@@ -11,7 +11,10 @@ import type { Toy } from './random.ts'
 
 const COUNT = draws({ test: 250, soak: 50_000 })
 
-/** All that a collection may hold after an operation, by its definition and without its model. */
+/**
+ * Returns every possible content of a collection after an operation, computed from the definition rather than the
+ * model.
+ */
 function outcomes(held: readonly Json[], { f, arg, result }: Operation): (readonly Json[])[] {
   if (f === 'enqueue' || f === 'add') return [[...held, arg]]
   if (f === 'read') {
@@ -31,7 +34,7 @@ const canEnd = (held: readonly Json[], left: readonly Operation[], before: Befor
       outcomes(held, next).some(after => canEnd(after, left.toSpliced(at, 1), before)),
   )
 
-/** An unordered queue whose items all differ, and that lies by saying that it is empty. */
+/** Returns an unordered queue with distinct items, whose only wrong response is to report that it is empty. */
 function numbering(): Toy {
   let next = 10
   return {
@@ -46,31 +49,28 @@ test.each([
   ['set', 'sequential', ofOneClient],
   ['unordered-queue', 'linearizable', inTime],
   ['unordered-queue', 'sequential', ofOneClient],
-])(
-  '%s, %s: the verdict is that of trying every order and every item, and a witness breaks alone',
-  (type, check, before) => {
-    let violated = 0
-    for (const seed of seedsTo(COUNT, [1440])) {
-      const history = randomHistory(
-        type,
-        seed,
-        { clientsMax: 3, operationsMin: 4, operationsMax: 9, keysMax: 1 },
-        type === 'set' || seed % 2 === 0 ? toys[type] : numbering(),
-      )
-      const init = history.model.init as readonly Json[]
-      const judged = checkHistory(history, check, { steps: 1_000_000 })
-      expect(judged.verdict, `seed ${seed}`).toBe(canEnd(init, history.operations, before) ? 'fine' : 'violated')
-      if (judged.verdict !== 'violated') continue
-      violated++
-      expect(canEnd(init, judged.witness.operations, before), `seed ${seed}`).toBe(false)
-      const mustBeNamed = type === 'set' && check === 'linearizable'
-      expect(mustBeNamed && judged.witness.shape === 'no-order', `seed ${seed}`).toBe(false)
-    }
-    expect(violated).toBeGreaterThan(COUNT / 10)
-  },
-)
+])('%s, %s: agrees with exhaustive search, and each witness is a violation on its own', (type, check, before) => {
+  let violated = 0
+  for (const seed of seedsTo(COUNT, [1440])) {
+    const history = randomHistory(
+      type,
+      seed,
+      { clientsMax: 3, operationsMin: 4, operationsMax: 9, keysMax: 1 },
+      type === 'set' || seed % 2 === 0 ? toys[type] : numbering(),
+    )
+    const init = history.model.init as readonly Json[]
+    const judged = checkHistory(history, check, { steps: 1_000_000 })
+    expect(judged.verdict, `seed ${seed}`).toBe(canEnd(init, history.operations, before) ? 'fine' : 'violated')
+    if (judged.verdict !== 'violated') continue
+    violated++
+    expect(canEnd(init, judged.witness.operations, before), `seed ${seed}`).toBe(false)
+    const mustBeNamed = type === 'set' && check === 'linearizable'
+    expect(mustBeNamed && judged.witness.shape === 'no-order', `seed ${seed}`).toBe(false)
+  }
+  expect(violated).toBeGreaterThan(COUNT / 10)
+})
 
-/** As in a test by Jepsen: many answers are lost. */
+/** Generates a long history in which many responses are lost, as in a Jepsen test. */
 function long(type: string, values: number): History {
   const { init, operations } = largeHistory(
     { type, clients: 10, operations: 1_000, keys: 0, values, lostIn1000: 100 },
@@ -85,7 +85,7 @@ function long(type: string, values: number): History {
 test.each([
   ['set', 100, 'lost-element'],
   ['unordered-queue', 1e9, 'double-dequeue'],
-])('a long history of a %s takes no search, also where its last answer is an old one', (type, values, shape) => {
+])('decides a long %s history without a search, even if its last response is stale', (type, values, shape) => {
   const history = long(type, values)
   const answers = history.operations.filter(({ status, result }) => status === 'ok' && (result ?? null) !== null)
   expect(checkHistory(history, 'linearizable', { steps: 1 })).toEqual({ verdict: 'fine' })

@@ -48,7 +48,7 @@ const witnessOf = (operations: readonly Operation[], more: Partial<Witness> = {}
 })
 const words = { title: 'Linearizability: violated', source: 'history.edn' }
 
-/** Two writes, the second never answered; both values read, the older one last; others around. */
+/** Two writes, the second indeterminate, and a read of each value, the older value last. */
 const own = [
   operation(0, 0, 'write', 0, 1, 1),
   operation(1, 0, 'write', 4, null, 2),
@@ -63,7 +63,7 @@ const others = [
 ]
 const history = historyOf([...own, ...others])
 
-/** Throws when tags do not close in order or an attribute has no quotes. Texts of all elements, by name. */
+/** Returns the SVG's elements with their text. Throws if tags are not properly nested or an attribute is unquoted. */
 function elements(svg: string): { name: string; attributes: string; text: string }[] {
   const found: { name: string; attributes: string; text: string }[] = []
   const open: typeof found = []
@@ -101,7 +101,7 @@ const textsOf = (svg: string, name = 'text'): string[] =>
     .filter(one => one.name === name)
     .map(({ text }) => unescaped(text))
 
-test('what is said, who is drawn, and what is not', () => {
+test('draws the captions and concurrent operations, and omits failed and later ones', () => {
   const svg = drawWitness(witnessOf(own), history, words)
   const texts = textsOf(svg)
   for (const text of [
@@ -132,14 +132,14 @@ test('what is said, who is drawn, and what is not', () => {
   ])
 })
 
-test('the state of a later moment is not called that of the start', () => {
+test('does not label a later state as the initial state', () => {
   expect(textsOf(drawWitness(witnessOf(own, { from: [null, 7] }), history, words))).toContain(
     'State just before: null or 7.',
   )
   expect(textsOf(drawWitness(witnessOf(own, { from: [7] }), history, words))).toContain('State just before: 7.')
 })
 
-test('the witness has numbers and thick edges, others have neither', () => {
+test('numbers and outlines only the witness operations', () => {
   const groups = drawWitness(witnessOf(own), history, words).split('<g>').slice(1)
   expect(groups).toHaveLength(6)
   for (const group of groups)
@@ -148,7 +148,7 @@ test('the witness has numbers and thick edges, others have neither', () => {
     )
 })
 
-test('an operation that the witness needs less of is dashed, as long as it was, and explained', () => {
+test('draws a relaxed operation dashed, at its original length, with a legend entry', () => {
   const [first, , ...rest] = own
   const answered = operation(1, 0, 'write', 4, 6.5, 2)
   const svg = drawWitness(
@@ -162,7 +162,7 @@ test('an operation that the witness needs less of is dashed, as long as it was, 
   expect(textsOf(svg).join()).toContain('Dashed edge: it is wrong as well if this one took effect later, or never.')
 })
 
-test('another key is not around', () => {
+test('omits operations on other keys', () => {
   const keyed = history.operations.map(one => ({ ...one, key: one.client === 3 ? 'y' : 'x' }))
   const svg = drawWitness(
     witnessOf(
@@ -176,7 +176,7 @@ test('another key is not around', () => {
   expect(textsOf(svg).join()).toContain('Only "x" matters here.')
 })
 
-test('where several keys matter, each bar names its own, once', () => {
+test("shows each bar's key once if the witness spans several keys", () => {
   const keyed = own.map((one): Operation => ({ ...one, key: one.client === 0 ? 'x' : 'y' }))
   expect(textsOf(drawWitness(witnessOf(keyed, { partition: null }), historyOf(keyed), words))).toEqual(
     expect.arrayContaining(['x', 'y', 'write 1', 'read 2']),
@@ -195,7 +195,7 @@ test('where several keys matter, each bar names its own, once', () => {
   ).not.toContain('x')
 })
 
-test('times stand on the axis where all are known', () => {
+test('labels the axis with times if all are known, and otherwise with positions', () => {
   const timed = own.map((one): Operation => ({
     ...one,
     atMs: [61_000 + one.call * 7, one.ret === null ? null : 61_000 + one.ret * 7],
@@ -208,7 +208,7 @@ test('times stand on the axis where all are known', () => {
   )
 })
 
-test('a circle of reasons: an arrow with a letter for each, and its sentence', () => {
+test('draws a labelled arrow and an explanation for each edge of a cycle', () => {
   const edges: Edge[] = [
     { from: 0, to: 3, why: 'it was read' },
     { from: 3, to: 0, why: '<b>old</b>' },
@@ -232,7 +232,7 @@ test('a circle of reasons: an arrow with a letter for each, and its sentence', (
       expect(a === b ? 19 : Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y))).toBeGreaterThan(18)
 })
 
-test('many short reasons stand in two columns, long ones below one another', () => {
+test('sets many short edge explanations in two columns, and long ones in one', () => {
   const columnsOf = (why: string, many: number): number[] => {
     const edges = Array.from({ length: many }, (_, n): Edge => ({ from: n % 4, to: (n + 1) % 4, why }))
     const places = elements(drawWitness(witnessOf(own, { edges }), history, words))
@@ -249,18 +249,18 @@ test('many short reasons stand in two columns, long ones below one another', () 
   expect(columnsOf('it was read '.repeat(8), 5)).toHaveLength(1)
 })
 
-test('a large witness among many others: what is left out is counted', () => {
+test('counts the omitted operations of a large witness', () => {
   const many = Array.from({ length: 100 }, (_, n) => operation(n, n % 10, 'read', 2 * n, 2 * n + 1, n))
   const around = Array.from({ length: 50 }, (_, n) => operation(100 + n, 20 + n, 'write', 0.001 * (n + 1), 500 + n, n))
   const svg = drawWitness(witnessOf(many), historyOf([...many, ...around]), words)
-  // Ten clients fill the wall already.
+  // Ten clients already exceed the row limit.
   expect(textsOf(svg)).toEqual(
     expect.arrayContaining(['And 70 more operations that belong to them.', 'And 50 more operations meanwhile.']),
   )
   expect(svg.match(/<g>/g)).toHaveLength(30)
 })
 
-test('others get rows as long as all fit a wall; those of clients that have one, always', () => {
+test('adds rows for other clients only up to the limit, but still fills existing rows', () => {
   const strangers = Array.from({ length: 50 }, (_, n) =>
     operation(100 + n, 20 + n, 'write', 2 + 0.001 * (n + 1), 500 + n, n),
   )
@@ -277,7 +277,7 @@ test('others get rows as long as all fit a wall; those of clients that have one,
   expect(drawn(known)).toMatchObject({ rows: { length: 3 }, bars: 16, more: 'And 8 more operations meanwhile' })
 })
 
-describe('whatever the history holds', () => {
+describe('diagrams of arbitrary histories', () => {
   const value = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 200 }),
     fc.constantFrom('</text><script>alert(1)</script>', '" onload="x', ']]>', '&amp;', '\u0000\u202e', '\ud800'),
@@ -311,7 +311,7 @@ describe('whatever the history holds', () => {
     return { all, witness: all.filter((_, n) => n === 0 || given[n]?.own === true) }
   }
 
-  test('it is well-formed, says only its own markup, and stays on its paper', () => {
+  test('are well-formed, contain no injected markup, and stay within the view box', () => {
     fc.assert(
       fc.property(random, fc.string({ unit: 'binary' }), (given, sentence) => {
         const { all, witness } = historyFrom(given)
@@ -364,7 +364,7 @@ describe('whatever the history holds', () => {
     )
   })
 
-  test('a text that is not escaped, or an element that is not closed, would be found', () => {
+  test('the markup check detects unescaped text and unclosed elements', () => {
     const svg = drawWitness(witnessOf(own, { sentence: 'a < b & c' }), history, words)
     for (const planted of [
       svg.replace('a &lt; b', 'a < b'),
@@ -377,7 +377,7 @@ describe('whatever the history holds', () => {
     }
   })
 
-  test('arrows cross no bar but those that they join, and letters cover none', () => {
+  test('arrows cross only the bars that they connect, and labels cover no bar', () => {
     const model = models['register']?.make(null)
     if (model === undefined) throw new Error('no register')
     const halfBar = 16
@@ -445,11 +445,11 @@ describe('whatever the history holds', () => {
       }),
       runs({ test: 100, soak: 1_000 }),
     )
-    // Lines that went straight would be found.
+    // Straight lines would have failed the test.
     expect(straightCrossings).toBeGreaterThan(20)
   })
 
-  test('bars of one line never cover each other, and A ends left of B exactly when it was answered before B was called', () => {
+  test('bars in a lane never overlap, and their horizontal order matches real-time order', () => {
     const model = models['register']?.make(null)
     if (model === undefined) throw new Error('no register')
     fc.assert(
@@ -470,7 +470,7 @@ describe('whatever the history holds', () => {
   })
 })
 
-test('long texts are wrapped, and cut with an ellipsis', () => {
+test('wraps long text and truncates it with an ellipsis', () => {
   const lines = wrapped('word '.repeat(200), 400, 20, 3)
   expect(lines).toHaveLength(3)
   expect(lines[2]).toMatch(/…$/)

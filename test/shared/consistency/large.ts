@@ -4,8 +4,8 @@ import type { Random } from './random.ts'
 import { randomOf, toys } from './random.ts'
 
 /**
- * A large history of a real object. `lostIn1000`: of a thousand operations so many are never answered, half of them
- * never happened.
+ * Parameters of a large generated history. `lostPerMille` of every 1,000 operations get no response, and about half of
+ * those never take effect.
  */
 export interface Large {
   type: string
@@ -51,7 +51,10 @@ function ask(
   }
 }
 
-/** Linearizable, since each operation took effect on a real object between its call and its answer. */
+/**
+ * Generates a linearizable history: each operation takes effect on a reference object between its call and its
+ * response.
+ */
 export function largeHistory(
   { type, clients: clientCount, operations: count, keys, values, lostIn1000 }: Large,
   seed: number,
@@ -93,13 +96,13 @@ export function largeHistory(
     const { open } = who
     const { operation } = open
     if (random(1000) < lostIn1000 / 2) {
-      // Its client goes on under a new number, as a crashed process does.
+      // The client continues under a new id, as a crashed Jepsen process does.
       who.client = newcomers++
       who.open = null
     } else if (!open.acted) {
       const outcome = toy.act(states.get(operation.key ?? '') ?? init, operation)
       if (outcome === null) {
-        // Refused, so that not all wait for a lock for ever.
+        // Sometimes reject the operation, so that clients do not all wait for a lock forever.
         if (random(4) > 0) continue
         Object.assign(operation, { status: 'fail', ret: now++ })
         who.open = null

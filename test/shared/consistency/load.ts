@@ -1,7 +1,7 @@
 import type { History, Operation, Status } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 
-/** A `history/1` file, read without any check: for files that are known to be right. */
+/** Parses a `history/1` file without validation. Only for files that are known to be valid. */
 export function loadHistory(text: string): History {
   const { model, ops } = JSON.parse(text) as {
     model: History['model']

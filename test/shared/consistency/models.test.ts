@@ -5,7 +5,7 @@ import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { randomOf, toys } from './random.ts'
 
-// What an unordered queue answers is not settled by its state: `collections.test.ts` holds it to its definition.
+// An unordered queue's results are not determined by its state, so `collections.test.ts` tests it instead.
 const types = Object.keys(models).filter(type => type !== 'unordered-queue')
 const kindOf = (type: string): ModelKind => {
   const kind = models[type]
@@ -15,8 +15,8 @@ const kindOf = (type: string): ModelKind => {
 const frozen = (value: Json): Json => (Array.isArray(value) ? Object.freeze([...value]) : value)
 
 /**
- * What a model says of itself that is not so, found by random operations on states that random operations lead to, with
- * right answers, wrong ones and none.
+ * Lists the ways in which a model violates the `Model` contract. Applies random operations with correct, wrong and
+ * missing results to randomly reached states.
  */
 function untruths(type: string, model: Model): string[] {
   const toy = toys[type]
@@ -63,7 +63,7 @@ function untruths(type: string, model: Model): string[] {
     if (model.total === true && !still && (after === undefined || sets?.always === false))
       found.add(`${one.f} is not total`)
     if (model.hopeless !== undefined && still && one.result !== undefined) {
-      // Whatever comes between, but what sets.
+      // Apply any operations in between, except setters.
       let now: Json | undefined = state
       for (let steps = 0; steps < 4 && now !== undefined; steps++) {
         if (model.hopeless(state, one) && model.step(now, one) !== undefined) found.add(`${one.f} is not hopeless`)
@@ -79,7 +79,7 @@ function untruths(type: string, model: Model): string[] {
   return [...found]
 }
 
-describe('what a model says of itself is so', () => {
+describe('models satisfy the Model contract', () => {
   test.each(types)('%s', type => {
     const kind = kindOf(type)
     for (const init of toys[type]?.inits ?? []) {
@@ -119,13 +119,13 @@ describe('what a model says of itself is so', () => {
   ]
   let draws = 0
   const random = (): number => draws++
-  test.each(lies)('a %s that lies is found', (type, lie, untruth) => {
+  test.each(lies)('detects a faulty %s', (type, lie, untruth) => {
     const model = kindOf(type).make(kindOf(type).usualInit)
     expect(untruths(type, { ...model, ...lie(model) })).toContain(untruth)
   })
 })
 
-describe('what does not fit a model is refused in words that say what was expected', () => {
+describe('model validation says what was expected', () => {
   const asked = (
     f: string,
     arg: Json,
@@ -164,9 +164,9 @@ describe('what does not fit a model is refused in words that say what was expect
     ['mutex', 0, 'init must be true (locked) or false (free)'],
     ['counter', '0', 'init must be a whole number'],
     ['queue', [null], 'init must be an array of values, none of them null: what waits at the start'],
-  ])('the first state of a %s: %o', (type, init, words) => expect(kindOf(type).refuseInit(init)).toBe(words))
+  ])('initial state of a %s: %o', (type, init, words) => expect(kindOf(type).refuseInit(init)).toBe(words))
 
-  test('and what fits is not', () => {
+  test('accepts valid operations', () => {
     const fitting: [string, ReturnType<typeof asked>][] = [
       ['register', asked('write', 3, null)],
       ['register', asked('read', null, 3)],

@@ -2,7 +2,7 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { finish } from '#shared/sim/engine/hash.ts'
 
-/** Whole numbers below a bound, the same ones for the same seed. */
+/** A seeded generator of integers in [0, bound). */
 export type Random = (below: number) => number
 
 export function randomOf(seed: number): Random {
@@ -16,15 +16,15 @@ export function randomOf(seed: number): Random {
 type Asked = Pick<Operation, 'f' | 'arg'>
 
 /**
- * A real object of a model, to make histories from: it is written apart from the models, so that it does not share
- * their faults.
+ * A reference implementation of an object, for generating histories. It shares no code with the models, and so none of
+ * their bugs.
  */
 export interface Toy {
   inits: readonly Json[]
   ask(random: Random): Asked
-  /** The state after, and what is answered; null when it cannot happen now. */
+  /** Returns the next state and the result, or null if the operation is not possible in this state. */
   act(state: Json, asked: Asked): { state: Json; result?: Json } | null
-  /** An answer that may be wrong. */
+  /** Returns a random result, which may be wrong. */
   lie(random: Random, asked: Asked): Json | undefined
 }
 
@@ -32,7 +32,7 @@ const values: readonly Json[] = [0, 1, 2]
 const one = <T>(random: Random, of: readonly T[]): T => of[random(of.length)] as T
 const letters = ['a', 'b', 'ab']
 
-/** One for each model of the registry. */
+/** One reference object per model in the registry. */
 export const toys: { readonly [type: string]: Toy } = {
   register: {
     inits: [null, 0],
@@ -126,7 +126,7 @@ export const toys: { readonly [type: string]: Toy } = {
   },
 }
 
-/** How large a random history is at most. */
+/** Size limits of a random history. */
 export interface Sizes {
   clientsMax: number
   operationsMin: number
@@ -134,13 +134,13 @@ export interface Sizes {
   keysMax: number
 }
 export const sizesSmall: Sizes = { clientsMax: 4, operationsMin: 3, operationsMax: 7, keysMax: 2 }
-/** Too many for brute force in every test run. */
+/** Larger histories, for which brute force is too slow to check many in every test run. */
 export const sizesMiddle: Sizes = { clientsMax: 5, operationsMin: 6, operationsMax: 10, keysMax: 2 }
 
 /**
- * A history of a real object, with some answers lost, some refused, some left out, and in two of three histories some
- * made up, which may break it or not. Clients call at random moments, one operation at a time; one whose answer was
- * lost goes on under a new number.
+ * Generates a history from a reference object, with some lost responses, failed operations and missing results. In two
+ * of three histories some results are random, which may cause a violation. Each client runs one operation at a time,
+ * and continues under a new id after a lost response.
  */
 export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSmall, toy = toys[type]): History {
   if (toy === undefined) throw new Error(`no toy for the model ${type}`)
@@ -163,7 +163,7 @@ export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSm
   const operations: Operation[] = []
   let now = 0
   let newcomers = clientCount
-  // Enough turns for all, also where some wait for a lock.
+  // Enough turns for all operations, even if some wait for a lock.
   for (let turn = 0; turn < 12 * count; turn++) {
     const who = one(random, clients)
     if (who.open === null) {
@@ -203,7 +203,7 @@ export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSm
     const outcome = toy.act(state.get(operation.key) as Json, operation)
     if (outcome !== null) state.set(operation.key, outcome.state)
     open.result = outcome?.result
-    // Where a made-up answer is not wrong enough: what never happened is answered all the same.
+    // Sometimes acknowledge an impossible operation, to cause violations in models that have no results.
     open.acted = outcome !== null || random(100) < liesIn100
   }
   return { model: { type, init }, operations }

@@ -1,4 +1,4 @@
-// What histories from elsewhere have and rounds have not, each compared with brute force.
+// Compares features that occur only in external histories with brute force.
 import { describe, expect, test } from 'vitest'
 import { withFailed } from '#shared/consistency/failed.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
@@ -37,7 +37,7 @@ const definitions = Object.entries<(history: History) => boolean>({
     sessionsByEnumeration(history, ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads']),
 })
 
-/** Written as `history/1`, and read again. */
+/** Serialises a history as `history/1` and parses it again. */
 function throughFile({ model, operations }: History): History {
   const read = readHistory(JSON.stringify({ format: 'history/1', model, ops: operations }), {
     model: null,
@@ -50,7 +50,7 @@ function throughFile({ model, operations }: History): History {
 }
 
 describe.each(definitions)('%s', (name, fine) => {
-  test('null is written like any value, also where the register began with it', () => {
+  test('treats null as an ordinary value, including as the initial state', () => {
     const withDeletes = (seed: number): History => {
       const { model, operations } = small(seed)
       const nulled = <T extends Json | undefined>(value: T): T | null => (value === seed % 2 ? null : value)
@@ -64,7 +64,7 @@ describe.each(definitions)('%s', (name, fine) => {
     expect(Object.keys(seen).length).toBeGreaterThan(2)
   })
 
-  test("by a coarse clock operations that touch overlap, and keep their client's order", () => {
+  test('treats operations with equal timestamps as concurrent, but keeps program order', () => {
     for (const seed of SEEDS) {
       const exact = small(seed)
       const coarse = {
@@ -81,7 +81,7 @@ describe.each(definitions)('%s', (name, fine) => {
   })
 })
 
-describe.each(['register', 'cas-register', 'kv'])('a %s whose changes answer the old value', type => {
+describe.each(['register', 'cas-register', 'kv'])('a %s whose updates return the previous value', type => {
   const plain = toys[type]!
   const swapping: Toy = {
     ...plain,
@@ -97,7 +97,7 @@ describe.each(['register', 'cas-register', 'kv'])('a %s whose changes answer the
   test.each([
     ['linearizable', bruteLinearizable],
     ['sequential', sequentialByEnumeration],
-  ])('%s: the verdict is that of brute force, and a witness breaks alone', (check, fine) => {
+  ])('%s: agrees with brute force, and each witness is a violation on its own', (check, fine) => {
     for (const seed of SEEDS) {
       const history = randomHistory(type, seed, sizesSmall, swapping)
       const model = { ...modelOf(history), step }
@@ -106,16 +106,16 @@ describe.each(['register', 'cas-register', 'kv'])('a %s whose changes answer the
       if (judged.verdict !== 'violated') continue
       const { operations, from } = judged.witness
       expect(fine(model, operations, from), `seed ${seed}`).toBe(false)
-      // Nothing was left out that explains it: it breaks as well beside the changes that were never answered.
+      // The witness is still a violation with the omitted indeterminate updates added back.
       const others = history.operations.filter(one => one.status === 'info' && !operations.includes(one))
       expect(fine(model, [...operations, ...others], from), `seed ${seed}`).toBe(false)
     }
   })
 })
 
-// The witness of a compare-and-set lacks what it found, so that model has an example of its own.
+// A compare-and-set witness omits the value that the operation found, so that model is tested separately.
 test.each(Object.keys(models).filter(type => type !== 'cas-register'))(
-  '%s: what failed is shown only where it would explain the witness, and is needed for that',
+  '%s: adds only the failed operations that are needed to explain the witness',
   type => {
     let shown = 0
     for (const seed of SEEDS) {

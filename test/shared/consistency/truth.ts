@@ -3,9 +3,9 @@ import type { Witness } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 
 /**
- * What the sentence of a witness says, read back from its words and asked of the whole history: written apart from the
- * shapes, and in terms of time alone. For histories of one object, without keys and times, whose texts are too short to
- * be abbreviated.
+ * The input for checking a witness's sentence against the whole history. The check parses the sentence, shares no code
+ * with the anomaly detectors, and uses only real-time order. It supports single-object histories without keys or times,
+ * whose strings are too short to be abbreviated.
  */
 interface Told {
   operations: readonly Operation[]
@@ -16,7 +16,7 @@ interface Told {
 const text = (value: Json | undefined): string => JSON.stringify(value ?? null)
 const endOf = ({ status, ret }: Operation): number => (status === 'ok' ? ret! : Infinity)
 const pairOf = ({ arg }: Operation): readonly [Json, Json] => arg as readonly [Json, Json]
-/** The value left, as text, if it can have been changed to that. */
+/** Returns the JSON text of the value that the operation may have written, or null. */
 const leftBy = (one: Operation): string | null =>
   one.f === 'write' || one.f === 'put'
     ? text(one.arg)
@@ -30,7 +30,7 @@ const times = (words: string): number =>
 const riseOf = ({ f, arg }: Operation): number =>
   f === 'read' ? 0 : f === 'increment' ? Number(arg ?? 1) : -Number(arg ?? 1)
 
-/** The answered operations that a clause such as `client 3 read 4` may mean. */
+/** Returns the completed operations that match a clause such as `client 3 read 4`. */
 function meant({ operations }: Told, clause: string): readonly Operation[] {
   const said = (one: Operation): string => {
     switch (one.f) {
@@ -60,7 +60,7 @@ function meant({ operations }: Told, clause: string): readonly Operation[] {
   )
 }
 
-/** The answered ones that words such as `client 3's write of 4` may mean. */
+/** Returns the completed operations that match a phrase such as `client 3's write of 4`. */
 const named = ({ operations }: Told, words: string): readonly Operation[] =>
   operations.filter(
     one =>
@@ -72,7 +72,7 @@ const named = ({ operations }: Told, words: string): readonly Operation[] =>
 const writersOf = ({ operations }: Told, value: string): readonly Operation[] =>
   operations.filter(one => leftBy(one) === value)
 
-/** Whether it can hold `value` at `until`, having held one of `start` when `first` took place. */
+/** Returns whether the register can hold `value` at `until`, if it held one of `start` when `first` took effect. */
 function canHold(
   { operations }: Told,
   value: string,
@@ -80,7 +80,8 @@ function canHold(
   first: Operation,
   until: Operation,
 ): boolean {
-  // From when on each value can be there: a compare-and-set that was over by then has not found it.
+  // The earliest position at which each value can be present. A compare-and-set that returned before then cannot have
+  // found it.
   const earliest = new Map(start.map(held => [held, -Infinity]))
   const since = (held: string): number => earliest.get(held) ?? Infinity
   for (let changed = true; changed;) {
@@ -97,7 +98,7 @@ function canHold(
   return earliest.has(value)
 }
 
-/** The last writer of a value of those called before `until` was over. */
+/** Returns the writer of `value` that ends last, among those called before `until` returned. */
 const lastWriter = (told: Told, value: string, until: Operation): Operation | undefined =>
   writersOf(told, value)
     .filter(one => one !== until && one.call < until.ret!)
@@ -115,7 +116,7 @@ function canMake(wanted: string, operations: readonly Operation[], start: Json):
   return made.has(wanted)
 }
 
-/** Whether a put between explains what was got. */
+/** Returns whether a put between `first` and `get` can explain the result of `get`. */
 const putExplains = ({ operations }: Told, first: Operation, get: Operation): boolean =>
   operations.some(
     put =>
@@ -125,7 +126,7 @@ const putExplains = ({ operations }: Told, first: Operation, get: Operation): bo
       endOf(put) > first.call,
   )
 
-/** What a counter can hold at least and at most at `read`, from `start` on, which it held when `first` took place. */
+/** Returns the bounds of a counter at `read`, if it held `start` when `first` took effect. */
 function reach(
   { operations }: Told,
   start: number,
@@ -144,7 +145,7 @@ function reach(
   return [least, most]
 }
 
-/** The operations of the history that the witness shows, answered ones as they were. */
+/** Returns the history's `f` operations that appear as completed in the witness. */
 const shown = ({ operations, witness }: Told, f: string): readonly Operation[] =>
   operations.filter(one => one.f === f && witness.operations.some(({ id, status }) => id === one.id && status === 'ok'))
 
@@ -192,7 +193,7 @@ function leftOver(told: Told, one: Operation, words: Words): boolean {
   )
 }
 
-/** The reads that a clause such as `client 3 read the set with 4 and without 5` may mean. */
+/** Returns the reads that match a clause such as `client 3 read the set with 4 and without 5`. */
 const setReads = ({ operations }: Told, clause: string): readonly Operation[] =>
   operations.filter(
     ({ client, result }) =>
@@ -569,7 +570,10 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   ],
 ]
 
-/** Whether the sentence is true of the history; null if it cannot be read. Operations that failed are left out. */
+/**
+ * Returns whether the witness's sentence is true of the history, or null if it matches no known pattern. Ignores failed
+ * operations.
+ */
 export function isTrue(witness: Witness, init: Json, operations: readonly Operation[]): boolean | null {
   const told: Told = { operations: operations.filter(({ status }) => status !== 'fail'), init, witness }
   const readable = readings.flatMap(([pattern, holds]) => {

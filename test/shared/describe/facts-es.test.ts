@@ -13,7 +13,7 @@ import { englishIn, putIn } from '../../english.ts'
 import { samplesOfActions, samplesOfFaults } from './refusals.ts'
 import { CAUGHT_HOW } from '#shared/sim/model/inputs.ts'
 
-/** A mission in which only the general words are used. */
+/** Returns the mission without its own descriptions, so that only the generic text is used. */
 function general(mission: Scenario): Scenario {
   const { tellFact: _own, tellOperation: _too, ...rest } = mission
   return { ...rest, tellReply: () => 'x 7' }
@@ -32,10 +32,7 @@ const mail = { message: 'm', from: 'C', to: 'D', copy: 0 }
 const act = { action: { kind: 'x' }, message: null, request: null, rule: null }
 const lossy = { fault: 'f', type: 'loss', nodes: [], links: [], params: { from: ['B'], to: ['C', 'D'], share: 35 } }
 
-/**
- * Facts of every kind and in every form that has words of its own. A new kind has a line here, or this does not
- * compile.
- */
+/** Sample facts of every kind, in every variant that has its own text. A missing kind is a compile error. */
 const samples = {
   asked: [{ ...ask, to: 'B' }],
   requested: [
@@ -121,7 +118,7 @@ test.each(facts.map((fact): [string, Fact] => [factWords(fact, english), fact]))
   expect(putIn(there)).toEqual(putIn(here))
 })
 
-test('a recording that is told in Spanish stays the same, and so does what is reckoned from it', () => {
+test('describing a recording in Spanish changes neither the recording nor its facts and digest', () => {
   const mission = scenarios['election']!
   const own = inSpanish['election']!
   const settings = botSettings(mission, { seed: 3, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' })

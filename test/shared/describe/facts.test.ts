@@ -7,7 +7,7 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { possible } from '../missions/kinds.ts'
 import { draws } from '../../draws.ts'
 
-/** Facts of hostile rounds, by kind. */
+/** Returns facts from runs with random faults, grouped by kind. */
 function factsByKind(id: string): Map<string, Fact[]> {
   const scenario = scenarios[id]
   if (scenario === undefined) throw new Error(`no mission ${id}`)
@@ -29,7 +29,7 @@ describe.each(Object.keys(scenarios))('mission %s', id => {
   const scenario = scenarios[id]
   if (scenario === undefined) throw new Error(`no mission ${id}`)
 
-  test('a hostile round has facts of nearly every kind', () => {
+  test('runs with random faults produce facts of nearly every kind', () => {
     expect([...kinds.keys()]).toEqual(
       expect.arrayContaining(
         possible(scenario, [
@@ -56,20 +56,20 @@ describe.each(Object.keys(scenarios))('mission %s', id => {
 
   const told = [...kinds.values()].flat().map(fact => ({ fact, words: factWords(fact, scenario) }))
 
-  test('every fact is a sentence: it begins with a capital, ends with a stop, and shows no raw data', () => {
+  test('describes every fact as a capitalised sentence with a full stop and no raw data', () => {
     expect(
       told.filter(({ words }) => !/^"?[A-Z].*\.$/.test(words) || /undefined|null|\[object|[{}]|NaN/.test(words)),
     ).toEqual([])
   })
 
-  test('a sentence names the node at which it happened', () => {
+  test('names the node at which the fact happened', () => {
     const ofNodes = told.filter(({ fact }) => fact.node !== null && fact.kind !== 'breached')
     expect(ofNodes.length).toBeGreaterThan(100)
     expect(ofNodes.filter(({ fact, words }) => !new RegExp(`\\b${fact.node}\\b`).test(words))).toEqual([])
   })
 })
 
-test('what a customer asks, of a node at once or of one that keeps it waiting: both say what, and where it was taken up', () => {
+test('describes direct, redirected, queued and dequeued requests with their node and operation', () => {
   const election = scenarios['election'] as Scenario
   const fact = (kind: 'asked' | 'requested', because: number[], hop = 0): Fact =>
     ({
@@ -99,6 +99,6 @@ test('what a customer asks, of a node at once or of one that keeps it waiting: b
   ])
 })
 
-test('a body is its kind and its fields', () => {
+test('formats a body as its kind followed by its fields', () => {
   expect(bodyWords({ kind: 'stamp', parcel: 1_004 } as { kind: string })).toBe('stamp parcel 1004')
 })

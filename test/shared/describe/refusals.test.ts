@@ -11,7 +11,7 @@ import { englishIn, putIn } from '../../english.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { samplesOfActions, samplesOfFaults } from './refusals.ts'
 
-/** Why each mission refuses something itself, with every value that any of its sentences is made of. */
+/** Every mission-specific refusal, with all the values that any of their texts needs. */
 const own = Object.entries(scenarios).flatMap(([id, mission]) =>
   Object.keys(mission.refusals).map((code): [string, string, Refusal] => [
     id,
@@ -20,7 +20,7 @@ const own = Object.entries(scenarios).flatMap(([id, mission]) =>
   ]),
 )
 
-/** Whole sentences that say the same, each in its own language. */
+/** Asserts that both texts are complete sentences in their own language, with the same values. */
 function expectSentences(here: string, there: string): void {
   for (const text of [here, there]) {
     expect(text).toMatch(/^["A-ZÁÉÍÓÚx].*\.$/)
@@ -31,7 +31,7 @@ function expectSentences(here: string, there: string): void {
   expect(putIn(there)).toEqual(putIn(here))
 }
 
-describe('every refusal is a whole sentence in both languages', () => {
+describe('every refusal is a complete sentence in both languages', () => {
   test.each(samplesOfActions.map(one => [JSON.stringify(one), one] as const))('of an action: %s', (_name, refusal) =>
     expectSentences(english.refusalWords(refusal, null), spanish.refusalWords(refusal, null)),
   )
@@ -44,20 +44,20 @@ describe('every refusal is a whole sentence in both languages', () => {
       spanish.refusalWords(refusal, inSpanish[id] as Scenario),
     ),
   )
-  test('there are some of each sort', () => {
+  test('covers refusals of several missions', () => {
     expect(new Set(own.map(([id]) => id)).size).toBeGreaterThan(2)
     expect(own.length).toBeGreaterThan(10)
   })
 })
 
-test('no two faults refuse by the same key, or one would speak for the other', () => {
+test('validation error keys are unique across faults', () => {
   const keys = Object.values(registry).flatMap(({ invalid }) => Object.keys(invalid?.sentences ?? {}))
   expect(keys.length).toBeGreaterThan(2)
   expect(new Set(keys).size).toBe(keys.length)
 })
 
 test.each([english, spanish] as readonly Refusing[])(
-  'a sentence that an earlier version kept stays as it is, and a code that no version here knows is named',
+  'returns legacy refusal text unchanged, and names an unknown code',
   ({ refusalWords, faultRefusalWords }) => {
     expect(refusalWords('No te presentas.', scenarios['election']!)).toBe('No te presentas.')
     expect(faultRefusalWords('The bridge stands on neither side.', registry)).toBe('The bridge stands on neither side.')

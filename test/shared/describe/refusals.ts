@@ -1,7 +1,9 @@
 import { registry } from '#shared/faults/index.ts'
 import type { ActionRefusal, Expected, FaultRefusal } from '#shared/sim/model/refusals.ts'
 
-/** A refusal of every code, with values that both languages must name. A code without its line does not compile. */
+/**
+ * One sample for each refusal code, with values that both languages must mention. A missing code is a compile error.
+ */
 type EachOf<R extends { code: string }> = { readonly [C in R['code']]: Omit<Extract<R, { code: C }>, 'code'> }
 const listed = <R extends { code: string }>(samples: EachOf<R>): R[] =>
   Object.entries(samples).map(([code, values]) => ({ code, ...(values as object) }) as R)

@@ -2,11 +2,11 @@ import { Keyword, readEdn, textOf } from './edn-reader.ts'
 import type { Edn } from './edn-reader.ts'
 
 /**
- * What Jepsen's libraries demand of a history, said anew: jepsen.history (dense indices, times, which completion
- * belongs to which invocation), knossos.history (a process does one thing at a time, a failure has the value of its
- * call, a process that got `:info` never comes back), jepsen's generator (a client goes on as a process with the same
- * number modulo the clients), and what Knossos' models and Elle's rw-register make of `:f` and `:value`. Each complaint
- * names its line, from 1.
+ * An independent implementation of what Jepsen's libraries require of a history: jepsen.history (dense indices, times,
+ * pairing of invocations and completions), knossos.history (one operation per process at a time, a failure repeats its
+ * invocation's value, no process is reused after `:info`), Jepsen's generator (a client continues as a process with the
+ * same number modulo the client count), and the `:f` and `:value` that Knossos's models and Elle's rw-register expect.
+ * Each error names its line, from 1.
  */
 
 interface Op {
@@ -56,7 +56,7 @@ function opsOf(text: string, complain: Complain): Op[] {
     })
 }
 
-/** Complaints of jepsen.history and knossos.history. `clients`: how many there are. */
+/** Returns the violations of the rules of jepsen.history and knossos.history. `clients` is the number of clients. */
 export function historyComplaints(text: string, clients: number): string[] {
   const complaints: string[] = []
   const complain: Complain = (line, what) => {
@@ -108,7 +108,7 @@ export function historyComplaints(text: string, clients: number): string[] {
   return complaints
 }
 
-/** Complaints of Knossos' cas-register about calls and answers. `keyed`: values are `[key value]`. */
+/** Returns the operations that Knossos's cas-register would reject. If `keyed`, values are `[key value]`. */
 export function registerComplaints(text: string, keyed: boolean): string[] {
   const complaints: string[] = []
   const complain: Complain = (line, what) => {
@@ -148,7 +148,7 @@ export function registerComplaints(text: string, keyed: boolean): string[] {
   return complaints
 }
 
-/** Complaints of Elle's rw-register: micro-operations, one sort of key, and every write of a key a value of its own. */
+/** Returns what Elle's rw-register would reject. It needs micro-operations, one key type and unique writes per key. */
 export function transactionComplaints(text: string): string[] {
   const complaints: string[] = []
   const complain: Complain = (line, what) => {

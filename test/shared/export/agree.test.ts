@@ -21,18 +21,18 @@ import type { Shop, Wish } from './shop.ts'
 import { draws } from '../../draws.ts'
 
 /**
- * One round, one verdict: the claim that watches it, the check of its whole history, and `netsplit check` of every form
- * in which it is exported.
+ * A round must get the same verdict from the online invariant, from the checker of its whole history, and from
+ * `netsplit check` on every export format.
  */
 
 const spec = shop.history as HistorySpec<Shape>
 /**
- * How nodes serve. `careful`: the first node alone has the registers, and answers when they are on its disk.
- * `careless`: it sometimes says that a write is done, and does nothing. `alone`: whoever is asked serves, each from
- * registers of its own.
+ * How nodes serve requests. `careful`: only the first node holds the registers, and it replies after an fsync.
+ * `careless`: it sometimes acknowledges a write without performing it. `alone`: every node serves from its own
+ * registers.
  */
 type Keeping = 'careful' | 'careless' | 'alone'
-/** What an action of a node may do here. */
+/** The effects that the actions in this test use. */
 interface Hands {
   sync(): void
   reply(request: unknown, reply: unknown): void
@@ -40,8 +40,8 @@ interface Hands {
 type Perform = (self: { requests: readonly { n: number }[] }, action: { request: number }, out: Hands) => void
 
 /**
- * A shop kept by bots under the eye of the claim, with nodes that stand still, slow down and crash. `values`: how many
- * there are; null: each write has its own.
+ * Returns the shop mission with a linearizability invariant, and with pauses, slow nodes and crashes. `values` is the
+ * number of distinct values, or null if each write has its own.
  */
 function kept(keeping: Keeping, values: number | null): Scenario {
   const rules: { [id: string]: Rule<Shop> } = {
@@ -67,7 +67,7 @@ function kept(keeping: Keeping, values: number | null): Scenario {
   const careful: Perform = (self, action, out) => {
     const replies: [unknown, unknown][] = []
     serve?.perform(self, action, { ...out, reply: (on, reply) => replies.push([on, reply]) })
-    // What the answer says is on the disk when it leaves.
+    // Persist before replying.
     out.sync()
     for (const [on, reply] of replies) out.reply(on, reply)
   }
@@ -138,7 +138,7 @@ const rounds = (['careful', 'careless', 'alone'] as const).flatMap(keeping =>
 )
 
 const whole = (history: History): string => checkHistory(history, 'linearizable', { steps: 2_000_000 }).verdict
-/** What is left of a history in Jepsen's words: a compare-and-set that compared in vain says nothing. */
+/** Drops what Jepsen's format cannot express: a compare-and-set that did not match carries no information. */
 const inJepsen = (history: History): History => ({
   ...history,
   operations: history.operations.map(one =>
@@ -154,7 +154,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** What `netsplit check` says of the rounds, each written to a file, in their order. */
+/** Writes each round to a file and returns the verdicts of `netsplit check`, in order. */
 async function checked(of: (round: Round) => string, ending: string): Promise<string[]> {
   const files = rounds.map(({ name, round }) => {
     writeFileSync(join(folder, `${name}.${ending}`), of(round))
@@ -167,8 +167,8 @@ async function checked(of: (round: Round) => string, ending: string): Promise<st
 const named = (verdicts: readonly string[]): string[] =>
   verdicts.map((verdict, at) => `${rounds[at]?.name}: ${verdict}`)
 
-describe('one round has one verdict', () => {
-  test('the rounds are of both sorts, and nodes stood still while customers asked', () => {
+describe('verdicts on a round agree', () => {
+  test('the sample has violating and correct rounds, and requests to paused nodes', () => {
     const broken = rounds.filter(({ online }) => online)
     expect(broken.length).toBeGreaterThan(rounds.length / 4)
     expect(rounds.length - broken.length).toBeGreaterThan(rounds.length / 4)
@@ -178,13 +178,13 @@ describe('one round has one verdict', () => {
     )
   })
 
-  test('watched or as a whole', () => {
+  test('between the online invariant and the whole-history checker', () => {
     expect(named(rounds.map(({ facts }) => whole(historyOf(facts, spec))))).toEqual(
       named(rounds.map(({ online }) => (online ? 'violated' : 'fine'))),
     )
   })
 
-  test('a write that waited at a node and that no node took up explains no later read', () => {
+  test('that a queued write that no node processed cannot explain a later read', () => {
     const round = rounds[0] as Played
     const facts: Fact[] = []
     const add = (kind: string, request: string, more: object): void => {
@@ -235,13 +235,13 @@ describe('one round has one verdict', () => {
     expect(told).toEqual(['x 6'])
   })
 
-  test('exported as json, and checked', async () => {
+  test('after an export as JSON', async () => {
     expect(named(await checked(round => textOf(formats.json.write(round, { key: null })), 'json'))).toEqual(
       named(rounds.map(({ online }) => (online ? 'violated' : 'fine'))),
     )
   })
 
-  test('exported for Jepsen, keys and all or key by key, and checked', async () => {
+  test('after an export for Jepsen, with all keys or key by key', async () => {
     const expected = named(rounds.map(({ facts }) => whole(inJepsen(historyOf(facts, spec)))))
     expect(named(await checked(round => textOf(formats.jepsen.write(round, { key: null })), 'edn'))).toEqual(expected)
     const x = await checked(round => textOf(formats.jepsen.write(round, { key: 'x' })), 'x.edn')

@@ -1,4 +1,4 @@
-/** Reads a table by the grammar of RFC 4180, and throws where it is broken. */
+/** Parses CSV according to RFC 4180. Throws on malformed input. */
 export function readCsv(text: string, separator = ','): string[][] {
   const rows: string[][] = []
   const cell = new RegExp(`(?:"((?:[^"]|"")*)"|([^"${separator}\r\n]*))(${separator}|\r\n)`, 'y')

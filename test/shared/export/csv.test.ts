@@ -13,11 +13,11 @@ import { runs } from '../../draws.ts'
 
 const election = scenarios['election'] as Scenario
 
-describe('a CSV table', () => {
+describe('CSV export', () => {
   test.each([
     ['en', ',', /^00:\d\d\.\d{3}$/],
     ['es', ';', /^00:\d\d,\d{3}$/],
-  ])('in %s has one row a fact, with as many cells as columns', (locale, separator, start) => {
+  ])('in %s has one row per fact and one cell per column', (locale, separator, start) => {
     for (const round of [wildRound(election, 6, 60_000), wildRound(shop, 6)]) {
       const text = textOf(formats.csv.write(round, { key: null, locale }))
       expect(text[0]).toBe('\ufeff')
@@ -58,7 +58,7 @@ describe('a CSV table', () => {
     ),
     fc.tuple(fc.constantFrom('=', '+', '-', '@', '\t', '\r', ' '), fc.string()).map(two => two.join('')),
   )
-  test('whatever the words, a row stays a row, and no text begins as a formula', () => {
+  test('keeps any text on one row and never starts a cell with a formula', () => {
     fc.assert(
       fc.property(
         fc.array(fc.oneof(hostile, fc.integer(), fc.constant(null)), { minLength: 1, maxLength: 5 }),
@@ -78,7 +78,7 @@ describe('a CSV table', () => {
       runs({ test: 2_000, soak: 20_000 }),
     )
   })
-  test('text that is harmless stays as it is', () =>
+  test('leaves harmless text unchanged', () =>
     expect(rowText(['A sends to B.', 'a,b', 'say "x"', "C's timer", -5, null], dialectOf('en'))).toBe(
       'A sends to B.,"a,b","say ""x""",C\'s timer,-5,',
     ))
@@ -87,11 +87,11 @@ describe('a CSV table', () => {
     ['de', '-1,5;v1.2;"a;b"'],
     ['de-CH', '-1.5;v1.2;"a;b"'],
     ['es-MX', '-1.5,v1.2,"a;b"'],
-  ])('in %s a row reads %s', (locale, row) => expect(rowText([-1.5, 'v1.2', 'a;b'], dialectOf(locale))).toBe(row))
-  test('a broken table is found by the reader', () => expect(() => readCsv('a,"b\r\n')).toThrow('no cell'))
+  ])('in %s formats a row as %s', (locale, row) => expect(rowText([-1.5, 'v1.2', 'a;b'], dialectOf(locale))).toBe(row))
+  test('the test reader rejects malformed CSV', () => expect(() => readCsv('a,"b\r\n')).toThrow('no cell'))
 })
 
-test('JSON and EDN carry any text through, without a control character', () => {
+test('JSON and EDN round-trip any text without emitting control characters', () => {
   fc.assert(
     fc.property(fc.oneof(fc.jsonValue({ maxDepth: 3, noUnicodeString: false }), hostileText()), value => {
       const given = JSON.parse(JSON.stringify(value)) as Parameters<typeof edn>[0]
@@ -111,7 +111,7 @@ function hostileText(): fc.Arbitrary<string> {
     .map(parts => parts.join(''))
 }
 
-/** EDN that was JSON, as JSON again. */
+/** Converts parsed EDN back to the JSON from which it was written. */
 function asJson(value: ReturnType<typeof readEdn>): unknown {
   if (Array.isArray(value)) return value.map(asJson)
   return value instanceof Map
@@ -119,7 +119,7 @@ function asJson(value: ReturnType<typeof readEdn>): unknown {
     : value
 }
 
-test('parts hold the same lines as one text, none much longer than the others', () => {
+test('chunks concatenate to the original lines and are bounded in size', () => {
   const lines = Array.from({ length: 20_000 }, (_, n) => `line ${n}`)
   const parts = [...partsOf(lines)]
   expect(parts.join('')).toBe(`${lines.join('\n')}\n`)

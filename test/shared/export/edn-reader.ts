@@ -1,10 +1,10 @@
 /**
- * A reader of EDN for tests, made apart from the writer: as much of it as a history needs. Keywords come as `:name`,
- * strings as JSON strings are.
+ * An EDN parser for tests, independent of the writer. It supports only what a history needs. Map keys are stored as
+ * text: keywords as `:name`, strings as JSON.
  */
 
 export type Edn = null | boolean | number | Keyword | string | Edn[] | Map<string, Edn>
-/** A keyword, told from a string. */
+/** An EDN keyword, as distinct from a string. */
 export class Keyword {
   readonly name: string
   constructor(name: string) {
@@ -14,7 +14,7 @@ export class Keyword {
 
 const TOKEN = /[\s,]*(\{|\}|\[|\]|"(?:[^"\\]|\\.)*"|:[A-Za-z][\w-]*|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|nil|true|false|$)/y
 
-/** The one value in `text`; throws when there is anything else. */
+/** Parses the single value in `text`. Throws on anything else. */
 export function readEdn(text: string): Edn {
   TOKEN.lastIndex = 0
   const next = (): string => {
@@ -53,7 +53,7 @@ export function readEdn(text: string): Edn {
   return read
 }
 
-/** A value as text, the same for equal ones. */
+/** Formats a value canonically, so that equal values give equal text. */
 export function textOf(value: Edn): string {
   if (value instanceof Keyword) return `:${value.name}`
   if (Array.isArray(value)) return `[${value.map(textOf).join(' ')}]`

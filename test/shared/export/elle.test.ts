@@ -9,8 +9,8 @@ const election = scenarios['election'] as Scenario
 const all = { key: null }
 const { elle } = formats
 
-describe("Elle's transactions", () => {
-  test('are what jepsen.history and rw-register demand, for random rounds', () => {
+describe('Elle export', () => {
+  test('satisfies jepsen.history and rw-register for random rounds', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const of = textOf(elle.write(wildRound(shop, seed), all))
       expect([...historyComplaints(of, 3), ...transactionComplaints(of)], `seed ${seed}`).toEqual([])
@@ -25,11 +25,11 @@ describe("Elle's transactions", () => {
     ['a write of nil', of.replace(/\[:w "(\w)" \d+\]/, '[:w "$1" nil]')],
     ['the step', of.replaceAll('[:w ', '[:append ')],
     ['no transaction', of.replaceAll(':f :txn', ':f :write')],
-  ])('a planted fault is found: %s', (complaint, spoilt) =>
+  ])('the validator detects an injected error: %s', (complaint, spoilt) =>
     expect(transactionComplaints(spoilt).join('\n')).toContain(complaint),
   )
 
-  test('to read what a register began with is to read nil', () => {
+  test('exports a read of the initial value as nil', () => {
     const mission = shopWith({
       init: 5,
       operation: (customer, n) =>
@@ -45,7 +45,7 @@ describe("Elle's transactions", () => {
     expect(began).not.toContain('[:r "x" 5]')
   })
 
-  test('what Elle cannot tell apart is refused, with who wrote it', () => {
+  test('rejects rounds that Elle cannot check, naming the offending writes', () => {
     const refused = (round: Parameters<typeof elle.write>[0]): string => {
       const written = elle.write(round, all)
       return written.ok ? 'written' : written.error

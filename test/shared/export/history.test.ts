@@ -28,12 +28,12 @@ const add = (kind: string, more: object): void => {
 }
 const asks = (request: string, operation: object, hop = 0): void =>
   add('requested', { request, customer: Number(request[1]), local: 1, hop, operation, deadlineAtMs: 9_999 })
-/** To ask a node that takes it up only later. */
+/** Adds a request that the node only processes later. */
 const waits = (request: string, operation: object): void =>
   add('asked', { request, customer: Number(request[1]), to: 'A', node: null, operation, deadlineAtMs: 9_999 })
 const answers = (request: string, reply: object): void =>
   add('replied', { request, customer: Number(request[1]), local: 1, reply, tookMs: 1 })
-/** Operations of facts made by hand. */
+/** Returns the operations of the facts that `make` adds. */
 function operationsOf(make: () => void): readonly Operation[] {
   facts = []
   make()
@@ -41,8 +41,8 @@ function operationsOf(make: () => void): readonly Operation[] {
 }
 const look = { kind: 'look', key: 'x' }
 
-describe('what facts say of an operation', () => {
-  test('a write and the read that saw it: calls and answers in the order of the facts, with their times', () => {
+describe('historyOf', () => {
+  test('orders the invocations and responses of a write and a read by fact number, with their times', () => {
     expect(
       operationsOf(() => {
         asks('c0/1', { kind: 'put', key: 'x', value: 7 })
@@ -141,7 +141,7 @@ describe('what facts say of an operation', () => {
     ],
   ])('%s', (_what, make, expected) => expect(end(make)).toEqual([expected]))
 
-  test('an operation begins when the customer asks, though the node takes it up later', () => {
+  test('starts an operation when the client sends it, even if the node processes it later', () => {
     expect(
       operationsOf(() => {
         waits('c0/1', look)
@@ -152,7 +152,7 @@ describe('what facts say of an operation', () => {
     ).toMatchObject([{ call: 0, ret: 3, atMs: [0, 300], result: 7 }])
   })
 
-  test('a request that reached no node is no operation', () => {
+  test('omits a request that reached no node', () => {
     expect(
       operationsOf(() => {
         add('unreached', { request: 'c0/1', customer: 0, to: 'B', node: null })
@@ -162,7 +162,7 @@ describe('what facts say of an operation', () => {
   })
 })
 
-test('operations of 30 random rounds fit their model, use each position once, and no client does two things at a time', () => {
+test('histories of 30 random rounds fit their model, with unique positions and sequential clients', () => {
   for (let seed = 1; seed <= 30; seed++) {
     const round = wildRound(shop, seed)
     const { model, operations } = historyOf(round.facts, spec)
@@ -185,7 +185,7 @@ test('operations of 30 random rounds fit their model, use each position once, an
       expect(before?.ret ?? -1, `seed ${seed}`).toBeLessThan(one.call)
     }
     const answered = round.facts.flatMap(fact => (fact.kind === 'replied' ? [fact.reply.kind] : []))
-    // Given up before any node took it up.
+    // Operations that the client abandoned before any node processed them.
     const taken = new Set(round.facts.flatMap(fact => (fact.kind === 'requested' ? [fact.request] : [])))
     const inVain = round.facts.filter(
       fact =>
@@ -203,7 +203,7 @@ test('operations of 30 random rounds fit their model, use each position once, an
   }
 })
 
-describe('JSON', () => {
+describe('JSON export', () => {
   interface File {
     format: string
     model: unknown
@@ -212,7 +212,7 @@ describe('JSON', () => {
     facts: unknown
   }
 
-  test('of a mission with a history is history/1: the same operations, one a line, in the form of the published ones', () => {
+  test('writes history/1, one operation per line, for a mission with a history model', () => {
     const round = wildRound(shop, 3, 60_000)
     const text = json(round)
     const { format, model, ops, faults } = JSON.parse(text) as File
@@ -234,7 +234,7 @@ describe('JSON', () => {
     )
   })
 
-  test('of another mission, and as `facts` of any, is every fact, one a line', () => {
+  test('writes every fact, one per line, for other missions and in the `facts` format', () => {
     for (const round of [wildRound(election, 5), wildRound(shop, 5)]) {
       const text = textOf(formats.facts.write(round, { key: null }))
       const file = JSON.parse(text) as File
@@ -247,7 +247,7 @@ describe('JSON', () => {
     }
   })
 
-  test('of a round in which nothing happened is JSON too', () => {
+  test('writes valid JSON for an empty round', () => {
     for (const scenario of [shop, election]) {
       const round = { ...wildRound(scenario, 1, 1_000), facts: [] }
       expect(JSON.parse(json(round))).toMatchObject(scenario === shop ? { ops: [], faults: [] } : { facts: [] })

@@ -31,13 +31,13 @@ interface Back {
   ret: number | null
 }
 
-/** A value of a register: null is a keyword, since nil is an answer that nobody knows. */
+/** Decodes a register value. Null is exported as a keyword, because nil means an unknown result. */
 const dataOf = (value: Edn): Edn =>
   Array.isArray(value) ? value.map(dataOf) : value instanceof Keyword && value.name === 'null' ? null : value
 
 /**
- * Operations of a text with so many customers, and one client more that wrote what was there at the start: a process is
- * its client's, whatever its number.
+ * Parses the operations of an export with this many clients, skipping the extra client that writes the initial state.
+ * Maps each process number back to its client.
  */
 function readBack(from: string, customers: number): Back[] {
   const operations: Back[] = []
@@ -72,8 +72,8 @@ function readBack(from: string, customers: number): Back[] {
   return operations
 }
 
-describe("Jepsen's EDN is what jepsen.history and Knossos demand", () => {
-  test('for random rounds of a mission with a history, keys and all', () => {
+describe('Jepsen export satisfies jepsen.history and Knossos', () => {
+  test('for random rounds of a mission with a history model, with all keys or one', () => {
     for (const seed of seeds) {
       const round = wildRound(shop, seed)
       const of = textOf(jepsen.write(round, all))
@@ -87,7 +87,7 @@ describe("Jepsen's EDN is what jepsen.history and Knossos demand", () => {
     }
   })
 
-  test('for random rounds of the election, whose customers act on no object', () => {
+  test('for random rounds of a mission without a history model', () => {
     for (const seed of seeds.slice(0, 10)) {
       const round = wildRound(election, seed, 60_000, 5)
       const of = textOf(jepsen.write(round, all))
@@ -96,7 +96,7 @@ describe("Jepsen's EDN is what jepsen.history and Knossos demand", () => {
     }
   })
 
-  test('an end of every sort is told', () => {
+  test('with every type of completion and error', () => {
     const clients = told.filter(op => typeof op.get(':process') === 'number')
     expect(new Set(clients.map(typeOf))).toEqual(new Set(['invoke', 'ok', 'fail', 'info']))
     for (const error of [':timeout', ':unreached', ':unknown']) expect(text).toContain(`:error ${error}`)
@@ -140,13 +140,13 @@ describe("Jepsen's EDN is what jepsen.history and Knossos demand", () => {
     'no :value': all => all.map(line => line.replace(/:value .*, :time/, ':time')),
     unreadable: all => all.map((line, at) => (at === 9 ? line.slice(0, -1) : line)),
   }
-  test.each(Object.entries(planted))('a planted fault is found: %s', (complaint, plant) => {
+  test.each(Object.entries(planted))('the validator detects an injected error: %s', (complaint, plant) => {
     const spoilt = plant(lines)
     const of = complaint === 'the last line has no end' ? spoilt.join('\n') : `${spoilt.join('\n')}\n`
     expect(historyComplaints(of, 4).join('\n')).toContain(complaint)
   })
 
-  test('so is one in the calls and answers of a register', () => {
+  test('the register validator detects injected errors', () => {
     const spoil = (change: (line: string) => string): string =>
       registerComplaints(`${lines.map(change).join('\n')}\n`, true).join('\n')
     expect(spoil(line => line)).toBe('')
@@ -161,8 +161,8 @@ describe("Jepsen's EDN is what jepsen.history and Knossos demand", () => {
   })
 })
 
-describe('what it says', () => {
-  test('a compare-and-set that compared in vain has failed; one that was done is ok, with what it was called with', () => {
+describe('Jepsen export contents', () => {
+  test('marks a compare-and-set as ok if it matched, and as failed otherwise', () => {
     const round = wildRound(shop, 3, 60_000)
     const swapped = round.facts.flatMap(fact =>
       fact.kind === 'replied' && fact.reply.kind === 'swapped'
@@ -172,13 +172,13 @@ describe('what it says', () => {
     const ends = told
       .filter(op => ednText(op.get(':f') ?? null) === ':cas' && !op.has(':error') && typeOf(op) !== 'invoke')
       .map(typeOf)
-    // Those that a closed shop turned away failed too.
+    // Operations that the shop refused also count as failed.
     expect(ends.filter(type => type === 'ok')).toHaveLength(swapped.filter(done => done).length)
     expect(ends.filter(type => type === 'fail').length).toBeGreaterThanOrEqual(swapped.filter(done => !done).length)
     expect(swapped).toContain(false)
   })
 
-  test('what an object holds at the start is written first, to each key, by a client of its own', () => {
+  test('writes the initial value of each key first, from a separate client', () => {
     const round = wildRound(shopWith({ init: 5 }), 2)
     const of = textOf(jepsen.write(round, all))
     const first = of.split('\n').slice(0, 4)
@@ -199,7 +199,7 @@ describe('what it says', () => {
     })
   })
 
-  test('null is a value, and the first one: no read of it is taken for one whose answer nobody knows', () => {
+  test('exports null as :null, so that a read of it is not taken as unknown', () => {
     expect(lines.slice(0, 4).map(line => line.replace(/"[xy]"/, 'key'))).toEqual(
       [0, 1, 2, 3].map(
         index =>
@@ -219,7 +219,7 @@ describe('what it says', () => {
     status: 'ok' | 'fail' | 'info'
     result?: Json
   }
-  /** Lines of one customer who does these things to the object of a model, one after the other. */
+  /** Returns the exported lines for one client that performs these operations on a model in sequence. */
   function linesOf(model: string, init: Json, things: readonly Plain[]): string[] {
     const history: HistorySpec<Shape> = {
       model,
@@ -387,7 +387,7 @@ describe('what it says', () => {
     ],
   ])('%s', (_what, model, init, thing, expected) => expect(linesOf(model, init, [thing])).toEqual(expected))
 
-  test('one key alone is what the whole says of it', () => {
+  test('exports the same operations for one key as the full export has for it', () => {
     const round = wildRound(shop, 3, 60_000)
     const shape = (op: Map<string, Edn>, value: Edn): string =>
       `${typeOf(op)} ${ednText(op.get(':f') ?? null)} ${ednText(value)} ${String(op.get(':time'))}`
@@ -407,11 +407,11 @@ describe('what it says', () => {
     expect(ofX.length).toBeGreaterThan(50)
   })
 
-  test('read back, it is the history: who did what to which key, with which end, in which order', () => {
+  test('parses back to the same clients, operations, keys, outcomes and order', () => {
     for (const seed of seeds) {
       const round = wildRound(shop, seed)
       const { operations } = historyOf(round.facts, round.scenario.history as HistorySpec<Shape>)
-      // What Jepsen's words cannot tell: a compare in vain, and when nobody knew any more.
+      // Jepsen's format cannot distinguish a compare-and-set that did not match from a failure.
       const ours = operations.map(({ client, f, key, arg, status, result, call, ret }) => ({
         client,
         f,
@@ -439,7 +439,7 @@ describe('what it says', () => {
     }
   })
 
-  test('no key can be chosen where there is none', () => {
+  test('rejects a key that does not exist', () => {
     expect(jepsen.write(wildRound(shop, 1), { key: 'z' })).toMatchObject({
       ok: false,
       error: expect.stringMatching(/^Nobody asked for "z"; there is "[xy]", "[xy]"\.$/) as unknown,

@@ -1,4 +1,4 @@
-/** Reads a log as ShiViz does, and holds it to what ShiViz checks when it builds its graph. */
+/** Parses a log as ShiViz does, and applies the checks that ShiViz makes when it builds its graph. */
 
 export interface Event {
   text: string
@@ -6,14 +6,14 @@ export interface Event {
   clock: { readonly [host: string]: number }
 }
 
-/** The events of a log, by the expression in its first line; the second line would split it into several logs. */
+/** Parses a log file with the expression in its first line. A delimiter in the second line is rejected. */
 export function readLog(file: string): Event[] {
   const [parser = '', delimiter = '', ...rest] = file.split('\n')
   if (delimiter.trim() !== '') throw new Error('several logs in one file')
   return readPasted(rest.join('\n'), parser)
 }
 
-/** The same of a log that is pasted, with an expression in ShiViz' form field. */
+/** Parses a pasted log with a separately supplied expression. */
 export function readPasted(log: string, parser: string): Event[] {
   return [...log.trim().matchAll(new RegExp(parser, 'gm'))].map(({ groups = {} }) => ({
     text: groups['event'] ?? '',
@@ -23,8 +23,8 @@ export function readPasted(log: string, parser: string): Event[] {
 }
 
 /**
- * What ShiViz would refuse, in words: a clock without its own entry, one that does not start at 1 or rises by more than
- * 1, one that knows an event that is not there, or not what that event knew.
+ * Returns the errors that ShiViz would report: a clock that lacks its own entry, does not start at 1, increases by more
+ * than 1, refers to a missing event, or does not dominate the clock of an event that it refers to.
  */
 export function logComplaints(events: readonly Event[]): string[] {
   const counts: { [host: string]: number } = {}
@@ -42,7 +42,7 @@ export function logComplaints(events: readonly Event[]): string[] {
   const nth = new Map<string, Event>()
   const seen: { [host: string]: number } = {}
   for (const event of events) nth.set(`${event.host} ${(seen[event.host] = (seen[event.host] ?? 0) + 1)}`, event)
-  // Whoever knows an event knows what it knew, and a host forgets nothing.
+  // A clock must dominate the clocks of the events that it refers to, including its node's previous event.
   for (const [at, { host, clock }] of events.entries()) {
     for (const [other, count] of Object.entries(clock)) {
       const known = nth.get(`${other} ${other === host ? count - 1 : count}`)

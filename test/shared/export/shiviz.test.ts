@@ -19,14 +19,14 @@ const election = scenarios['election'] as Scenario
 const textFor = (round: Round): string => textOf(formats.shiviz.write(round, { key: null }))
 const factOf = ({ text }: Event): number => Number(/Fact (\d+)\.$/.exec(text)?.[1] ?? NaN)
 
-/** For each fact, the facts in its past, by walking `before`: dumb, and made apart from the clocks. */
+/** Returns each fact's causal past by following `before`, independently of the vector clocks. */
 function pasts(facts: readonly Fact[]): Set<number>[] {
   const all: Set<number>[] = []
   for (const { before } of facts) all.push(new Set(before.flatMap(one => [one, ...(all[one] ?? [])])))
   return all
 }
 
-/** Where two events of a log are ordered by their clocks and not by `before`, or the other way round. */
+/** Returns the pairs of events whose order by vector clock differs from their order by `before`. */
 function disagreements(events: readonly Event[], facts: readonly Fact[]): string[] {
   const past = pasts(facts)
   return events.flatMap(a =>
@@ -40,12 +40,12 @@ function disagreements(events: readonly Event[], facts: readonly Fact[]): string
   )
 }
 
-describe('a ShiViz log', () => {
+describe('ShiViz export', () => {
   test.each([
     ['election', election],
     ['shop', shop],
   ] as const)(
-    'of %s: 8 random rounds are read back whole, and clocks order events exactly as happened-before does',
+    'of %s: 8 random rounds parse completely, and the clocks match happened-before exactly',
     (_name, mission) => {
       for (let seed = 1; seed <= 8; seed++) {
         const round = wildRound(mission, seed, mission === election ? 40_000 : 12_000)
@@ -94,7 +94,7 @@ describe('a ShiViz log', () => {
     },
   )
 
-  test('what travels orders: messages, and what a customer carries from one node to another', () => {
+  test('orders events across nodes through messages and client sessions', () => {
     const carried = (mission: Scenario): number =>
       readLog(textFor(wildRound(mission, 2, 60_000))).filter(({ clock }) => Object.keys(clock).length > 1).length
     expect(carried(election)).toBeGreaterThan(10)
@@ -104,15 +104,15 @@ describe('a ShiViz log', () => {
   const round = wildRound(election, 4, 60_000)
   const file = textFor(round)
 
-  test("carries ShiViz's default expression as its first line and no delimiter in its second", () => {
+  test("has ShiViz's default expression on the first line and no delimiter on the second", () => {
     expect(file.split('\n').slice(0, 2)).toEqual(['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', ''])
   })
-  test('may be pasted as it is: its first lines are no event', () =>
+  test('parses the same when pasted, because the header lines are not events', () =>
     expect(readPasted(file, SHIVIZ_PARSER)).toEqual(readLog(file)))
-  test('has two lines an event, and ends with a line end', () =>
+  test('has two lines per event and a trailing newline', () =>
     expect(file.split('\n')).toHaveLength(2 + 2 * readLog(file).length + 1))
 
-  test('a planted fault is found: an event lost, a clock that jumps, a cause that is left out, one too many', () => {
+  test('the validators detect a missing event, a clock jump, and a missing or extra dependency', () => {
     const events = readLog(file)
     expect(logComplaints(events.toSpliced(5, 1)).length).toBeGreaterThan(0)
     const own = events.find(({ clock, host }) => (clock[host] ?? 0) > 3) as Event
@@ -146,7 +146,7 @@ describe('a ShiViz log', () => {
     ).toBeGreaterThan(0)
   })
 
-  test('words with line ends and braces stay one event', () => {
+  test('keeps a description with line breaks and braces as one event', () => {
     const hostile = { ...election, tellFact: () => 'one\r\ntwo\u2028B {"B":7}\u0085\u001b[2J' }
     const events = readLog(textFor({ ...round, scenario: hostile }))
     expect(events).toHaveLength(readLog(file).length)
@@ -158,7 +158,7 @@ describe('a ShiViz log', () => {
   })
 })
 
-test('a fact of the world hands on what it knows, and counts nowhere', () => {
+test('a fact without a node passes on its causes but increments no clock', () => {
   const fact = (n: number, node: string | null, before: number[]): Fact =>
     ({ n, atMs: n, kind: 'ended', node, before, because: [] }) as unknown as Fact
   const clocks = new VectorClocks(

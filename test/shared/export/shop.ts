@@ -8,7 +8,7 @@ import { probe } from '../sim/probe.ts'
 import { playWild } from '../sim/wild.ts'
 
 type Key = 'x' | 'y'
-/** What a customer of the shop may ask for. */
+/** An operation of a client of the shop. */
 export type Wish =
   | { kind: 'look'; key: Key }
   | { kind: 'put'; key: Key; value: number }
@@ -21,8 +21,8 @@ type Reply =
   | { kind: 'unsure' }
 
 /**
- * A mission whose customers read, write, and compare and set two registers; its nodes never talk about them. Answers
- * are of every sort.
+ * A test mission whose clients read, write and compare-and-set two registers. Its nodes do not replicate them, and they
+ * give replies of every status.
  */
 export interface Shop {
   disk: { value: number; held: { [key: string]: number } }
@@ -177,7 +177,7 @@ export const shop = {
   arrive: () => {},
 } as Scenario
 
-/** Another shop whose customers wish for something else. `init`: what each register holds at the start. */
+/** Returns a variant of the shop with other operations, another model, or another initial value of each register. */
 export function shopWith(change: {
   operation?: (customer: number, n: number) => Wish
   init?: number
@@ -199,7 +199,7 @@ export function shopWith(change: {
   }
 }
 
-/** The round of these facts, as a replay hands it to a format. */
+/** Wraps facts as the round that an export format takes. */
 export function roundOf(
   scenario: Scenario,
   seed: Seed,
@@ -215,7 +215,7 @@ export function roundOf(
   }
 }
 
-/** A round with faults, clicks and customers of all sorts, from a seed. */
+/** Plays a round with random faults, actions and client requests. */
 export function wildRound(scenario: Scenario, seed: Seed, durationMs = 30_000, nodes = 4): Round {
   const { settings, facts } = playWild(scenario, seed, {
     nodes,
@@ -228,7 +228,7 @@ export function wildRound(scenario: Scenario, seed: Seed, durationMs = 30_000, n
   return roundOf(scenario, seed, settings, facts)
 }
 
-/** All that a format writes of a round, as one text. */
+/** Returns the whole output of an export as one string. Throws if the export failed. */
 export function textOf(written: { ok: true; parts: Iterable<string> } | { ok: false; error: string }): string {
   if (!written.ok) throw new Error(written.error)
   return [...written.parts].join('')

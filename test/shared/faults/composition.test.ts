@@ -10,8 +10,8 @@ import { numbers, wireWith } from './wire.ts'
 import { draws } from '../../draws.ts'
 
 /**
- * Two faults at once: the same fates in whatever order they began, and the order of effects that `LinkEffect`
- * documents.
+ * Overlapping faults must give the same outcomes regardless of their start order, and apply their effects in the order
+ * that `LinkEffect` documents.
  */
 
 interface Blow {
@@ -22,7 +22,7 @@ interface Blow {
 }
 
 const between = { from: [...IDS], to: [...IDS] }
-/** Random parameters that go together, as a palette would send them; shares from low to high. */
+/** Returns a fault of this type with random valid parameters. */
 function anyBlow(id: string, type: string, next: (least: number, most: number) => number): Blow {
   const fault = registry[type]
   const some = (least: number, most: number): string[] => {
@@ -49,7 +49,9 @@ function anyBlow(id: string, type: string, next: (least: number, most: number) =
   }
 }
 
-/** What became of everything that was said, with faults that begin in this order in one and the same moment. */
+/**
+ * Returns the outcome of every message, and the final clocks, when the faults start in this order at the same instant.
+ */
 function fatesOf(
   blows: readonly Blow[],
   seed: number,
@@ -81,11 +83,11 @@ function fatesOf(
 }
 
 const types = Object.keys(faults)
-/** In `npm test` a fault meets every fourth of the others, and each of them meets it or is met. */
+/** In `npm test`, each fault is paired with every fourth of the others. The soak test covers all pairs. */
 const STEP = draws({ test: 4, soak: 1 })
 const FIVES = draws({ test: 15, soak: 60 })
 
-test.each(types)('%s and other faults, itself included: the same fates in either order', type => {
+test.each(types)('%s gives the same outcomes in either start order with other faults and itself', type => {
   types.forEach((other, n) => {
     if ((types.indexOf(type) + n) % STEP !== 0) return
     const next = numbers(`pair ${type} ${other}`)
@@ -94,7 +96,7 @@ test.each(types)('%s and other faults, itself included: the same fates in either
   })
 })
 
-/** Five faults at a time whose fates are not the same in three orders, or null. */
+/** Returns a set of five faults whose outcomes differ between three start orders, or null if none is found. */
 function unlikeFive(there?: FaultRegistry, among = types): string | null {
   for (let seed = 0; seed < FIVES; seed++) {
     const next = numbers(`five ${seed}`)
@@ -107,9 +109,9 @@ function unlikeFive(there?: FaultRegistry, among = types): string | null {
   return null
 }
 
-test('five at a time, in three orders', () => expect(unlikeFive()).toBeNull())
+test('five faults give the same outcomes in three start orders', () => expect(unlikeFive()).toBeNull())
 
-test('in as many rounds a loss is found that grows with how many faults began before it', () => {
+test('the five-fault check detects a loss rate that depends on start order', () => {
   let began = 0
   const loss = {
     ...faults.loss,
@@ -121,7 +123,7 @@ test('in as many rounds a loss is found that grows with how many faults began be
   expect(unlikeFive({ ...faults, loss }, ['loss', 'latency'])).not.toBeNull()
 })
 
-describe('the documented order', () => {
+describe('order of effects', () => {
   const evenly = (type: string, share: number, more: FaultParams = {}) => ({
     type,
     params: { ...between, share, ...more },
@@ -132,7 +134,7 @@ describe('the documented order', () => {
   }
   const messages = Array.from({ length: 5_000 }, (_, n) => `A>B note x #${n}`)
 
-  test('1 cut before 2 loss: what is cut is cut, not lost', () => {
+  test('partition precedes loss: a partitioned message is not counted as randomly lost', () => {
     const wire = wireWith(faults, [evenly('loss', 100), { type: 'one-way', params: between }])
     expect(
       messages.every(message => {
@@ -142,7 +144,7 @@ describe('the documented order', () => {
     ).toBe(true)
   })
 
-  test('2 loss before 3 copies: what is lost has no copy, and what is not has those it would have had', () => {
+  test('loss precedes duplication: a lost message has no copies, and others keep theirs', () => {
     const [both, alone] = [
       wireWith(faults, [
         { ...evenly('duplicate', 50), id: 'd' },
@@ -158,10 +160,10 @@ describe('the documented order', () => {
     expect(Math.abs(left.length - 2_500)).toBeLessThan(3 * Math.sqrt(1_250))
   })
 
-  test('3 copies before 4 corruption: each copy is damaged by itself', () => {
+  test('duplication precedes corruption: each copy is corrupted independently', () => {
     const wire = wireWith(faults, [evenly('duplicate', 100), evenly('corrupt', 50, { damage: 'let through' })])
     const damaged = messages.map(message => wire.copies(message, 0).filter(copy => copy.corrupted !== null).length)
-    // None, one and both: a quarter, a half and a quarter of the pairs.
+    // A quarter of the pairs have no corrupted copy, half have one, and a quarter have two.
     for (const [count, share] of [
       [0, 0.25],
       [1, 0.5],
@@ -173,7 +175,7 @@ describe('the documented order', () => {
     }
   })
 
-  test('5 rate limit before 6 latency: a message that was late on its way did not keep others waiting', () => {
+  test('rate limit precedes latency: a slow message does not delay the queue', () => {
     const one = bench({ latency: { shape: 'constant', ms: 100 } })
     one.fault(
       500,
@@ -188,7 +190,7 @@ describe('the documented order', () => {
     expect(one.of('delivered').map(fact => fact.atMs)).toEqual([6_100, 7_100, 8_100, 9_100, 10_100])
   })
 
-  test('6 latencies add up, each drawn as if it were alone', () => {
+  test('latencies add up, each drawn independently', () => {
     const latency = { shape: 'uniform', leastMs: 100, mostMs: 400 } as const
     const [both, first, second] = [['one', 'two'], ['one'], ['two']].map(ids =>
       wireWith(
@@ -204,7 +206,7 @@ describe('the documented order', () => {
     }
   })
 
-  test('7 cut again on arrival, before 8 hold: what is cut when it would arrive is lost, not kept back', () => {
+  test('partition on arrival precedes hold: a partitioned message is lost, not held', () => {
     const one = bench({ latency: { shape: 'constant', ms: 1_000 } })
     one.fault(500, 'h', 'hold', { from: ['A'], to: ['B'] }, 5_000)
     one.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
@@ -217,7 +219,7 @@ describe('the documented order', () => {
     expect(one.of('delivered').map(fact => [fact.message, fact.atMs])).toEqual([['A>B note x #2', 5_500]])
   })
 
-  test('8 hold before 9 overtaking: what a hold lets go may still have to wait for others', () => {
+  test('hold precedes reordering: a released message may still wait to be overtaken', () => {
     const one = bench({ latency: { shape: 'constant', ms: 100 } })
     one.fault(500, 'h', 'hold', { from: ['A'], to: ['B'] }, 5_000)
     one.fault(500, 'o', 'reorder', { from: ['A'], to: ['B'], share: 100, gap: 1 }, 10_000)
@@ -235,7 +237,7 @@ test.each([
   ['ends', 'partition', { side: ['A'] }, 5_000],
   ['opens', 'flapping', { side: ['A'], everyMs: 5_000 }, 20_000],
 ] as const)(
-  'what faults do in one millisecond is one step: a node that wakes up speaks into no cut that %s in that moment',
+  'changes within one millisecond are atomic: a resuming node is not affected by a partition that %s then',
   (_does, cut, params, lastsMs) => {
     const ways = [
       ['pause', { nodes: ['A'] }, 5_000],
@@ -247,7 +249,7 @@ test.each([
       one.act(3_000, 0, { kind: 'say', to: 'B', text: 're' })
       one.sim.runUntil(11_999)
       expect(one.of('lost')).toEqual([])
-      // Each happens for its own reason.
+      // The resume is attributed to the end of the pause, not to the other fault.
       expect(one.of('resumed').map(fact => fact.because)).toEqual([
         one.of('fault-ended').flatMap(fact => (fact.fault === 'pause' ? [fact.n] : [])),
       ])
@@ -256,7 +258,7 @@ test.each([
   },
 )
 
-test('copies and overtaking: a message that arrives twice passes once', () => {
+test('a duplicated message counts only once when overtaking', () => {
   const one = bench({ latency: { shape: 'constant', ms: 100 } })
   const way = { from: ['A'], to: ['B'] }
   one.fault(500, 'd', 'duplicate', { ...way, share: 100 }, null)
@@ -274,11 +276,11 @@ test('copies and overtaking: a message that arrives twice passes once', () => {
         ).size,
     )
   expect(passed.length).toBeGreaterThan(100)
-  // The last of those that pass lets it go, and is handled itself right after.
+  // The last overtaking message triggers the release and is delivered just after it.
   expect(new Set(passed)).toEqual(new Set([2]))
 })
 
-test('of two rate limits the slower one holds while it acts, and not a moment longer', () => {
+test('the slower of two rate limits applies exactly while it is active', () => {
   const limit = (perMinute: number): FaultParams => ({ from: ['A'], to: ['B'], perMinute, queue: 10, drop: 'newest' })
   for (const before of [true, false]) {
     const one = bench({ latency: { shape: 'constant', ms: 100 } })
@@ -288,12 +290,12 @@ test('of two rate limits the slower one holds while it acts, and not a moment lo
     for (let n = 0; n < 6; n++) one.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     one.fault(6_500, 'again', 'rate', limit(6), 5_000)
     one.sim.runUntil(60_000)
-    // The next one waits ten seconds after the one before it, or until the limit is over.
+    // Each message leaves ten seconds after the previous one, or when the slower limit ends.
     expect(one.of('delivered').map(fact => fact.atMs)).toEqual([1_100, 5_100, 6_100, 11_600, 12_600, 13_600])
   }
 })
 
-test('of a crash and a power cut the first one counts: a node that is down has nothing left to lose', () => {
+test('of a crash and a power failure, the first decides whether unsynced writes are lost', () => {
   for (const types of [
     ['crash', 'power-cut'],
     ['power-cut', 'crash'],
@@ -306,7 +308,7 @@ test('of a crash and a power cut the first one counts: a node that is down has n
   }
 })
 
-describe('clocks', () => {
+describe('overlapping clock faults', () => {
   const bent = (blows: readonly (readonly [string, FaultParams])[], atMs: number): number => {
     const one = bench()
     blows.forEach(([type, params], n) => one.fault(2_000, `f${n}`, type, params, null))
@@ -314,7 +316,7 @@ describe('clocks', () => {
     return one.sim.self(0).clockMs - one.sim.self(1).clockMs
   }
   const nodes = ['A']
-  test('shifts add up, in either order, also when one of them would lead below 0', () => {
+  test('shifts add up in either order, even if one alone would go below 0', () => {
     const [back, ahead] = [
       ['clock-bump', { nodes, byMs: -60_000 }],
       ['clock-bump', { nodes, byMs: 59_000 }],
@@ -322,7 +324,7 @@ describe('clocks', () => {
     expect(bent([back, ahead], 3_000)).toBe(-1_000)
     expect(bent([ahead, back], 3_000)).toBe(-1_000)
   })
-  test('drifts that add up to more than a clock can lose leave it slow: its alarms go off', () => {
+  test('total drift is clamped, so the clock keeps running and timers fire', () => {
     for (const [drifts, atMs] of [
       [[-300, -300, -300, -100], 22_000],
       [[-300, -300, -300, -300], 22_000],
@@ -335,7 +337,7 @@ describe('clocks', () => {
       expect(one.of('timer').map(fact => fact.atMs)).toEqual([atMs])
     }
   })
-  test('drifts add up, and a strobe every 200 ms takes nothing of them', () => {
+  test('drifts add up, and a strobe every 200 ms loses none of the drift', () => {
     const [slow, quick, strobe] = [
       ['clock-drift', { nodes, msPerSecond: -9 }],
       ['clock-drift', { nodes, msPerSecond: 10 }],

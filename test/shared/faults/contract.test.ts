@@ -7,7 +7,7 @@ import { withPlanted } from './defined/definition.ts'
 import { definitions } from './defined/index.ts'
 import { Deviation } from './statistics.ts'
 
-/** A new fault is tested from its first line; one that nobody defined a second time fails here. */
+/** Returns whether the check throws `Deviation`. */
 
 function deviates(check: () => void): boolean {
   try {
@@ -19,33 +19,33 @@ function deviates(check: () => void): boolean {
   return false
 }
 
-test('each fault has a definition, and each definition a fault', () =>
+test('every fault has a reference definition, and vice versa', () =>
   expect(Object.keys(definitions)).toEqual(Object.keys(faults)))
 
 describe.each(Object.entries(registry))('%s', (id, fault: Fault) => {
   const definition = definitions[id as keyof typeof definitions]
   const misplaced = Object.entries(contract.misplaced(definition))
 
-  test('touches whom it says beforehand', () => contract.ensureReach(registry, id, definition))
-  test.each(misplaced)('%s is told from its reach', (_wrong, plant) => {
+  test('declares the nodes and links that it affects', () => contract.ensureReach(registry, id, definition))
+  test.each(misplaced)('the scope check detects a mutant with %s', (_wrong, plant) => {
     expect(() => contract.ensureReach(withPlanted(registry, id, plant), id, definition)).toThrow(Deviation)
   })
-  test('shows on what it touches and nowhere else: all other fates are the same to the byte', () =>
+  test('affects exactly those nodes and links, leaving all other outcomes identical', () =>
     contract.ensureTraces(registry, id, definition))
-  test.each(misplaced)('%s is told from its traces', (_wrong, plant) => {
+  test.each(misplaced)('the effect check detects a mutant with %s', (_wrong, plant) => {
     expect(() => contract.ensureTraces(withPlanted(registry, id, plant), id, definition)).toThrow(Deviation)
   })
-  test('is gone without a trace when its time is over, when it is undone, and when all is halted', () =>
+  test('leaves no effect after it expires, is healed or is halted', () =>
     contract.ensureRecovery(registry, id, definition))
-  test('is not gone before that', () => {
+  test('fails the recovery checks while it is still active', () => {
     const { nothingLeft, base } = contract.ensureRecoveredTooEarly(registry, id, definition)
     expect(nothingLeft).toThrow(Deviation)
-    // A bent clock delays nothing.
+    // A clock fault delays no message.
     expect(deviates(base)).toBe(fault.clock === undefined)
   })
-  test('takes nothing back that happened', () => contract.ensurePastStays(registry, id, definition))
-  test('refuses nonsense in words', () => contract.ensureRefuses(registry, id, definition))
-  test('says what it does in whole sentences', () => {
+  test('does not change earlier facts when it ends early', () => contract.ensurePastStays(registry, id, definition))
+  test('refuses invalid parameters with an error message', () => contract.ensureRefuses(registry, id, definition))
+  test('has complete sentences, presets and a valid default duration', () => {
     for (const text of [fault.sentence(definition.sample), fault.composes]) expect(text).toMatch(/^[A-Z0-9].*\.$/)
     expect(fault.sentence(definition.sample)).not.toMatch(/undefined|NaN|null/)
     expect(fault.durationMsUsual).toBeLessThanOrEqual(fault.durationMsMax)
@@ -53,7 +53,7 @@ describe.each(Object.entries(registry))('%s', (id, fault: Fault) => {
   })
 })
 
-test('a mission without lies, bent clocks or power cuts refuses faults that need them, and no others', () => {
+test('a mission without corruption, clock faults or power failures refuses exactly those faults', () => {
   const refused = Object.entries(registry)
     .filter(
       ([id, fault]) =>

@@ -13,8 +13,8 @@ import { ensureBase, ensureNothingLeft, endsMs, fatesByLink, FROM_MS, NODES, tal
 import type { Struck } from './traffic.ts'
 
 /**
- * What every fault owes: it touches whom it says and nobody else, it goes without a trace, and it refuses nonsense in
- * words.
+ * The contract of every fault: it affects exactly the nodes and links that it declares, leaves no effect once it has
+ * ended, and refuses invalid parameters with an error message.
  */
 
 export const IDS = nodeIds(NODES)
@@ -33,7 +33,7 @@ function faultOf(registry: FaultRegistry, type: string): Fault {
   return fault
 }
 
-/** Its sample, and each of its presets for every size of cluster with every node as the leader. */
+/** Returns the fault's sample parameters, and each preset resolved for every cluster size and every leader. */
 function examples(fault: Fault, { sample }: Definition): { params: FaultParams; ids: readonly NodeId[] }[] {
   const cast = (ids: readonly NodeId[], leader: NodeId) => ({
     ids,
@@ -52,7 +52,7 @@ function examples(fault: Fault, { sample }: Definition): { params: FaultParams; 
   ]
 }
 
-/** Presets are sound for every cluster in which the fault can be at all, and it says whom it will touch. */
+/** Checks that the presets are valid in every cluster of four or more nodes, and that the declared scope is correct. */
 export function ensureReach(registry: FaultRegistry, type: string, definition: Definition): void {
   const fault = faultOf(registry, type)
   for (const { params, ids } of examples(fault, definition)) {
@@ -70,7 +70,7 @@ export function ensureReach(registry: FaultRegistry, type: string, definition: D
   }
 }
 
-/** Directions of links on which a fault of these nodes shows: those that begin or end there. */
+/** Returns the directed links on which the fault is observable: its own, and those to or from its nodes. */
 const traces = ({ nodes, links }: Touched, bendsClocks: boolean): string[] =>
   [
     ...new Set(
@@ -81,7 +81,7 @@ const traces = ({ nodes, links }: Touched, bendsClocks: boolean): string[] =>
     ),
   ].toSorted()
 
-/** A running cluster with it and without it: it shows on every link and node that it touches, and on no other. */
+/** Compares runs with and without the fault. They must differ on every link and node in its scope, and on no other. */
 export function ensureTraces(registry: FaultRegistry, type: string, definition: Definition): void {
   const bendsClocks = faultOf(registry, type).clock !== undefined
   const touched = definition.touches(definition.sample, IDS)
@@ -114,7 +114,7 @@ export function ensureTraces(registry: FaultRegistry, type: string, definition: 
   )
 }
 
-/** However it ends, in that moment nothing of it is left, and what is sent from then on travels as ever. */
+/** Checks that however the fault ends, no effect remains and later messages have their base latency. */
 export function ensureRecovery(registry: FaultRegistry, type: string, definition: Definition): void {
   for (const ending of ['time', 'heal', 'halt'] as const) {
     const struck = struckBy(type, definition, ending)
@@ -124,7 +124,7 @@ export function ensureRecovery(registry: FaultRegistry, type: string, definition
   }
 }
 
-/** The same judgement in mid-fault: for tests that it can fail. */
+/** Returns the recovery checks for a run in which the fault is still active, to test that they can fail. */
 export function ensureRecoveredTooEarly(
   registry: FaultRegistry,
   type: string,
@@ -135,7 +135,7 @@ export function ensureRecoveredTooEarly(
   return { nothingLeft: () => ensureNothingLeft(amid.sim), base: () => ensureBase(amid, FROM_MS) }
 }
 
-/** Undone or halted half way, it takes nothing back that happened. */
+/** Checks that healing or halting the fault halfway does not change the earlier facts. */
 export function ensurePastStays(registry: FaultRegistry, type: string, definition: Definition): void {
   const whole = talk(registry, struckBy(type, definition, 'time'), FROM_MS + lastsMs(definition)).facts
   for (const ending of ['heal', 'halt'] as const) {
@@ -146,7 +146,7 @@ export function ensurePastStays(registry: FaultRegistry, type: string, definitio
   }
 }
 
-/** Values that a field does not allow. */
+/** Returns values that the field must reject. */
 function wrongFor(field: FaultField): Json[] {
   switch (field.type) {
     case 'nodes':
@@ -160,7 +160,7 @@ function wrongFor(field: FaultField): Json[] {
   }
 }
 
-/** Whatever is wrong with what is asked for is said in a sentence, and nothing changes. */
+/** Checks that each invalid parameter or duration is refused with a sentence and has no effect. */
 export function ensureRefuses(registry: FaultRegistry, type: string, { sample }: Definition): void {
   const fault = faultOf(registry, type)
   const { durationMsUsual, durationMsMax } = fault
@@ -195,13 +195,13 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
   }
 }
 
-/** Wrong copies of any fault, made from whom it touches in its sample: one link or node less, and one more. */
+/** Returns mutants of a fault that affect one link or node fewer, or one more, than its sample does. */
 export function misplaced({ touches, sample }: Definition): { [wrong: string]: (fault: Fault) => Fault } {
   const { nodes, links } = touches(sample, IDS)
   const [lessFrom, lessTo] = links[0] ?? ['', '']
   const free = linksWhere(IDS, (from, to) => !links.some(([a, b]) => a === from && b === to)).links[0] ?? ['', '']
   const spared = IDS.find(id => !nodes.includes(id)) ?? ''
-  /** The copy does to one what the fault does to another. */
+  /** Creates a mutant that has the effect on `target` that the fault has on `model`, or none if `model` is null. */
   const like =
     (target: readonly string[], model: readonly string[] | null) =>
     (fault: Fault): Fault => ({

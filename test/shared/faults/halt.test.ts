@@ -8,11 +8,11 @@ import { Deviation } from './statistics.ts'
 import { draws } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
-/** Halt under random plans of each mission: within a second nothing is left but bent clocks. */
+/** Halts random plans of each mission. Within a second, no effect may remain except clock offsets. */
 
 const LEFT = draws({ test: 6, soak: 50 })
 const everything: ChaosLimits = Object.fromEntries(Object.keys(faults).map(id => [id, {}]))
-/** Somebody says something to somebody twice a second; bots answer. */
+/** Sends a message between two nodes twice a second. The bots reply. */
 const chatter: Stage['hands'] = (sim, fromMs, untilMs) => {
   for (let atMs = fromMs + 1; atMs < untilMs; atMs += 500) {
     const seat = atMs % sim.ids.length
@@ -28,7 +28,9 @@ const chatter: Stage['hands'] = (sim, fromMs, untilMs) => {
     })
   }
 }
-/** After a power cut all customers may wait for a minute in vain, and then pause, before any node says a thing. */
+/**
+ * After a power failure, all clients may wait a minute for a timeout and then pause before any node sends a message.
+ */
 const MISSION_CALM_MS = 90_000
 const stages: [string, Stage][] = [
   [
@@ -42,7 +44,7 @@ const stages: [string, Stage][] = [
 ]
 
 describe.each(stages)('%s', (_name, stage) => {
-  // So many that each kind of fault begins in one of them.
+  // Enough plans for every fault type to start in at least one.
   const plans = draws({ test: stage.limits === everything ? 60 : 25, soak: 1_000 })
   const seen = { acting: 0, types: new Set<string>() }
   const note = ({ acting, facts }: Halted): void => {
@@ -50,7 +52,7 @@ describe.each(stages)('%s', (_name, stage) => {
     for (const fact of facts) if (fact.kind === 'fault-started') seen.types.add(fact.type)
   }
 
-  test(`${plans} plans, halted in the middle, leave nothing behind but bent clocks`, () => {
+  test(`${plans} plans, halted midway, leave no effect except clock offsets`, () => {
     for (let seed = 1; seed <= plans; seed++) {
       const one = halted(stage, seed)
       note(one)
@@ -64,7 +66,7 @@ describe.each(stages)('%s', (_name, stage) => {
     expect([...seen.types].toSorted()).toEqual(Object.keys(stage.limits).toSorted())
   })
 
-  test('where nobody halts them, something is left', () => {
+  test('the check fails for plans that are not halted', () => {
     let told = 0
     for (let seed = 1; seed <= LEFT; seed++) {
       const one = halted(stage, seed, true)

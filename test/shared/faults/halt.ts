@@ -14,7 +14,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { ensure, ensureEqual } from './statistics.ts'
 import { ensureNothingLeft } from './traffic.ts'
 
-/** A random plan that is halted in the middle, and what is left of it a second later. */
+/** Halts a random plan midway and checks what remains of it a second later. */
 
 const PLAN_MS = [2_000, 200_000] as const
 const AFTER_MS = 1_000
@@ -24,17 +24,17 @@ export interface Halted {
   sim: Simulation
   facts: Fact[]
   haltedMs: number
-  /** How many faults acted when all was halted. */
+  /** The number of faults that were active at the halt. */
   acting: number
 }
 
-/** A mission, what the monkey may do there, and who plays. */
+/** A mission, the limits of its random faults, and its players. */
 export interface Stage {
   scenario: Scenario
   limits: ChaosLimits
-  /** Clicks between two times; bots act by themselves. */
+  /** Submits students' actions between two times. Bots act by themselves. */
   hands(sim: Simulation, fromMs: number, untilMs: number): void
-  /** How long after the halt to look on: somebody says something in that time. */
+  /** How long to observe after the halt. At least one message must be sent in that time. */
   calmMs: number
 }
 
@@ -52,7 +52,8 @@ const OF_FAULTS: ReadonlySet<FactKind> = new Set<FactKind>([
 ])
 
 /**
- * Plays the plan of a seed up to a time of its own, and halts it there; `left`: nobody does, for a test of the test.
+ * Runs the seed's random plan up to a random time and halts it there. `skipHalt` is for testing that the checks can
+ * fail.
  */
 export function halted({ scenario, limits, hands }: Stage, seed: Seed, left = false): Halted {
   const nodes = drawBetween(seed, 'halt nodes', 0, 0, Math.max(3, scenario.nodes.min), Math.min(7, scenario.nodes.max))
@@ -81,8 +82,8 @@ export function halted({ scenario, limits, hands }: Stage, seed: Seed, left = fa
 }
 
 /**
- * That a second after the halt all is as if nothing had ever been, but for bent clocks; that these are set right on
- * purpose, and not before.
+ * Checks that a second after the halt no effect remains except clock offsets, and that only a reset of the clocks
+ * removes those.
  */
 export function ensureCalm({ sim, facts, haltedMs }: Halted, { scenario, hands, calmMs }: Stage): void {
   const refused = facts.find(fact => fact.kind === 'fault-refused')
@@ -106,7 +107,7 @@ export function ensureCalm({ sim, facts, haltedMs }: Halted, { scenario, hands, 
   ensureClocks(sim, facts)
 }
 
-/** All that was sent after the halt took what its link draws for it, to the millisecond. */
+/** Checks that every message sent after the halt had exactly its base latency. */
 function ensureBaseDelays(sim: Simulation, facts: readonly Fact[], haltedMs: number): void {
   const sentAtMs = new Map<string, number>()
   const wanted: string[] = []
@@ -130,7 +131,7 @@ function ensureBaseDelays(sim: Simulation, facts: readonly Fact[], haltedMs: num
   ensureEqual(found.toSorted(), wanted.toSorted(), 'what was sent after the halt')
 }
 
-/** Clocks that no fault bent show what they always did. The button sets the others right, at once and for good. */
+/** Checks that unaffected clocks are unchanged, and that a reset corrects the others at once and permanently. */
 function ensureClocks(sim: Simulation, facts: readonly Fact[]): void {
   const { settings, nowMs } = sim.world
   const right = (seat: number): number => nowMs + CLOCK_START_MS + (settings.clockOffsetsMs[seat] ?? 0)

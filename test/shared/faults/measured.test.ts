@@ -4,22 +4,20 @@ import { withPlanted } from './defined/definition.ts'
 import { definitions } from './defined/index.ts'
 import { Deviation, ensureDistribution, normalAtMost } from './statistics.ts'
 
-/**
- * Every fault over 100,000 draws against its definition, and every check against copies in which one thing is wrong.
- */
+/** Tests every fault against its reference definition, and every check against mutants with one defect each. */
 
 describe.each(Object.entries(definitions))('%s', (id, { checks }) => {
-  test('is measured', () => expect(Object.keys(checks)).not.toEqual([]))
+  test('has checks', () => expect(Object.keys(checks)).not.toEqual([]))
   describe.each(Object.entries(checks))('%s', (_what, { holds, planted }) => {
-    test('is as defined', () => holds(faults))
-    test('is told from something', () => expect(Object.keys(planted)).not.toEqual([]))
-    test.each(Object.entries(planted))('is told from one that is wrong: %s', (_wrong, plant) => {
+    test('matches the definition', () => holds(faults))
+    test('has mutants', () => expect(Object.keys(planted)).not.toEqual([]))
+    test.each(Object.entries(planted))('detects the mutant: %s', (_wrong, plant) => {
       expect(() => holds(withPlanted(faults, id, plant))).toThrow(Deviation)
     })
   })
 })
 
-test('the yardstick itself: known quantiles of the normal distribution, to nine digits', () => {
+test('normalAtMost matches known quantiles of the normal distribution to nine digits', () => {
   for (const [z, share] of [
     [0, 0.5],
     [1, 0.841344746068543],
@@ -33,7 +31,7 @@ test('the yardstick itself: known quantiles of the normal distribution, to nine 
   }
 })
 
-test('the yardstick itself: the distance of a sample from a distribution, on either side of a step', () => {
+test('ensureDistribution measures the distance on both sides of a step', () => {
   const even = (k: number): number => Math.min(1, Math.max(0, (k + 1) / 4))
   const sample = (...counts: number[]): number[] => counts.flatMap((count, k) => Array.from({ length: count }, () => k))
   expect(() => ensureDistribution(sample(1_000, 1_000, 1_000, 1_000), even, '')).not.toThrow()

@@ -7,12 +7,12 @@ import { fork, start } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 
-/** A room halts all its clusters in one turn: twelve times this, and nothing else happens on the server meanwhile. */
+/** CPU time budget for one cluster. A room halts up to twelve clusters synchronously, which blocks the server. */
 const RELEASE_MS_MAX = 80
 const TRIES = 3
 const UNTIL_MS = 290_000
 
-test('thousands of copies that a hold kept back for minutes are let go in no time, in the order in which they were kept back', () => {
+test('releases thousands of held messages quickly, in the order in which they were held', () => {
   const mission = scenarios['election'] as Scenario
   const everybody = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
   const links = { from: everybody, to: everybody }
@@ -47,7 +47,7 @@ test('thousands of copies that a hold kept back for minutes are let go in no tim
   const tookMs = Array.from({ length: TRIES }, () => {
     const other = fork(parts, sim)
     facts.length = 0
-    // Time of the processor: others may have it meanwhile.
+    // Measure CPU time, because other processes may share the machine.
     const before = process.cpuUsage()
     other.submit({ kind: 'halt', atMs: UNTIL_MS })
     const { user, system } = process.cpuUsage(before)

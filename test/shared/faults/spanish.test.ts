@@ -7,28 +7,28 @@ import { choicesFor, usualValues } from '#client/model/faults/form.ts'
 import { englishIn, putIn } from '../../english.ts'
 import { definitions } from './defined/index.ts'
 
-/** What is the same in both languages: a distribution, and a preposition. */
+/** Text that is the same in both languages: a distribution and a preposition. */
 const SAME = new Set(['normal', 'A'])
-/** Nodes whose names mean nothing else in either language. */
+/** Node names that are not words in either language. */
 const cast = { ids: ['B', 'C', 'D', 'F', 'G'], leader: 'D', pick: (_what: string, least: number) => least }
 
-/** What a field takes, without what it is called. */
+/** Returns a field without its display text. */
 function takes(field: FaultField): object {
   const { label: _label, ...rest } = field
   return Object.fromEntries(Object.entries(rest).filter(([name]) => name !== 'names' && name !== 'unit'))
 }
 
-/** What a ready-made choice does, and whether a mission without a leader has it. */
+/** Returns a preset's parameters, and whether a mission without a leader offers it. */
 const offered = ({ title: _title, unled, ...does }: Preset) => ({ ...does, unled: typeof unled })
 
-test('the registry in Spanish has the same faults in the same order', () =>
+test('the Spanish registry has the same faults in the same order', () =>
   expect(Object.keys(inSpanish)).toEqual(Object.keys(registry)))
 
 describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) => {
   const there = inSpanish[type]!
   const params = definitions[type as keyof typeof definitions].sample
 
-  test('does the same: its effects are the same functions, its fields take the same, its presets have the same parameters', () => {
+  test('has the same effects, field constraints and preset parameters', () => {
     for (const part of ['link', 'node', 'clock', 'needs', 'phaseMs'] as const) expect(there[part]).toBe(fault[part])
     expect([there.durationMsUsual, there.durationMsMax, there.untilHealed]).toEqual([
       fault.durationMsUsual,
@@ -40,7 +40,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
     expect(there.presets.map(offered)).toEqual(fault.presets.map(offered))
   })
 
-  test('says nothing in English', () => {
+  test('contains no English text', () => {
     const words = (one: Fault): string[] => [
       one.title,
       one.composes,
@@ -59,7 +59,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
     expect(said.filter(text => text === '' || englishIn(text) !== null || /undefined|NaN|null/.test(text))).toEqual([])
   })
 
-  test('its sentence names the same nodes and numbers, for every preset', () => {
+  test('mentions the same nodes and numbers for every preset', () => {
     for (const given of [params, ...fault.presets.map(preset => resolve(fault, preset.params, cast))]) {
       const said = there.sentence(given)
       expect(putIn(said)).toEqual(putIn(fault.sentence(given)))
@@ -68,7 +68,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
     }
   })
 
-  test('is asked for in the same way: what a form sends does not depend on the language', () => {
+  test('gives the same form values in both languages', () => {
     const sent = (one: Fault): unknown[] => [
       usualValues(one),
       ...choicesFor({ [type]: one }, 'B', cast.ids).map(({ title: _title, ...rest }) => rest),
@@ -76,7 +76,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
     expect(sent(there)).toEqual(sent(fault))
   })
 
-  test('refuses in Spanish whatever it refuses', () => {
+  test('rejects the same parameters', () => {
     for (const ids of [
       ['A', 'B', 'C'],
       ['A', 'B', 'C', 'D', 'E'],

@@ -1,9 +1,6 @@
 import { draws } from '../../draws.ts'
 
-/**
- * What a measurement is held against. A check throws `Deviation`, and nothing else, when the world is not as its
- * definition says.
- */
+/** Thrown by a check when a measurement differs from the definition. Any other error is a bug in the test. */
 export class Deviation extends Error {
   override name = 'Deviation'
 }
@@ -12,10 +9,10 @@ export function ensure(holds: boolean, what: string): asserts holds {
   if (!holds) throw new Deviation(what)
 }
 
-/** Draws of a statistical test. */
+/** The sample size of a statistical test. */
 export const DRAWS = draws({ test: 25_000, soak: 100_000 })
 
-/** Both sides as JSON: the first place where they differ is in the message. */
+/** Compares two values as JSON. The error shows the first position at which they differ. */
 export function ensureEqual(found: unknown, wanted: unknown, what: string): void {
   const [a, b] = [JSON.stringify(found), JSON.stringify(wanted)]
   if (a === b) return
@@ -25,7 +22,7 @@ export function ensureEqual(found: unknown, wanted: unknown, what: string): void
   throw new Deviation(`${what}: ...${near(a)}... is not ...${near(b)}...`)
 }
 
-/** That a mean of draws lies within three standard errors of what it should be. */
+/** Checks that a sample mean is within three standard errors of the expected value. */
 export function ensureMean(mean: number, wanted: number, standardError: number, what: string): void {
   ensure(
     Math.abs(mean - wanted) <= 3 * standardError,
@@ -33,18 +30,18 @@ export function ensureMean(mean: number, wanted: number, standardError: number, 
   )
 }
 
-/** That `hits` of `draws` independent ones are a share of `wanted`, within three standard errors. */
+/** Checks that `hits` out of `draws` independent trials is within three standard errors of the expected proportion. */
 export function ensureShare(hits: number, draws: number, wanted: number, what: string): void {
   ensureMean(hits / draws, wanted, Math.sqrt((wanted * (1 - wanted)) / draws), what)
 }
 
 /**
- * Kolmogorov's critical value at 0.1%, times the root of the number of draws. For whole numbers, whose distribution has
- * steps, it is stricter still.
+ * Kolmogorov's critical value at the 0.1% level, times the square root of the sample size. For a discrete distribution,
+ * the true significance level is even lower.
  */
 const KOLMOGOROV = 1.9495
 
-/** Kolmogorov-Smirnov: that whole numbers are distributed as `atMost`, the chance of at most k, says. */
+/** Checks with the Kolmogorov-Smirnov test that integer samples follow the distribution function `cdf`. */
 export function ensureDistribution(drawn: readonly number[], atMost: (k: number) => number, what: string): void {
   const sorted = Float64Array.from(drawn).sort()
   let worst = 0
@@ -58,7 +55,7 @@ export function ensureDistribution(drawn: readonly number[], atMost: (k: number)
   }
   for (let n = 0; n < sorted.length; n++) {
     const k = sorted[n] as number
-    // Between two values drawn the sample's share stands still: it is farthest off just before the next one.
+    // The empirical distribution is constant between samples, so the largest distance is just before the next one.
     if (n === 0 || sorted[n - 1] !== k) look(k - 1, n / sorted.length)
     if (sorted[n + 1] !== k) look(k, (n + 1) / sorted.length)
   }
@@ -70,8 +67,8 @@ export function ensureDistribution(drawn: readonly number[], atMost: (k: number)
 }
 
 /**
- * The chance that a standard normal draw is at most z: by its series near the middle, by the continued fraction of
- * Mills' ratio in the tails.
+ * Returns the standard normal distribution function at z, using its series near the middle and the continued fraction
+ * of Mills' ratio in the tails.
  */
 export function normalAtMost(z: number): number {
   const density = Math.exp((-z * z) / 2) / Math.sqrt(2 * Math.PI)

@@ -5,16 +5,13 @@ import { bench } from '../sim/probe.ts'
 import type { Bench } from '../sim/probe.ts'
 import { ensure, ensureEqual } from './statistics.ts'
 
-/**
- * A cluster of five in which everybody talks to everybody, for what a fault does while it acts and what it leaves
- * behind.
- */
+/** A cluster of five in which all nodes send to each other, for testing what a fault does and what it leaves behind. */
 
 export const FROM_MS = 5_000
 export const NODES = 5
 const TALK_EVERY_MS = 23
 
-/** A fault as it acts: for `lastsMs`, or until it is undone or all are halted at `endsMs`. */
+/** A fault that lasts for `durationMs`, or is healed or halted halfway through. */
 export interface Struck {
   type: string
   params: FaultParams
@@ -25,13 +22,13 @@ export interface Struck {
 export const endsMs = ({ lastsMs, ending }: Struck): number =>
   FROM_MS + (ending === 'time' ? lastsMs : Math.floor(lastsMs / 2))
 
-/** Looks at the cluster at a time of its own. */
+/** A callback that runs at a given simulated time. */
 export interface Look {
   atMs: number
   go(sim: Simulation): void
 }
 
-/** Plays it; null: without any fault. What is said is the same in each. */
+/** Runs the traffic with a fault, or without any if `injection` is null. The same messages are sent in every run. */
 export function talk(
   registry: FaultRegistry,
   struck: Struck | null,
@@ -69,7 +66,7 @@ export function talk(
   return one
 }
 
-/** Everything that became of what was sent over each direction of a link, as text. */
+/** Returns the outcomes of all messages on each directed link, as text. */
 export function fatesByLink({ facts }: Bench): Map<string, string> {
   const fates = new Map<string, string>()
   const note = (from: string, to: string, what: readonly unknown[]): void => {
@@ -83,9 +80,7 @@ export function fatesByLink({ facts }: Bench): Map<string, string> {
   return fates
 }
 
-/**
- * That no fault, and nothing that a fault kept back or slowed down, is left. Clocks may be wrong, but they run true.
- */
+/** Checks that no fault, held message or backlog remains. Clocks may have an offset, but no drift. */
 export function ensureNothingLeft({ world }: Simulation): void {
   ensureEqual([world.faults, world.parked, world.lanes], [[], [], {}], 'no fault, nothing kept back, no queue')
   for (const { self, up, crashedBy, pausedAtMs, workMs, workAtMs, held, clock } of world.nodes) {
@@ -97,7 +92,7 @@ export function ensureNothingLeft({ world }: Simulation): void {
   }
 }
 
-/** That whatever was sent after `fromMs` took exactly the time that its link draws for it, and arrived whole, once. */
+/** Checks that every message sent after `fromMs` arrived once, intact, and with exactly its base latency. */
 export function ensureBase({ sim, of }: Bench, fromMs: number): void {
   const arrived = new Map<string, unknown[]>()
   for (const fact of of('delivered'))

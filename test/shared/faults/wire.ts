@@ -11,7 +11,8 @@ import { probe } from '../sim/probe.ts'
 import { ensure } from './statistics.ts'
 
 /**
- * Faults as they act on a wire, without a round: fates are drawn by the simulation's own functions, as fast as they go.
+ * Applies faults to links without running a simulation. Outcomes are drawn by the simulation's own functions, which
+ * makes large samples fast.
  */
 
 export interface Acting {
@@ -24,15 +25,13 @@ export interface Acting {
 export interface Wire {
   ids: readonly NodeId[]
   table: LinkTable | null
-  /**
-   * The fate of the message with this text from the first node to the second, or between two others, sent at `atMs`.
-   */
+  /** Returns the outcome of sending the message with this id at `atMs`. The default link is from seat 0 to seat 1. */
   fate(message: string, atMs: number, from?: number, to?: number): Fate
-  /** The same for a wire on which no message may be lost: throws `Deviation` when one is. */
+  /** Returns the outcome of each copy of a message. Throws `Deviation` if the message is lost. */
   copies(message: string, atMs: number, from?: number, to?: number): CopyFate[]
 }
 
-/** A cluster whose links take `latency` (no time, unless it is given) and whose faults act from the start on. */
+/** Creates a network whose faults are active from the start. The base latency defaults to 0. */
 export function wireWith(
   registry: FaultRegistry,
   acting: readonly Acting[],
@@ -79,7 +78,7 @@ export function wireWith(
   }
 }
 
-/** Directions of links on which a fault acts, of a cluster of so many nodes, as `A>B`. */
+/** Returns the directed links that the fault partitions in a cluster of this size, as `A>B`. */
 export function cutBy(registry: FaultRegistry, acting: Acting, nodes: number): string[] {
   const { ids, table } = wireWith(registry, [acting], { nodes })
   return ids.flatMap((from, a) =>
@@ -87,7 +86,7 @@ export function cutBy(registry: FaultRegistry, acting: Acting, nodes: number): s
   )
 }
 
-/** Whole numbers from `least` to `most`, one after the other; the same `what` gives the same ones. */
+/** Returns a generator of integers from `min` to `max`. The same label gives the same sequence. */
 export function numbers(what: string): (least: number, most: number) => number {
   let n = 0
   return (least, most) => drawBetween(11, `test ${what}`, n++, 0, least, most)

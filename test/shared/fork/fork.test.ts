@@ -23,7 +23,7 @@ interface Branch {
   again: Replayed
 }
 
-/** Forks a round, and plays the recording of the fork as one would play any other. */
+/** Forks a round, then encodes, parses and replays the fork's recording. */
 function fork(
   scenario: Scenario,
   round: Replayed,
@@ -46,7 +46,7 @@ function fork(
 }
 
 const rounds = new Map<string, Replayed>()
-/** A round of a student at A who plays by `who`, under the mission's chaos; the same each time. */
+/** Returns a cached round in which a student at A plays by `rules` under the mission's default faults. */
 function roundOf(id: string, who: string, seed: number): Replayed {
   const key = `${id} ${who} ${seed}`
   const known = rounds.get(key) ?? replay(play(scenarios[id]!, { seed, level: 'L1', who }).recording)
@@ -56,7 +56,7 @@ function roundOf(id: string, who: string, seed: number): Replayed {
 
 const ids = Object.keys(engineMissions)
 
-/** How many times each round is forked, how many rounds, and in how many futures. */
+/** The number of forks per round. The next two constants are the numbers of rounds and of futures. */
 const TIMES = draws({ test: 2, soak: 20 })
 const ROUNDS = draws({ test: 1, soak: 3 })
 const FUTURES = draws({ test: 1, soak: 20 })
@@ -64,7 +64,7 @@ const FUTURES = draws({ test: 1, soak: 20 })
 describe.each(ids)('a fork of %s', id => {
   const scenario = scenarios[id]!
 
-  test(`with nothing changed, at ${TIMES} times of a round, is the round itself`, () => {
+  test(`without changes reproduces the round, at ${TIMES} fork times`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
       const round = roundOf(id, 'good', seed)
       expect(round.recording.entries.some(entry => entry.t === 'input' && entry.input.kind === 'act')).toBe(true)
@@ -78,7 +78,7 @@ describe.each(ids)('a fork of %s', id => {
     }
   })
 
-  test('a decision that a fork loses is found: the round is another', () => {
+  test('has a different digest if it loses a decision', () => {
     const round = roundOf(id, 'good', 1)
     const origin = originOf(scenario, round, 0)
     const forked = runFork(origin, { atMs: 0, changes: [] })
@@ -87,7 +87,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(again.digest).not.toBe(round.digest)
   })
 
-  test('has the same past to the fact, is the same each time, and replays to what it was', () => {
+  test("shares the original's past, is deterministic and replays to the same facts", () => {
     const round = roundOf(id, 'good', 4)
     const atMs = 120_000
     const changes: Change[] = [{ kind: 'play', seat: 1, belief: Object.keys(scenario.misconceptions)[0] ?? null }]
@@ -100,7 +100,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(one.again.facts.slice(-one.facts.length)).toEqual(one.facts)
   })
 
-  test('without one fault: it is not there, and every draw that it does not touch stays', () => {
+  test('without one fault never starts it, and keeps unrelated random draws', () => {
     const round = roundOf(id, 'good', 5)
     const inputs = inputsOf(round.recording)
     const no = inputs.findIndex(input => input.kind === 'fault')
@@ -108,7 +108,7 @@ describe.each(ids)('a fork of %s', id => {
     assert(fault?.kind === 'fault', 'the mission has a fault in its plan')
     const { again } = fork(scenario, round, fault.atMs, [{ kind: 'drop-fault', input: no }])
     expect(again.facts.some(fact => fact.kind === 'fault-started' && fact.fault === fault.id)).toBe(false)
-    // What was sent in both histories has the same travel time, to the millisecond.
+    // Messages sent in both histories mostly have identical latencies.
     const travel = (facts: readonly Fact[]): Map<string, string> =>
       new Map(
         facts.flatMap(fact =>
@@ -122,7 +122,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(same.length / shared.length).toBeGreaterThan(0.8)
   })
 
-  test('in the middle of a fault, without it: it ends at the fork', () => {
+  test('ends a dropped fault at the fork time if it is already active', () => {
     const round = roundOf(id, 'good', 5)
     const inputs = inputsOf(round.recording)
     const started = round.facts.find(fact => fact.kind === 'fault-started')
@@ -138,7 +138,7 @@ describe.each(ids)('a fork of %s', id => {
     ).toEqual([atMs])
   })
 
-  test('a decision that is withdrawn is not taken by anybody; the rest is played by the good rules, and each input stays or is listed', () => {
+  test('does not repeat a withdrawn decision, and applies or reports every later one', () => {
     const round = roundOf(id, 'good', 6)
     const inputs = inputsOf(round.recording)
     const acts = inputs.flatMap((input, no) => (input.kind === 'act' ? [{ input, no }] : []))
@@ -163,7 +163,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(forked.kept + forked.dropped.length).toBe(later.length)
     for (const one of forked.dropped.slice(1))
       expect(one).toMatchObject({ cause: 'refused', why: { code: expect.any(String) as string } })
-    // What stayed was done by the student, not by a rule; what was not decided by a student was done by one.
+    // Only the retained decisions count as the student's. A rule made all others.
     const byHand = again.facts.filter(
       fact => fact.kind === 'acted' && fact.node === 'A' && fact.rule === null && fact.atMs >= input.atMs,
     )
@@ -173,7 +173,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(refused(again.facts)).toBeLessThanOrEqual(refused(round.facts))
   })
 
-  test('another seed from the fork on: another future of the same past, the same for the same seed', () => {
+  test('with a new seed has the same past and a different, reproducible future', () => {
     const round = roundOf(id, 'good', 7)
     const atMs = 100_000
     const [one, again, other] = [11, 11, 12].map(luck => fork(scenario, round, atMs, [], luck))
@@ -184,7 +184,7 @@ describe.each(ids)('a fork of %s', id => {
     expect(one!.again.facts.slice(0, past.length)).toEqual(past)
   })
 
-  test('from each checkpoint of a fork the rest is what it was', () => {
+  test('resumes from each of its checkpoints to the same digest', () => {
     const round = roundOf(id, 'good', 7)
     const { again } = fork(
       scenario,
@@ -209,7 +209,7 @@ describe.each(ids)('a fork of %s', id => {
     }
   })
 
-  test('good rules in every seat from the fork on, in other futures: no safety breaks', () => {
+  test('has no safety violation with correct rules in every seat, for other seeds', () => {
     const round = roundOf(id, 'good', 8)
     const atMs = 60_000
     const changes: Change[] = round.recording.header.nodes.map((_, seat) => ({ kind: 'play', seat, belief: null }))
@@ -224,7 +224,7 @@ describe.each(ids)('a fork of %s', id => {
   })
 })
 
-test('what a student answers later is left alone until then, also by rules that look at all that waits', () => {
+test('a bot leaves reserved messages alone, even with rules that scan the whole inbox', () => {
   const scenario = scenarios['logical-clocks']!
   const SEEDS = draws({ test: 3, soak: 12 })
   let left = 0
@@ -251,7 +251,7 @@ test('what a student answers later is left alone until then, also by rules that 
   expect(left).toBeGreaterThan(8 * SEEDS)
 })
 
-test('a peer that is given a wrong idea at the fork breaks what that idea breaks', () => {
+test('a misconception introduced at the fork violates the invariant that it names', () => {
   const scenario = scenarios['election']!
   const broken = new Set<string>()
   for (let seed = 1; seed <= 20 && !broken.has('one-vote'); seed++) {
@@ -265,7 +265,7 @@ test('a peer that is given a wrong idea at the fork breaks what that idea breaks
   expect(broken).toContain('one-vote')
 })
 
-test('another decision in place of one: it is done at that time, by the student', () => {
+test('a replaced decision is performed by the student at the original time', () => {
   const scenario = scenarios['election']!
   const round = roundOf('election', 'good', 3)
   const inputs = inputsOf(round.recording)
@@ -291,7 +291,7 @@ test('another decision in place of one: it is done at that time, by the student'
   })
 })
 
-test('a fork that cannot be says why', () => {
+test('validateFork explains why a fork is invalid', () => {
   const scenario = scenarios['election']!
   const round = roundOf('election', 'good', 3)
   const inputs = inputsOf(round.recording)

@@ -18,7 +18,7 @@ const numbers = (to: number): number[] => Array.from({ length: to }, (_, at) => 
 describe.each(Object.keys(engineMissions))('futures of %s', id => {
   const scenario = scenarios[id]!
 
-  test('future n is the same whoever plays it: from a checkpoint near or far, alone or among others, with a digest or without', () => {
+  test('future n is the same from any checkpoint, prepared or not, with or without a digest', () => {
     const played = replay(play(scenario, { seed: 5, level: 'L1', who: 'good' }).recording)
     const atMs = 150_000
     const plan = { atMs, changes: [] }
@@ -40,7 +40,7 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
     }
   })
 
-  test('with good rules no future breaks safety, at any of several times', () => {
+  test('no future violates safety with correct rules, at several fork times', () => {
     const played = round(id, 'good', 3)
     const safe = Object.keys(scenario.claims).filter(claim => scenario.claims[claim]!.severity !== 'liveness')
     for (const atMs of firstOf([90_000, 239_000, 0, 40_000, 150_000], 2)) {
@@ -50,7 +50,7 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
   })
 })
 
-test('what was broken before the fork stays broken in all futures; a cure before it helps', () => {
+test('a violation before the fork persists in all futures, and an earlier fix prevents it', () => {
   const scenario = scenarios['quorum-store']!
   const played = round('quorum-store', 'last-clock-wins', 36)
   const first = played.breaches.find(({ claim }) => claim === 'linearizable')!
@@ -72,12 +72,12 @@ test('what was broken before the fork stays broken in all futures; a cure before
     claims: { linearizable: FUTURES },
   })
   expect(sharesAt(first.atMs + 1, false).claims['linearizable']).toBe(FUTURES)
-  // From the very beginning it breaks in few futures.
+  // Forked at time 0, some futures violate it with the misconception, and none without.
   expect(sharesAt(0, true, 60).claims['linearizable']).toBeGreaterThan(0)
   expect(sharesAt(0, false).claims['linearizable'] ?? 0).toBe(0)
 })
 
-test('the point of no return is where the share goes to 95 and stays', () => {
+test('the point of no return is the first time from which the share stays at 95% or more', () => {
   const curve = (...percents: number[]) =>
     pointOfNoReturn(percents.map((percent, at) => ({ atMs: at * 1_000, percent })))
   expect(curve(0, 20, 94.9, 95, 100)).toBe(3_000)
@@ -87,6 +87,6 @@ test('the point of no return is where the share goes to 95 and stays', () => {
   expect(curve()).toBeNull()
 })
 
-test('shares count each future once, and each claim as often as it breaks', () => {
+test('countFuture counts each future once in total, and once per violated invariant', () => {
   expect([['a'], [], ['a', 'b']].reduce(counted, NO_SHARES)).toEqual({ of: 3, any: 2, claims: { a: 2, b: 1 } })
 })

@@ -14,7 +14,7 @@ const timer = (n: number, atMs: number, name = 'beat'): Fact => ({
 })
 const life = [timer(0, 100), timer(4, 200), { ...timer(5, 210), node: 'B' }, timer(9, 300)] as Fact[]
 
-test('the same life, whatever happened elsewhere: it has not parted', () => {
+test("does not diverge if the node's facts match, whatever their numbers", () => {
   const watch = new Watch(life, 'A', 1)
   expect(watch.hasParted(200)).toBe(false)
   watch.see(timer(400, 200))
@@ -23,7 +23,7 @@ test('the same life, whatever happened elsewhere: it has not parted', () => {
   expect(watch.hasParted(10_000)).toBe(false)
 })
 
-test('it parts with another fact, with one more, and with one that does not come, as soon as its time is past', () => {
+test('diverges on a different fact, an extra fact or an overdue fact', () => {
   const other = new Watch(life, 'A', 1)
   const more = new Watch(life, 'A', 9)
   const absent = new Watch(life, 'A', 1)

@@ -7,9 +7,9 @@ test.each<[string[], string]>([
   [['A'], 'A'],
   [['A', 'B'], 'A or B'],
   [['A', 'B', 'C'], 'A, B or C'],
-])('a list of %j reads %j', (names, text) => expect(and(names, 'or')).toBe(text))
+])('formats the list %j as %j', (names, text) => expect(and(names, 'or')).toBe(text))
 
-test('a sentence begins with a capital, whatever it begins with', () => {
+test('capitalises the first character of any text', () => {
   expect(['élan', 'A', '', '3 nodes'].map(capital)).toEqual(['Élan', 'A', '', '3 nodes'])
 })
 
@@ -20,20 +20,20 @@ test.each<[number, ClockStyle, string]>([
   [70_009, 'mm:ss.ttt', '01:10.009'],
   [6_000_000, 'mm:ss.t', '100:00.0'],
   [-5, 'm:ss', '0:00'],
-])('the moment %d reads as %s %s: never rounded up', (ms, style, text) => expect(clockText(ms, style)).toBe(text))
+])('formats the time %d in style %s as %s, rounding down', (ms, style, text) => expect(clockText(ms, style)).toBe(text))
 
 test.each([
   [26_000, '0:26'],
   [25_001, '0:26'],
   [59_001, '1:00'],
   [-5, '0:00'],
-])('a countdown of %d ms reads %s: rounded up', (ms, text) => expect(lengthText(ms)).toBe(text))
+])('formats a countdown of %d ms as %s, rounding up', (ms, text) => expect(lengthText(ms)).toBe(text))
 
 test.each<[number, SecondsStyle, string]>([
   [12_000, 'short', '12'],
   [2_450, 'short', '2.5'],
   [12_000, 'tenths', '12.0'],
-  // As a float 1.15 is a little less, and `toFixed` says 1.1.
+  // As a float, 1.15 is slightly smaller, so `toFixed` alone would give 1.1.
   [1_150, 'tenths', '1.2'],
   [2_500, 'whole', '3'],
   [2_001, 'left', '3'],
@@ -43,14 +43,14 @@ test.each<[number, SecondsStyle, string]>([
   [-80, 'running', '0.0'],
   [2_554, 'hundredths', '2.55'],
   [12_345, 'exact', '12.345'],
-])('%d ms in the style %s are %s', (ms, style, text) => expect(inSeconds(ms, style)).toBe(text))
+])('formats %d ms in style %s as %s', (ms, style, text) => expect(inSeconds(ms, style)).toBe(text))
 
-test('Spanish has a decimal comma, and seconds their unit', () => {
+test('formats seconds with their unit and an optional decimal comma', () => {
   expect(secondsText(2_500, 'short', ',')).toBe('2,5 s')
   expect(secondsText(12_000)).toBe('12 s')
 })
 
-test('a share is told in hundredths, and where it is rounded down, only all is 100', () => {
+test('formats percentages, showing 100 only for exactly 1 when rounding down', () => {
   expect([inPercent(0.9512), inPercent(0.05, 0), inPercent(0.9999)]).toEqual(['95.1', '5', '100.0'])
   expect([inPercent(0.9999, 1, 'down'), inPercent(1, 1, 'down')]).toEqual(['99.9', '100.0'])
 })

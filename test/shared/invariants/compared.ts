@@ -29,19 +29,19 @@ interface Compared<E> {
   make(shows: Shows<E>): unknown
   events(chance: Chance): Timed<E>[]
   broken(events: readonly Timed<E>[]): boolean
-  /** Ways to be told a little less than what happened: slips that the comparison must find. */
+  /** Mutations that drop or weaken an event before the invariant sees it. The comparison must detect each. */
   deaf: readonly ((event: E) => E | null)[]
 }
 
-/** The first event with which the claim breaks, by definition: null for none. */
+/** Returns the index of the first event at which the definition is violated, or null. */
 function firstBroken<E>({ broken }: Compared<E>, events: readonly Timed<E>[]): number | null {
   const at = events.findIndex((_, last) => broken(events.slice(0, last + 1)))
   return at < 0 ? null : at
 }
 
 /**
- * Where claim and definition part, or where a breach does not keep the contract: the first of many random rounds, in
- * words; null when there is none.
+ * Compares the invariant with its definition on random runs. Returns the first disagreement or contract error, or null,
+ * and the number of runs with a violation.
  */
 function search<E>(
   compared: Compared<E>,
@@ -68,12 +68,12 @@ function search<E>(
   return { wrong: null, brokenRounds }
 }
 
-/** A claim and its definition, to be compared over random rounds of the seeds from 1 on. */
+/** A comparison of an invariant with its definition, over random runs with seeds from 1. */
 export interface Comparison {
   id: string
-  /** What is wrong first, or null, and in how many rounds something broke. */
+  /** Returns the first error, or null, and the number of runs with a violation. */
   search(seeds: number): { wrong: string | null; brokenRounds: number }
-  /** Slips that go unnoticed in these rounds. */
+  /** Lists the mutations that these runs do not detect. */
   unnoticed(seeds: number): string[]
 }
 
@@ -114,10 +114,7 @@ const many = <E>(
     return one === null ? [] : [{ ...one, atMs }]
   })
 
-/**
- * Events that follow one another at random, with the stamps that a protocol without a slip gives them: `make` may spoil
- * them.
- */
+/** Generates random causally related events with correct Lamport and vector timestamps. `create` may corrupt them. */
 function stamps<E>(
   chance: Chance,
   most: number,

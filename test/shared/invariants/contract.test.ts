@@ -16,12 +16,12 @@ const breaksOf = (id: string, { facts }: Told): number =>
   facts.filter(fact => fact.kind === 'breached' && fact.claim === id).length
 
 describe.each(examples)('$name', ({ id, claim, breaking, nearly }) => {
-  test('the one round breaks it, and the other only nearly', () => {
+  test('is violated by its violating run but not by the near miss, one step apart', () => {
     expect(breaksOf(id, breaking)).toBeGreaterThan(0)
     expect(breaksOf(id, nearly)).toBe(0)
     expect(stepsApart(breaking.steps, nearly.steps)).toBe(1)
   })
-  test('every breach is true of its witness alone, from which nothing can be left out; the state is plain JSON', () => {
+  test('has minimal witnesses and a plain JSON state', () => {
     expect(complaints(id, claim, breaking)).toEqual([])
     expect(complaints(id, claim, nearly)).toEqual([])
   })
@@ -32,8 +32,7 @@ describe.each(examples)('$name', ({ id, claim, breaking, nearly }) => {
 })
 
 /**
- * Claims of these names without an example, examples of no such claim, and claims that an example has under a second
- * name.
+ * Lists invariants without an example, examples of unknown invariants, and examples that use another id's invariant.
  */
 function unexampled(names: readonly string[], some: readonly Example[]): string[] {
   const ids = names.map(name => name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`))
@@ -46,10 +45,10 @@ function unexampled(names: readonly string[], some: readonly Example[]): string[
   ]
 }
 
-describe('every claim that missions share has a round that breaks it, and one that only nearly does', () => {
+describe('every shared invariant has a violating example and a near miss', () => {
   const names = Object.keys(shared)
-  test('no claim is without, and no example is of another', () => expect(unexampled(names, examples)).toEqual([]))
-  test.each(names)('%s would be missed', name => {
+  test('invariants and examples match', () => expect(unexampled(names, examples)).toEqual([]))
+  test.each(names)('detects a missing example or export of %s', name => {
     const id = unexampled([name], [])[0]
     expect(
       unexampled(
@@ -64,14 +63,14 @@ describe('every claim that missions share has a round that breaks it, and one th
       ),
     ).toEqual(examples.flatMap(one => (one.id === id ? [one.name] : [])))
   })
-  test('an example that tries another claim than its name says is found', () => {
+  test('detects an example that uses another invariant than its id names', () => {
     const [first] = examples
     if (first === undefined) throw new Error('there is no example')
     expect(unexampled(names, [...examples, { ...first, id: 'one-vote' }])).toContain(first.name)
   })
 })
 
-/** The digest at the end of a recording, and of its inputs played again as they stand in its text. */
+/** Returns the digest at the end of a recording, and the digest from replaying its encoded inputs. */
 function digestsOf({ scenario, recording }: Recorded): { recorded: string | undefined; again: string } {
   const read = decodeRecording(encodeRecording(recording), () => null, entryCheck(recording.header))
   if (!read.ok || read.damage !== null) throw new Error(read.ok ? (read.damage ?? '') : read.error)
@@ -81,7 +80,10 @@ function digestsOf({ scenario, recording }: Recorded): { recorded: string | unde
   return { recorded: entries.flatMap(entry => (entry.t === 'closed' ? [entry.digest] : []))[0], again: sim.digest() }
 }
 
-/** No two notes of one node say the same; and slips that the contract must find, each in a copy of it. */
+/**
+ * State of a test invariant: no node makes the same note twice. The tests below give it bugs for the contract to
+ * detect.
+ */
 interface Notes {
   first: { [note: string]: number }
 }
@@ -113,42 +115,42 @@ const steps: Step[] = [
   { atMs: 4_000, at: 'A', note: 'x' },
 ]
 
-describe('the contract finds planted slips', () => {
+describe('the contract detects faulty invariants', () => {
   const heard = (claim: Claim<Notes>): string[] => {
     const judge = claim as unknown as Claim
     return complaints('twice', judge, script({ twice: judge }, steps))
   }
-  test('the claim without a slip passes, and does break', () => {
+  test('accepts the correct invariant, which reports a violation', () => {
     expect(heard(twice())).toEqual([])
     expect(breaksOf('twice', script({ twice: twice() as unknown as Claim }, steps))).toBe(1)
   })
-  test('a witness that lacks a fact', () =>
+  test('a witness with a missing fact', () =>
     expect(heard(twice({}, (_first, second) => [second]))).toEqual([
       expect.stringContaining('alone does not break it'),
     ]))
-  test('a witness with one fact too many', () =>
+  test('a witness with an unnecessary fact', () =>
     expect(heard(twice({}, (first, second) => [first, first + 1, second]))).toEqual([
       expect.stringContaining('needs no fact'),
     ]))
   test('a witness out of order', () =>
     expect(heard(twice({}, (first, second) => [second, first]))).toEqual([expect.stringContaining('not in order')]))
-  test('a sentence with a value that is not there', () =>
+  test('a sentence that uses a missing value', () =>
     expect(heard(twice({ sentence: v => `${v['node']} said it at ${v['atMs']}.` })).join()).toContain(
       'uses the value atMs',
     ))
-  test('a sentence that is none', () =>
+  test('a malformed sentence', () =>
     expect(heard(twice({ sentence: v => `${String(v['node'])} twice` })).join()).toContain('sentence is none'))
-  test('a state that is no plain JSON', () => {
-    // What is written on a list under a name is lost when it is copied.
+  test('a state that is not plain JSON', () => {
+    // Named properties of an array are lost when it is cloned as JSON.
     expect(heard(twice({ init: () => ({ first: [] as unknown as Notes['first'] }) })).join()).toContain('no plain JSON')
   })
-  test('a claim that broke though nothing had tried it', () =>
+  test('an invariant that is violated without being exercised', () =>
     expect(heard(twice({ trials: eachTries({}) }))).toEqual(['it broke, and nothing had tried it']))
-  test('a claim that remembers what it judged before', () => {
+  test('an invariant that shares state between runs', () => {
     const shared: Notes = { first: {} }
     expect(heard(twice({ init: () => shared }))).not.toEqual([])
   })
-  test('two scripts that differ in more than one step', () => {
+  test('counts the steps in which two scripts differ', () => {
     expect(stepsApart(steps, steps.slice(1))).toBe(1)
     expect(stepsApart(steps, steps.slice(2))).toBe(2)
     expect(stepsApart(steps, steps)).toBe(0)

@@ -5,7 +5,7 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
 import type { Told } from './stage.ts'
 
-/** What a claim said of some facts. */
+/** A violation that an invariant reported. */
 export interface Said {
   key: string
   atMs: SimMs
@@ -15,8 +15,9 @@ export interface Said {
 }
 
 /**
- * Lays facts before a fresh claim, in order, and lets time run to `untilMs`; looks that are due come before the facts
- * of their millisecond. `kept`: what becomes of the state between two facts, e.g. a copy through JSON.
+ * Feeds facts to a fresh invariant in order, and then advances time to `untilMs`. Scheduled checks run before the facts
+ * of the same millisecond. `transformState` is applied to the state after each step, for example to clone it through
+ * JSON.
  */
 export function judged(
   claim: Claim,
@@ -61,7 +62,7 @@ export function judged(
     const fold = folds[fact.kind] as
       | ((state: unknown, fact: FactOf<FactKind>, judge: Judge, cluster: ClusterInfo) => void)
       | undefined
-    // Facts that a claim does not fold leave its state as it is, and a copy of a copy shows nothing new.
+    // A fact without a handler leaves the state unchanged, so there is no need to transform it again.
     if (fold === undefined) continue
     fold(state, fact, judge, cluster)
     state = kept(state)
@@ -73,7 +74,7 @@ export function judged(
 const same = (a: Pick<Said, 'key' | 'sentence' | 'values'>, b: Pick<Said, 'key' | 'sentence' | 'values'>): boolean =>
   a.key === b.key && a.sentence === b.sentence && sameJson(a.values, b.values)
 
-/** What is wrong with the sentence of a breach. */
+/** Lists the errors in a violation's sentence. */
 function ofSentence(claim: Claim, breach: FactOf<'breached'>): string[] {
   const missing: string[] = []
   const watched = new Proxy(breach.values, {
@@ -92,8 +93,8 @@ function ofSentence(claim: Claim, breach: FactOf<'breached'>): string[] {
 }
 
 /**
- * What is wrong with the witness of a breach: folded alone, it must break the claim in the same words, and without any
- * of its facts not.
+ * Lists the errors in a violation's witness. On its own it must reproduce the same violation, and it must not do so
+ * without any one of its facts.
  */
 function ofWitness(claim: Claim, { cluster, facts }: Told, breach: FactOf<'breached'>): string[] {
   const numbers = breach.because
@@ -113,11 +114,11 @@ function ofWitness(claim: Claim, { cluster, facts }: Told, breach: FactOf<'breac
   )
 }
 
-/** What is wrong with one breach of a claim: its sentence, and its witness. */
+/** Lists the errors in a violation's sentence and witness. */
 export const ofBreach = (claim: Claim, told: Told, breach: FactOf<'breached'>): string[] =>
   [...ofSentence(claim, breach), ...ofWitness(claim, told, breach)].map(text => `breach ${breach.key}: ${text}`)
 
-/** Whether something had tried the claim by the time of a breach: of facts after it nothing is asked. */
+/** Returns whether the invariant was exercised before the violation. */
 function wasTried({ trials: { init, folds, open } }: Claim, { cluster, facts }: Told, breach: Fact): boolean {
   const state = init(cluster)
   for (const fact of facts) {
@@ -129,16 +130,15 @@ function wasTried({ trials: { init, folds, open } }: Claim, { cluster, facts }: 
 }
 
 /**
- * The contract of all claims, held against one round: what is wrong, in words; nothing when all is well. `id`: under
- * which name the claim stands in the round's mission. Every breach is true of its witness alone, which is minimal and
- * in causal order; the state is plain JSON at every fact; the sentence is made of the values; and what broke had been
- * tried.
+ * Checks the contract of all invariants against one run, and returns the errors. `id` is the invariant's name in the
+ * mission. Every witness must be minimal, in causal order and sufficient on its own. The state must be plain JSON, the
+ * sentence must use only the reported values, and a violated invariant must have been exercised.
  */
 export function complaints(id: string, claim: Claim, told: Told): string[] {
   const { cluster, facts } = told
   const breaches = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached' && fact.claim === id)
   const endMs = facts[facts.length - 1]?.atMs ?? 0
-  // The keys of an object may come in another order out of a store, as they may for the digest.
+  // Compare without regard to key order, which a store may change.
   const asInRound = (kept?: (state: unknown) => unknown): boolean =>
     sameJson(
       judged(claim, cluster, facts, endMs, kept).map(({ key, witness, values }) => [key, witness, values]),
@@ -157,7 +157,7 @@ export function complaints(id: string, claim: Claim, told: Told): string[] {
   ]
 }
 
-/** How many steps lie between what two rounds have in common at the beginning and at the end. */
+/** Returns the number of steps between the common prefix and the common suffix of two runs. */
 export function stepsApart(one: readonly object[], other: readonly object[]): number {
   const alike = (a: object | undefined, b: object | undefined): boolean => JSON.stringify(a) === JSON.stringify(b)
   const shorter = Math.min(one.length, other.length)

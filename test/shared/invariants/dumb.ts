@@ -8,13 +8,15 @@ import { sameJson } from '#shared/consistency/json.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
 /**
- * What each claim says, once more, in the words of its definition: all pairs and triples of events are looked at, and
- * nothing is kept. Each takes the events so far and tells whether they break the claim.
+ * The input of the oracles in this file. Each restates an invariant's definition naively, over all pairs or triples of
+ * events, and returns whether the events violate it.
  */
 
 type Timed<E> = readonly { atMs: SimMs; event: E }[]
 
-/** Somebody took a lock while another's last taking of it had neither ended nor been followed by one's leaving. */
+/**
+ * Returns whether a lock was acquired while another holder's latest acquisition had neither expired nor been released.
+ */
 export function twoHolders(events: Timed<Holding>): boolean {
   return events.some(
     ({ atMs, event: second }, at) =>
@@ -34,7 +36,7 @@ export function twoHolders(events: Timed<Holding>): boolean {
   )
 }
 
-/** Of three writes to one place the outer two are of one grant, and the middle one is of another. */
+/** Returns whether a write under one grant lies between two writes to the same resource under another. */
 export function interrupted(events: Timed<Landed>): boolean {
   return events.some(({ event: b }, at) =>
     events
@@ -50,7 +52,7 @@ export function interrupted(events: Timed<Landed>): boolean {
   )
 }
 
-/** A token was accepted after the same storage had seen a higher one. */
+/** Returns whether a store accepted a token after it had seen a higher one. */
 export function wentBack(events: Timed<Fenced>): boolean {
   return events.some(
     ({ event: late }, at) =>
@@ -59,7 +61,7 @@ export function wentBack(events: Timed<Fenced>): boolean {
   )
 }
 
-/** For each event the places of those before it: the closure of node order and named edges. */
+/** Returns the indexes of each event's causal past: the transitive closure of node order and named edges. */
 function pasts(events: Timed<{ name: string; node: string; after: readonly string[] }>): Set<number>[] {
   const all: Set<number>[] = []
   for (const [at, { event }] of events.entries()) {
@@ -75,14 +77,14 @@ function pasts(events: Timed<{ name: string; node: string; after: readonly strin
   return all
 }
 
-/** Of two events the one that happened before does not have the lower stamp. */
+/** Returns whether some event happened before another without having a lower timestamp. */
 export function clockBroken(events: Timed<Stamped>): boolean {
   return pasts(events).some((past, at) =>
     [...past].some(from => (events[from]?.event.clock ?? 0) >= (events[at]?.event.clock ?? 0)),
   )
 }
 
-/** Of any two events, one's vector is below the other's and it did not happen before, or it did and is not. */
+/** Returns whether vector order differs from happened-before for some pair of events. */
 export function vectorsBroken(events: Timed<VectorStamped>): boolean {
   const past = pasts(events)
   const seats = [0, 1, 2, 3]
@@ -97,8 +99,8 @@ export function vectorsBroken(events: Timed<VectorStamped>): boolean {
 }
 
 /**
- * A node applied something before something in its causal past: what its maker had made or applied before, what it came
- * after, and the past of these.
+ * Returns whether a node applied an operation before one in its causal past: what its origin had created or applied,
+ * its explicit dependencies, and their pasts.
  */
 export function appliedTooEarly(events: Timed<Delivery>): boolean {
   const isApplied = (event: Delivery): boolean => event.change === 'applied' || !event.held
@@ -131,7 +133,7 @@ export function appliedTooEarly(events: Timed<Delivery>): boolean {
   )
 }
 
-/** The same updates, and another state. */
+/** Returns whether two replicas have the same updates but different states. */
 export function diverged(events: Timed<Replica>): boolean {
   return events.some(({ event: a }) =>
     events.some(

@@ -28,7 +28,10 @@ import { laid, shown } from './laid.ts'
 import { heard, script } from './stage.ts'
 import type { Step } from './stage.ts'
 
-/** Sentences of the breaches of these events, one a second, each held to the contract. */
+/**
+ * Feeds events to an invariant, one per second by default, asserts the contract, and returns the sentences of the
+ * violations.
+ */
 function said<E>(
   claim: unknown,
   events: readonly E[],
@@ -53,13 +56,13 @@ describe('one-holder', () => {
     holder,
     untilMs,
   })
-  test('a lease that ends in the millisecond in which the next begins is over, and one that ends a millisecond later is not', () => {
+  test('allows a lease to end in the millisecond in which the next begins, but no later', () => {
     expect(said(claim, [taken('x', 2_000), taken('y', 9_000)])).toEqual([])
     expect(said(claim, [taken('x', 2_001), taken('y', 9_000)])).toEqual([
       'x took l at 1 s and held it until 2.001 s; y took it at 2 s.',
     ])
   })
-  test('each pair of holders is named, the last renewal counts, and only the holder can leave', () => {
+  test('reports each pair of holders, uses the latest renewal, and ignores a release by a non-holder', () => {
     expect(
       said(claim, [
         taken('x', 2_500),
@@ -75,7 +78,7 @@ describe('one-holder', () => {
     ])
     expect(said(claim, [taken('x', null), taken('x', 2_500), taken('y', null)])).toEqual([])
   })
-  test('locks are apart, whatever they are called', () =>
+  test('treats locks independently, whatever their names', () =>
     expect(
       said(claim, [
         taken('x', null),
@@ -88,17 +91,17 @@ describe('one-holder', () => {
 describe('writes-apart', () => {
   const claim = writesApart(shown<Landed>())
   const write = (holder: string, grant: number, resource = 'r'): Landed => ({ resource, holder, grant })
-  test('a late write before or after all those of the later holder interrupts nobody', () => {
+  test('allows a stale write before or after all writes of the later holder', () => {
     expect(said(claim, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
     expect(said(claim, [write('y', 2), write('y', 2), write('x', 1)])).toEqual([])
   })
-  test('one holder under two grants is two holders; resources are apart', () => {
+  test('distinguishes two grants of one holder, and treats resources independently', () => {
     expect(said(claim, [write('x', 2), write('x', 1), write('x', 2)])).toEqual([
       "x's write under grant 1 landed in r at 2 s, between those of x under grant 2 at 1 s and 3 s.",
     ])
     expect(said(claim, [write('x', 2), write('y', 1, 's'), write('x', 2)])).toEqual([])
   })
-  test('a copy of a write that the network made arrives late, and counts', () => {
+  test('counts a late network duplicate of a write', () => {
     const says = (holder: string, grant: number) => ({ shows: 'write', resource: 'r', holder, grant })
     const fromA = { from: ['A'], to: ['C'] }
     const steps: Step[] = [
@@ -134,7 +137,7 @@ describe('writes-apart', () => {
 
 describe('fencing-monotonic', () => {
   const claim = fencingMonotonic(shown<Fenced>())
-  test('an equal token passes, a lower one that is refused too; stores are apart; what was refused has been seen', () => {
+  test('allows equal and rejected tokens, separates stores, and remembers rejected tokens', () => {
     expect(
       said(claim, [
         { store: 'C', token: 2, accepted: true },
@@ -161,19 +164,19 @@ describe('clock-condition', () => {
     clock,
     after,
   })
-  test('equal stamps of events that do not know each other pass; a name that nobody showed is no edge', () => {
+  test('allows equal timestamps on concurrent events, and ignores unknown names', () => {
     expect(said(claim, [event('A', 'a', 1), event('B', 'b', 1), event('C', 'c', 1, 'constructor', 'z')])).toEqual([])
   })
-  test('both edges of one event are named; an event that follows another in two ways, once', () => {
+  test('reports each violating edge of an event, and a duplicate edge once', () => {
     expect(said(claim, [event('A', 'a', 5), event('B', 'b', 5), event('B', 'c', 5, 'a')])).toEqual([
       '"b" at B (2 s) happened before "c" at B (3 s), yet their stamps are 5 and 5.',
       '"a" at A (1 s) happened before "c" at B (3 s), yet their stamps are 5 and 5.',
     ])
     expect(said(claim, [event('A', 'a', 5), event('A', 'b', 4, 'a')])).toHaveLength(1)
   })
-  test('of two events with one name the first is meant', () =>
+  test('resolves a repeated name to the first event', () =>
     expect(said(claim, [event('A', 'a', 1), event('B', 'a', 5), event('C', 'c', 3, 'a')])).toEqual([]))
-  test('a slip that a later stamp hides is found at the edge: the ends of the path are right', () => {
+  test('detects a violating edge even if the ends of the path are in order', () => {
     expect(said(claim, [event('A', 'a', 3), event('B', 'b', 2, 'a'), event('C', 'c', 9, 'b')])).toEqual([
       '"a" at A (1 s) happened before "b" at B (2 s), yet their stamps are 3 and 2.',
     ])
@@ -188,7 +191,7 @@ describe('vector-exactness', () => {
     vector,
     after,
   })
-  test('only the order counts: counting by twos passes, and entries that are missing are 0', () => {
+  test('checks only the order: allows increments of two, and treats missing entries as 0', () => {
     expect(
       said(claim, [
         event('A', 'a', [2]),
@@ -198,8 +201,8 @@ describe('vector-exactness', () => {
       ]),
     ).toEqual([])
   })
-  test('of events that arrive out of order each is compared with the last of every other node, and the first that it does not know', () => {
-    // B was told of a1 only, and claims a2; A's third event comes later.
+  test('reports the first event of another node that a vector wrongly covers', () => {
+    // B depends only on a1, but its vector also covers a2.
     expect(
       said(claim, [
         event('A', 'a1', [1, 0]),
@@ -211,10 +214,10 @@ describe('vector-exactness', () => {
       'Neither of "a2" at A (2 s) and "b" at B (4 s) happened before the other, yet the vector of the first, [2, 0], is below that of the second, [2, 1].',
     ])
   })
-  test('of two events with one name the first is meant', () => {
+  test('resolves a repeated name to the first event', () => {
     expect(said(claim, [event('A', 'a', [1]), event('B', 'a', [0, 1]), event('C', 'c', [1, 0, 1], 'a')])).toEqual([])
   })
-  test('a path through a third node makes the past, and a crash does not end it', () => {
+  test('follows causality through a third node', () => {
     expect(
       said(claim, [event('A', 'a', [1, 0, 0]), event('B', 'b', [1, 1, 0], 'a'), event('C', 'c', [1, 1, 1], 'b')]),
     ).toEqual([])
@@ -234,7 +237,7 @@ describe('causal-delivery', () => {
     held,
   })
   const applied = (node: string, operation: string): Delivery => ({ change: 'applied', node, operation })
-  test('what nobody made has no past; what is applied twice counts once; the maker need not apply its own', () => {
+  test('ignores unknown operations and repeated applications, and lets the origin apply implicitly', () => {
     expect(
       said(claim, [
         applied('A', 'x'),
@@ -246,7 +249,7 @@ describe('causal-delivery', () => {
       ]),
     ).toEqual([])
   })
-  test('of a log that a node lacks the first is named, once, and the next when it has that', () => {
+  test('reports the first missing operation of a log once, and the next after it is applied', () => {
     const four = ['w', 'x', 'y', 'z'].map(name => made('A', name))
     expect(said(claim, [...four, applied('B', 'y'), applied('B', 'z')])).toHaveLength(1)
     expect(said(claim, [...four, applied('B', 'y'), applied('B', 'w'), applied('B', 'z')])).toEqual([
@@ -268,7 +271,7 @@ describe('causal-delivery', () => {
       '"x" (1 s) came before A made "y" (2 s), and C applied "y" at 7 s without having applied "x".',
     ])
   })
-  test('a maker that holds its own operation back must apply it before a later one; what a customer knew is looked for, if anybody made it', () => {
+  test('checks operations that the origin held back, and explicit dependencies that exist', () => {
     expect(said(claim, [made('A', 'x', ['nobody'], true), made('A', 'y')])).toEqual([
       '"x" (1 s) came before A made "y" (2 s), and A applied "y" at 2 s without having applied "x".',
     ])
@@ -276,9 +279,9 @@ describe('causal-delivery', () => {
       '"x" (1 s) came before B made "y" (2 s), and C applied "y" at 3 s without having applied "x".',
     ])
   })
-  test('nothing comes after what is made later', () =>
+  test('ignores a dependency that is created later', () =>
     expect(said(claim, [made('B', 'y', ['x']), made('A', 'x'), applied('C', 'y'), applied('C', 'x')])).toEqual([]))
-  test('what its maker learns only after making it is no part of its past', () =>
+  test("excludes from an operation's past what its origin applies afterwards", () =>
     expect(
       said(claim, [made('A', 'x'), made('B', 'y'), applied('B', 'x'), applied('C', 'y'), applied('C', 'x')]),
     ).toEqual([]))
@@ -287,7 +290,7 @@ describe('causal-delivery', () => {
 describe('strong-convergence', () => {
   const claim = strongConvergence(shown<Replica>())
   const replica = (node: string, updates: string[], state: Replica['state']): Replica => ({ node, updates, state })
-  test('neither the order of updates nor that of keys makes a difference; other updates may give the same state', () => {
+  test('ignores the order of updates and keys, and allows different updates to give equal states', () => {
     expect(
       said(claim, [
         replica('A', ['x', 'y'], { a: 1, b: 2 }),
@@ -296,7 +299,7 @@ describe('strong-convergence', () => {
       ]),
     ).toEqual([])
   })
-  test('all are compared with the first that had the updates; long states and many updates are not spelt out', () => {
+  test('compares with the first replica, and abbreviates long states and update lists', () => {
     const long = Array.from({ length: 40 }, (_, at) => at)
     expect(said(claim, [replica('A', [], 0), replica('B', [], long), replica('C', [], 1)])).toEqual([
       'A at 1 s and B at 2 s had the same updates (none), but not the same state.',
@@ -308,9 +311,9 @@ describe('strong-convergence', () => {
   })
 })
 
-describe('names and states whose hashes collide', () => {
+describe('strong-convergence under hash collisions', () => {
   const claim = strongConvergence(shown<Replica>())
-  /** Two texts with the same 32 bits: among a hundred thousand there is mostly a pair. */
+  /** Finds two strings with the same 32-bit hash, which usually takes under 100,000 attempts. */
   const pairOf = (hash: (text: string) => number): [string, string] => {
     const seen = new Map<number, string>()
     for (let n = 0; ; n++) {
@@ -324,7 +327,7 @@ describe('names and states whose hashes collide', () => {
   test.each([
     ['one hash', hashText],
     ['the other hash', hashOf],
-  ] as const)('are told apart where only %s is the same', (_which, hash) => {
+  ] as const)('distinguishes update names if only %s collides', (_which, hash) => {
     const [one, other] = pairOf(hash)
     expect(
       said(claim, [
@@ -336,7 +339,7 @@ describe('names and states whose hashes collide', () => {
   test.each([
     ['one hash', (text: string) => finish(mixValue(0, text))],
     ['the other hash', hashOf],
-  ] as const)('as states, where only %s is the same', (_which, hash) => {
+  ] as const)('distinguishes states if only %s collides', (_which, hash) => {
     const [one, other] = pairOf(hash)
     expect(
       said(claim, [
@@ -348,7 +351,7 @@ describe('names and states whose hashes collide', () => {
 })
 
 describe('applied-everywhere', () => {
-  test('a cluster of one has nobody to tell, and an update called like a heal is an update', () => {
+  test("holds for a single node, and does not confuse an update's name with a heal", () => {
     const claim = appliedEverywhere(shown<Delivery>(), 1_000)
     expect(said(claim, [{ change: 'made', node: 'A', operation: 'x', after: [], held: false }], { nodes: 1 })).toEqual(
       [],
@@ -367,13 +370,13 @@ describe('applied-everywhere', () => {
 })
 
 describe('merge-laws', () => {
-  test('what two states give is merged with itself too', () => {
+  test('tests idempotence on the merged state too', () => {
     const claim = mergeLaws(shown<Merged>(), { odd: (left, right) => (left === right ? (left === 3 ? 4 : left) : 3) })
     expect(said(claim, [{ node: 'A', by: 'odd', left: 1, right: 2 }])[0]).toBe(
       'With odd, merging 3 with itself gives 4.',
     )
   })
-  test('a function that the mission does not know is not judged; long states are not spelt out', () => {
+  test('ignores unknown merge functions, and abbreviates long states', () => {
     const claim = mergeLaws(shown<Merged>(), {
       append: (left, right) => [...(left as number[]), ...(right as number[])],
     })
@@ -388,8 +391,8 @@ describe('merge-laws', () => {
   })
 })
 
-describe.each(['constructor', '__proto__'])('what is called %s is judged like what is called anything else', name => {
-  /** How many breaches there are when what matters has this name, and when it is called x. */
+describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', name => {
+  /** Asserts that the events cause as many violations with this name as with the name x. */
   const counts = <E>(claim: unknown, eventsOf: (name: string) => readonly E[]): void => {
     const usual = said(claim, eventsOf('x'), { at: [0, 0, 0, 0] }).length
     expect(usual).toBeGreaterThan(0)
@@ -399,13 +402,13 @@ describe.each(['constructor', '__proto__'])('what is called %s is judged like wh
     counts(oneHolder(shown<Holding>()), lock =>
       ['A', 'B'].map(holder => ({ change: 'taken', lock, holder, untilMs: null })),
     ))
-  test('a place of writes', () =>
+  test('a resource', () =>
     counts(writesApart(shown<Landed>()), resource =>
       [1, 2, 1].map(grant => ({ resource, holder: `h${grant}`, grant })),
     ))
-  test('a storage', () =>
+  test('a store', () =>
     counts(fencingMonotonic(shown<Fenced>()), store => [2, 1].map(token => ({ store, token, accepted: true }))))
-  test('an event with a stamp', () =>
+  test('an event with a Lamport timestamp', () =>
     counts(clockCondition(shown<Stamped>()), event => [
       { name: event, node: 'A', after: [], clock: 2 },
       { name: 'y', node: 'B', after: [event], clock: 1 },

@@ -3,12 +3,12 @@ import { script } from './stage.ts'
 import type { Stage, Step, Recorded } from './stage.ts'
 
 /**
- * A claim with a round that breaks it and one that only nearly does, one step apart. Both are recorded from the real
- * simulation, with `claim` among the mission's claims under the name `id`: its own, with hyphens. The contract of all
- * claims is held against every example.
+ * An invariant with a violating run and a near miss that differ in one step. Both are recorded from the real
+ * simulation, where the invariant is registered as `id`, its export name in kebab case. Every example is checked
+ * against the invariant contract.
  */
 export interface Example {
-  /** What the round is about, e.g. `fencing-monotonic: a paused holder writes late`. */
+  /** A description of the run, such as `fencing-monotonic: a paused holder writes late`. */
   name: string
   id: string
   claim: Claim
@@ -16,7 +16,7 @@ export interface Example {
   nearly: Recorded
 }
 
-/** The example of a script, and of the same script with one change. */
+/** Builds an example from a script and a variant of it with one change. */
 export function example<T>(
   id: string,
   story: string,
@@ -35,7 +35,7 @@ export function example<T>(
   }
 }
 
-/** The steps with the one at a place replaced, or left out. */
+/** Returns the steps with the one at `index` replaced, or removed if `step` is null. */
 export function instead(steps: readonly Step[], at: number, step: Step | null): Step[] {
   return steps.flatMap((one, place) => (place !== at ? [one] : step === null ? [] : [step]))
 }

@@ -6,15 +6,15 @@ import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { judged } from './contract.ts'
 import type { Told } from './stage.ts'
 
-/** An event that a fact shows, or a fault that begins or ends. */
+/** An event for an extractor, or the start or end of a fault. */
 export type Laid<E> = { atMs: SimMs } & ({ node: NodeId; event: E } | { fault: 'started' | 'ended' })
 
-/** How facts laid by hand show events. */
+/** Returns the extractor for the events of a synthetic run. */
 export const shown = <E>(): Shows<E> => ({ acted: fact => (fact.action as unknown as { event: E }).event })
 
 /**
- * Facts laid before a claim by hand, one for each event, numbered as they come, with its breaches after them all. What
- * no round of the simulation would give in a thousand is one line here. Time runs on to `untilMs`.
+ * Builds one fact per event, feeds them to an invariant until `untilMs`, and returns them followed by the violations.
+ * Use it for cases that the simulation would rarely produce.
  */
 export function laid<E>(
   id: string,

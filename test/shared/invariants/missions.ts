@@ -5,7 +5,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { Told } from './stage.ts'
 
-/** The facts of a round of a mission, and whose they are. */
+/** Plays a round of a mission, and returns its facts and cluster. */
 export function toldBy(scenario: Scenario, plan: RoundPlan): Told {
   const facts: Fact[] = []
   playRound(scenario, plan, fact => facts.push(fact))

@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest'
 import { script } from './stage.ts'
 import type { Played, Step } from './stage.ts'
 
-/** What happened, as `kind node`, from a time on. */
+/** Lists the facts from `fromMs` on as `kind node`. */
 const kinds = ({ facts }: Played, fromMs = 0): string[] =>
   facts
     .filter(fact => fact.atMs >= fromMs && fact.kind !== 'ended')
     .map(fact => `${fact.kind} ${fact.node ?? ''}`.trim())
 
-describe('the stage of puppets', () => {
-  test('a note is one fact, and what is told leaves, travels and arrives', () => {
+describe('scripted runs', () => {
+  test('a note produces one fact, and a message is sent and delivered', () => {
     expect(
       kinds(
         script({}, [
@@ -19,12 +19,12 @@ describe('the stage of puppets', () => {
       ),
     ).toEqual(['acted A', 'acted A', 'sent A', 'delivered B'])
   })
-  test('what is said arrives as it was said', () => {
+  test('delivers a payload unchanged', () => {
     const says = { deep: [1, { er: null }], text: '"quoted"' }
     const { facts } = script({}, [{ atMs: 2_000, at: 'A', tell: 'B', says }])
     expect(facts.flatMap(fact => (fact.kind === 'delivered' ? [fact.body] : []))).toEqual([{ kind: 'told', says }])
   })
-  test('a page that is synced survives the loss of power, and one that is not is lost', () => {
+  test('only a synced write survives a power failure', () => {
     const steps = (sync: boolean): Step[] => [
       { atMs: 1_000, at: 'A', write: 'old', sync: true },
       { atMs: 2_000, at: 'A', write: 'new', sync },
@@ -36,7 +36,7 @@ describe('the stage of puppets', () => {
     expect(stored(script({}, steps(true)))).toEqual([{ page: 'old' }, { page: 'new' }, { page: 'later' }])
     expect(stored(script({}, steps(false)))).toEqual([{ page: 'old' }, { page: 'later' }])
   })
-  test('customers ask in turn, are passed on, and are answered wherever they wait', () => {
+  test('clients send requests in turn, which can be redirected and answered', () => {
     const { facts } = script(
       {},
       [
@@ -55,14 +55,14 @@ describe('the stage of puppets', () => {
       ['B', 'c0/2', { kind: 'answered', says: 8 }],
     ])
   })
-  test('a paused puppet does what it was to do when it wakes up', () => {
+  test('a paused node performs its step when it resumes', () => {
     const { facts } = script({}, [
       { atMs: 1_000, fault: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 5_000 },
       { atMs: 2_000, at: 'A', note: 'late' },
     ])
     expect(facts.find(fact => fact.kind === 'acted')?.atMs).toBe(6_000)
   })
-  test('a step that cannot be done is named', () => {
+  test('throws with the number of a step that is refused', () => {
     expect(() => script({}, [{ atMs: 1_000, at: 'A', tell: 'A', says: 1 }])).toThrow(
       'step 0 of the script cannot be done',
     )

@@ -11,13 +11,13 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Json, NodeId, RequestId, Settings, SimMs, Timings } from '#shared/sim/model/types.ts'
 
-/** The facts of a round, from its first to its last, and whose they are. */
+/** All facts of a run, and its cluster. */
 export interface Told {
   cluster: ClusterInfo
   facts: readonly Fact[]
 }
 
-/** A round with its recording: the steps that were done, in their order, whenever that was. */
+/** A run with its recording and its steps in order. */
 export interface Recorded extends Told {
   recording: Recording
   scenario: Scenario
@@ -25,8 +25,8 @@ export interface Recorded extends Told {
 }
 
 /**
- * Nodes that decide nothing: a script says what each of them does. Texts are JSON, so that a recording holds every
- * word.
+ * The types of a mission whose nodes only follow a script. Payloads are JSON text, so that a recording contains them in
+ * full.
  */
 interface Puppet {
   disk: { page: Json }
@@ -43,13 +43,13 @@ interface Puppet {
   refusal: never
 }
 
-/** What a script may let happen. A node is `at`; who waits with a request is found by its name, e.g. `c0/1`. */
+/** One step of a script. A request is identified by its id, such as `c0/1`, wherever it is waiting. */
 export type Step = { atMs: SimMs } &
-  /** The node does something that shows an event, and nothing else. */
+  /** The node performs an action that only carries an event. */
   (
     | { at: NodeId; note: Json }
     | { at: NodeId; tell: NodeId; says: Json }
-    /** The disk holds this from now on; `sync`: made to survive the loss of power, which shows as `stored`. */
+    /** Writes to the disk. With `sync`, the write survives a power failure and produces a `stored` fact. */
     | { at: NodeId; write: Json; sync: boolean }
     | { answer: RequestId; says: Json }
     | { pass: RequestId; to: NodeId }
@@ -58,8 +58,8 @@ export type Step = { atMs: SimMs } &
   )
 
 /**
- * What differs from the usual stage: three nodes, true clocks, links of 100 ms, disks of 30 ms. `asks`: what each
- * customer asks, in turn, a second after the last answer.
+ * Overrides of the defaults: three nodes, exact clocks, 100 ms links and 30 ms disks. `requests` lists each client's
+ * requests, each sent one second after the previous reply.
  */
 export interface Stage {
   nodes?: number
@@ -69,7 +69,7 @@ export interface Stage {
   latencyMs?: number
 }
 
-/** A round that was played from a script. */
+/** The result of running a script. */
 export interface Played extends Recorded {
   breaches: readonly FactOf<'breached'>[]
 }
@@ -85,7 +85,7 @@ const textsOf = (steps: readonly Step[]): string[] => [
 
 const read = (text: string): Json => JSON.parse(text) as Json
 
-/** The puppets' mission for one script, judged by these claims. */
+/** Builds the mission for one script, with these invariants. */
 function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Scenario {
   const { asks = [], timings = {}, latencyMs = 100 } = stage
   const text = choice('Text', textsOf(steps))
@@ -167,8 +167,8 @@ function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[
 }
 
 /**
- * Plays a script through the real simulation, keeps its recording, and returns its facts. A step that the simulation
- * refuses is thrown with its number: a script has no slips.
+ * Runs a script in the real simulation, and returns its facts and recording. Throws, with the step's number, if the
+ * simulation refuses a step.
  */
 export function script(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Played {
   const { nodes = 3 } = stage
@@ -232,7 +232,7 @@ export function script(claims: { readonly [id: string]: Claim }, steps: readonly
   }
 }
 
-/** How a puppet's notes show events of one sort: `{ shows: sort, ...event }`. */
+/** Returns an extractor for notes of the form `{ shows: eventType, ...event }`. */
 export function noted<E>(sort: string): Shows<E> {
   return {
     acted(fact) {
@@ -244,7 +244,7 @@ export function noted<E>(sort: string): Shows<E> {
   }
 }
 
-/** How what puppets are told shows events of one sort: each copy that arrives is one. */
+/** Returns an extractor for delivered messages of one event type. Each duplicate counts as an event. */
 export function heard<E>(sort: string): Shows<E> {
   return {
     delivered(fact) {

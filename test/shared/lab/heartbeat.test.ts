@@ -13,26 +13,20 @@ describe('the heartbeat experiment', () => {
     [0.8, 1 / 45],
     [0.6, 4 / 45],
     [0.5, 5 / 36],
-  ])(
-    'calculus: with a timeout of %f s a node that lives is suspected for a share of %f of the time',
-    (timeoutS, share) => {
-      expect(expectedShare({ ...LESSON, timeoutS })).toBeCloseTo(share, 12)
-    },
-  )
+  ])('analytically, a timeout of %f s gives a false suspicion rate of %f', (timeoutS, share) => {
+    expect(expectedShare({ ...LESSON, timeoutS })).toBeCloseTo(share, 12)
+  })
 
   test.each([
     [0.8, 1 / 45],
     [0.6, 4 / 45],
     [0.5, 5 / 36],
     [0.1, 2 / 3],
-  ])(
-    'simulation: with a timeout of %f s, over 300,000 s, the share of polls is within 0.1 points of %f',
-    (timeoutS, share) => {
-      expect(Math.abs(shareAt(timeoutS, 300_000) - share)).toBeLessThan(0.001)
-    },
-  )
+  ])('simulated over 300,000 s, a timeout of %f s gives a rate within 0.001 of %f', (timeoutS, share) => {
+    expect(Math.abs(shareAt(timeoutS, 300_000) - share)).toBeLessThan(0.001)
+  })
 
-  test('step by step, poll by poll, as the lesson has it: the same polls suspect', () => {
+  test('counts the same suspicious polls as a naive poll-by-poll simulation', () => {
     const settings = { ...LESSON, nodes: 1 }
     const gaps = gapsOf(settings, 7, 0)
     const beats = [0]
@@ -42,7 +36,7 @@ describe('the heartbeat experiment', () => {
     let polls = 0
     let suspected = 0
     let last = 0
-    // The phase is not told: every one of a fine grid is tried, and one of them must agree to the poll.
+    // The poll phase is not exposed, so try a fine grid of phases. One of them must match exactly.
     const counts = new Set<string>()
     for (let phase = 0; phase < 200_000; phase += 100) {
       polls = 0
@@ -58,7 +52,7 @@ describe('the heartbeat experiment', () => {
     expect([...counts]).toContain(String(whole?.suspectedPolls))
   })
 
-  test('the share never rises with the timeout, and the delay of detection never falls', () => {
+  test('a longer timeout never raises the suspicion rate or lowers the detection time', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 1_000 }),
@@ -84,7 +78,7 @@ describe('the heartbeat experiment', () => {
     )
   })
 
-  test("with the lesson's numbers the chart from 0.3 to 1.1 s falls from point to point, to nothing where no gap is as long", () => {
+  test("with the lesson's settings, the rate falls to 0 as the timeout grows from 0.3 to 1.1 s", () => {
     const shares = labCurve(
       LESSON,
       Array.from({ length: 17 }, (_, at) => Math.round((0.3 + at * 0.05) * 100) / 100),
@@ -96,13 +90,13 @@ describe('the heartbeat experiment', () => {
     expect(shares.at(-1)).toBe(0)
   })
 
-  test('a crash is noticed after the timeout, less the age of the last beat, more the wait for a poll', () => {
-    // No beat is late: the age is 0 to 0.2 s, 0.1 on average, and a poll comes every 0.2 s, 0.1 s later on average.
+  test("detection time is the timeout, minus the last heartbeat's age, plus the wait for a poll", () => {
+    // No heartbeat is late, so the last one is 0.1 s old on average. The next poll comes 0.1 s later on average.
     const [one] = labCurve({ ...LESSON, slowShare: 0 }, [0.8], 4_000, 1)
     expect(one?.detectionS).toBeCloseTo(0.8, 2)
   })
 
-  test('a strip shows the beats of a run, and is suspected from the timeout to the next beat', () => {
+  test('a strip shows suspicion from the timeout until the next heartbeat', () => {
     const strips = labStrips(LESSON, 3, 60)
     expect(strips).toHaveLength(3)
     for (const { beatsS, suspectedS } of strips) {
@@ -120,7 +114,7 @@ describe('the heartbeat experiment', () => {
     [{ timeoutS: NaN }, 'timeoutS must be from 0.01 to 120, not NaN.'],
     [{ extraS: [0.8, 0.2] as const }, 'extraS must be two times from 0 to 60, the lesser first, not 0.8 and 0.2.'],
     [{ nodes: 1.5 }, 'nodes must be a whole number, not 1.5.'],
-  ])('bad settings are told: %j', (change, words) => expect(wrongLab({ ...LESSON, ...change })).toBe(words))
+  ])('reports invalid settings: %j', (change, words) => expect(wrongLab({ ...LESSON, ...change })).toBe(words))
 })
 
 describe('netsplit lab', () => {
@@ -129,7 +123,7 @@ describe('netsplit lab', () => {
     return { status: outcome?.status ?? -1, out: [...(outcome?.out ?? [])].join(''), err: outcome?.err ?? '' }
   }
 
-  test('says the share as JSON, the same each time', async () => {
+  test('prints the suspicion rate as JSON, deterministically', async () => {
     const line = 'lab heartbeat --interval 0.2 --timeout 0.8 --slow 0.2 --extra 0.2..0.8 --seconds 200000 --json'
     const first = await run(line)
     const said = JSON.parse(first.out) as {
@@ -144,7 +138,7 @@ describe('netsplit lab', () => {
     expect((await run(line)).out).toBe(first.out)
   })
 
-  test('and as a table', async () =>
+  test('prints a table by default', async () =>
     expect((await run('lab heartbeat --seconds 1000')).out).toMatch(/calculus says 2\.22%/))
 
   test.each([
@@ -154,5 +148,5 @@ describe('netsplit lab', () => {
     ['lab heartbeat --slow often', 'netsplit: --slow must be a number such as 0.2, not "often".\n'],
     ['lab heartbeat --slow 2', 'netsplit: slowShare must be from 0 to 1, not 2.\n'],
     ['lab heartbeat --seconds 0', 'netsplit: --seconds must be a whole number from 1 to 100000000, not "0".\n'],
-  ])('%s is told what is expected', async (line, err) => expect(await run(line)).toEqual({ status: 2, out: '', err }))
+  ])('%s fails with a usage error', async (line, err) => expect(await run(line)).toEqual({ status: 2, out: '', err }))
 })

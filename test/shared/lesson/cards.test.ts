@@ -35,22 +35,22 @@ const glossaries = { en: await glossaryIn('en'), es: await glossaryIn('es') }
 describe.each([
   ['en', english, englishReading],
   ['es', spanish, spanishReading],
-] as const)('the cards in %s', (language, deck, reading) => {
+] as const)('concept cards in %s', (language, deck, reading) => {
   const all: CardWords[] = CARD_IDS.map(id => deck[id])
 
-  test('an answer says more than the option that is right', () => {
+  test('each answer explains more than its correct option', () => {
     const echoes = all.filter(({ answer, vote }) => answer.length < (vote?.options[vote.right ?? -1]?.length ?? 0) + 20)
     expect(echoes.map(({ answer }) => answer)).toEqual([])
   })
 
-  test('no line on the wall is longer than the last row can read', () => {
+  test('projected lines are within the length limits', () => {
     expect(
       all.flatMap(({ idea }) => idea).filter(line => line.length > IDEA_LENGTH_MAX || line.split(' ').length > 12),
     ).toEqual([])
     expect(all.map(({ ask }) => ask).filter(ask => ask.length > ASK_LENGTH_MAX)).toEqual([])
   })
 
-  test('a vote has two to four different options that a class can be asked, and its right one is among them', () => {
+  test('each vote has two to four distinct, short options and a valid correct one', () => {
     for (const { options, right } of all.flatMap(({ vote }) => vote ?? [])) {
       expect([2, 3, 4]).toContain(options.length)
       expect(new Set(options).size).toBe(options.length)
@@ -59,7 +59,7 @@ describe.each([
     }
   })
 
-  test('each label stands in its picture', () => {
+  test('each label appears in its picture', () => {
     for (const id of CARD_IDS) {
       const said = pictureOf(id, deck).flatMap(mark =>
         mark.kind === 'text' ? mark.text : mark.kind === 'slip' ? mark.words : [],
@@ -68,7 +68,7 @@ describe.each([
     }
   })
 
-  test('each term of a card can be looked up, and each term of the lesson has a card', () => {
+  test('each card term is in the glossary, and each lesson term has a card', () => {
     const known = glossaries[language].map(({ term }) => term)
     const ofCards = CARD_IDS.flatMap(id => cardPlaces[id][language].terms)
     expect(ofCards.filter(term => !known.includes(term))).toEqual([])
@@ -76,12 +76,12 @@ describe.each([
   })
 })
 
-test('both languages have the same right answers, among as many options', () => {
+test('both languages have the same correct options and option counts', () => {
   const votes = (deck: typeof english) => CARD_IDS.map(id => [id, deck[id].vote?.right, deck[id].vote?.options.length])
   expect(votes(spanish)).toEqual(votes(english))
 })
 
-test('each row of the comparison fills its columns, and a cell holds for the same missions in both languages', () => {
+test('each comparison row spans all columns, identically in both languages', () => {
   const spansOf = ({ groups }: CardTable): number[][] =>
     groups.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(cell => spanned(cell)[0])))
   const { table } = english.compared
@@ -89,18 +89,18 @@ test('each row of the comparison fills its columns, and a cell holds for the sam
   for (const spans of spansOf(table)) expect(spans.reduce((sum, span) => sum + span)).toBe(table.columns.length)
 })
 
-test('the parts, one after the other, are the deck', () => expect(CARD_PARTS.flatMap(cardsOfPart)).toEqual(CARD_IDS))
+test('the parts in order make up the deck', () => expect(CARD_PARTS.flatMap(cardsOfPart)).toEqual(CARD_IDS))
 
-test('cards name only missions that can be played, and each mission has cards of its own', () => {
+test('cards refer only to existing missions, and each mission has its own cards', () => {
   const named = CARD_IDS.map(id => cardPlaces[id].missions).flatMap(ids => (ids === 'all' ? [] : ids))
   expect(new Set(named)).toEqual(new Set(Object.keys(missions)))
   expect(cardsOfMission('sharding')).toEqual(['replication-sharding', 'copy-or-split', 'illusions'])
 })
 
-test('a text from outside names a card only if it is its id', () =>
+test('isCardId accepts only exact card ids', () =>
   expect(['cap', 'CAP', '', 'constructor', 'terms', 'reading', 'all'].filter(isCardId)).toEqual(['cap']))
 
-test('each part has something to read, and each source is cited', () => {
+test('each part has a reading, and each source is cited', () => {
   expect([...new Set(readings.map(({ part }) => part))]).toEqual(CARD_PARTS)
   const cited = [...readings.map(({ source }) => source), ...CARD_IDS.flatMap(id => Object.keys(english[id].sources))]
   expect(new Set(cited)).toEqual(new Set(Object.keys(sources)))
@@ -109,25 +109,25 @@ test('each part has something to read, and each source is cited', () => {
 describe('the glossary', () => {
   const first = (typed: string, language: 'en' | 'es') => lookUp(glossaries[language], typed, language)[0]
 
-  test('a term comes before those that only mention it, with all of its meanings and its cards', () => {
+  test('ranks an exact match first, with all its meanings and cards', () => {
     expect(first(' Lease', 'en')).toMatchObject({ term: 'lease', cards: ['ladder', 'lease', 'fencing'] })
     expect(first('quorum', 'en')?.meanings.map(meaning => meaning.missions)).toEqual([['quorum-store'], ['election']])
     expect(first('hot', 'en')?.term).toBe('hot')
   })
 
-  test('accents and hyphens need not be typed, and a Spanish reader finds a term by its English name', () => {
+  test('ignores accents and hyphens, and finds a Spanish term by its English name', () => {
     expect(first('quorum', 'es')?.term).toBe('quórum')
     expect(first('fan out', 'en')?.term).toBe('fan-out')
     expect(lookUp(glossaries.es, 'lease', 'es').map(({ term }) => term)).toContain('permiso')
   })
 
-  test('nothing typed finds all; signs of a pattern are only signs', () => {
+  test('matches everything for an empty query, and treats regex syntax literally', () => {
     expect(lookUp(glossaries.en, '', 'en')).toEqual(glossaries.en)
     expect(lookUp(glossaries.en, '.*(', 'en')).toEqual([])
   })
 })
 
-test('the curriculum map names every worksheet, and nothing that does not exist', () => {
+test('the curriculum lists every worksheet and refers only to existing ids', () => {
   const named = [
     ...readFileSync(join(top, 'docs/instructors/curriculum.md'), 'utf8').matchAll(
       /(?:card|sheet|mission|reading|term) `[^`]+`/g,

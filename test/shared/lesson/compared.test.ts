@@ -12,7 +12,7 @@ import { usualLimits } from '#shared/missions/usual/limits.ts'
 import { draws, seedsTo } from '../../draws.ts'
 import { goodPlan, scenarioOf } from '../missions/contract/rounds.ts'
 
-/** What the card `compared` says of the missions, tried on the missions themselves. */
+/** Checks the statements of the card `compared` by running the missions. */
 
 const COLUMNS = ['quorum-store', 'paxos', 'replicated-log', 'election', 'lease']
 const ROUNDS = draws({ test: 3, soak: 300 })
@@ -25,7 +25,7 @@ const planOf = (steps: readonly PlanStep[]): ChaosPlan => ({
   steps,
 })
 
-/** The claims that bots who play well break in so many rounds. */
+/** Returns the invariants that correct bots violate in the given number of rounds. */
 function broken(scenario: Scenario, rounds: number, chaos: ChaosPlan | 'monkey'): string[] {
   const claims = new Set<string>()
   for (const seed of seedsTo(rounds))
@@ -35,7 +35,7 @@ function broken(scenario: Scenario, rounds: number, chaos: ChaosPlan | 'monkey')
   return [...claims].toSorted()
 }
 
-test('its columns are named as the map names the missions, and each of them leads to it', () => {
+test('the columns are named as on the course map, and the card lists those missions', () => {
   expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missions[id]?.place.en.name))
   expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missions[id]?.place.es.name))
   expect(cardPlaces.compared.missions).toEqual(COLUMNS)
@@ -55,10 +55,10 @@ describe('with clocks that jump and drift', () => {
 
   test.each(COLUMNS.slice(0, 3))('%s stays safe', id => expect(broken(bent(id), ROUNDS, 'monkey')).toEqual([]))
 
-  test('a worker outstays its lease, and the tokens still keep the file right', () =>
+  test('a worker outlives its lease, but fencing tokens protect the file', () =>
     expect(broken(bent('lease'), 20, 'monkey')).toEqual(['lease-kept']))
 
-  test('a leader who is cut off, and whose clock is set back, serves after its successor; no term has two', () => {
+  test('a partitioned leader whose clock is set back serves stale requests, but election safety holds', () => {
     const onLeader = { do: 'fault', atMs: 90_000, when: { kind: 'leader', forMs: 0 } } as const
     const cut: PlanStep = {
       ...onLeader,
@@ -89,7 +89,7 @@ test.each(COLUMNS)('%s stays safe when each message takes a minute', id => {
     shape: 'constant',
     correlation: 0,
   }
-  // One fault adds less than a minute; two add up.
+  // A single fault cannot add a full minute, so use two.
   const steps = ['one', 'two'].map(
     name => ({ id: name, do: 'fault', atMs: 60_000, type: 'latency', params, durationMs: 400_000 }) as const,
   )

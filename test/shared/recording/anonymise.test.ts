@@ -8,8 +8,8 @@ const entry = (input: Input): Entry => ({ t: 'input', input })
 const answer = (n: number, question: string, given: string, seat = 0): Entry =>
   entry({ kind: 'prediction', atMs: 500, seat, n, question, answer: given, confidence: 70 })
 
-describe('what people typed into a recording', () => {
-  test('a question and its answers are numbers, and who thought the same still does', () => {
+describe('anonymising a recording', () => {
+  test('replaces questions and answers with numbers, keeping equal answers equal', () => {
     const strip = withoutTypedWords()
     const stripped = [
       answer(3, 'Will Ada lead?', 'Ada'),
@@ -25,13 +25,13 @@ describe('what people typed into a recording', () => {
     ])
   })
 
-  test('a note is gone, its moment stays', () => {
+  test("empties a bookmark's note and keeps its time", () => {
     expect(withoutTypedWords()(entry({ kind: 'bookmark', atMs: 900, text: 'Ada hesitates' }))).toEqual(
       entry({ kind: 'bookmark', atMs: 900, text: '' }),
     )
   })
 
-  test('what nobody typed comes back as it is', () => {
+  test('returns entries without free text unchanged', () => {
     const entries = [
       answer(CRASH_QUESTIONS_FROM + 1, 'A has crashed. Which of these will be kept?', 'term'),
       entry({ kind: 'bookmark', atMs: 1, text: '' }),

@@ -6,7 +6,7 @@ import { cursorOf } from '#shared/recording/cursor.ts'
 import { missionOf, replay } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
-/** Facts that were kept with a recording, for a reader whose version is another one. */
+/** Tests the facts that are cached with a recording for readers of another version. */
 
 const facts: Fact[] = []
 const recording = recordRound(
@@ -19,8 +19,8 @@ const kept = JSON.stringify(facts)
 const changed = (change: (fact: Fact) => object, at = 500): string =>
   JSON.stringify(facts.map((fact, n) => (n === at ? { ...fact, ...change(fact) } : fact)))
 
-describe('a recording of another version, from its kept facts', () => {
-  test('the same facts, breaches and digest as when it was played, and it says where they come from', () => {
+describe("replaying another version's recording from cached facts", () => {
+  test('gives the original facts, violations and digest, and sets `fromCache`', () => {
     const read = readFacts(kept, older.header)
     const shown = fromCache(older, null, read ?? [])
     const played = replay(recording)
@@ -38,7 +38,7 @@ describe('a recording of another version, from its kept facts', () => {
     expect(shown.breaches).toEqual(played.breaches)
   })
 
-  test('facts that were changed or cut short do not fit the digests', () => {
+  test('reports a digest mismatch for altered or truncated facts', () => {
     const late = readFacts(
       changed(fact => ({ because: [...fact.because, 0] })),
       older.header,
@@ -47,7 +47,7 @@ describe('a recording of another version, from its kept facts', () => {
     expect(fromCache(older, null, facts.slice(0, -1)).digestOk).toBe(false)
   })
 
-  test('who played and who was up follows from the facts alone; what nodes knew is not there', () => {
+  test('derives players and crashes from the facts, without node state', () => {
     const cursor = cursorOf(fromCache(older, null, facts))
     const played = cursorOf(replay(recording))
     const crash = facts.find(fact => fact.kind === 'crashed')
@@ -68,5 +68,5 @@ describe('a recording of another version, from its kept facts', () => {
     ['a cause that comes later', changed(() => ({ before: [500] }))],
     ['a node of another cluster', changed(() => ({ node: 'F' }))],
     ['a fact without causes', changed(() => ({ because: undefined }))],
-  ])('refuses %s', (_what, text) => expect(readFacts(text, older.header)).toBeNull())
+  ])('rejects %s', (_what, text) => expect(readFacts(text, older.header)).toBeNull())
 })

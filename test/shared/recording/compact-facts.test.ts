@@ -17,7 +17,7 @@ function roundOf(scenario: Scenario, minutes: number, chaos: 'none' | 'monkey'):
 }
 
 test.each(Object.entries(engineMissions))(
-  'facts of %s come out of their packing as they went in, all at once or piece by piece; whole ones stay as they are',
+  'facts of %s round-trip through packing, in bulk or singly, and unpacked facts pass unchanged',
   (_id, scenario) => {
     const facts = roundOf(scenario, 6, 'monkey')
     const sent = JSON.parse(JSON.stringify(packedAll(facts))) as PackedFact[]
@@ -29,12 +29,12 @@ test.each(Object.entries(engineMissions))(
   },
 )
 
-test('a fact costs as much at the end of a long round as at its beginning, though a book grows all the while', () => {
+test('the packed size of a fact stays constant while a log grows', () => {
   const facts = roundOf(scenarios['logical-clocks'] as Scenario, draws({ test: 20, soak: 50 }), 'none')
   const third = Math.floor(facts.length / 3)
   const bytes = (some: readonly PackedFact[]): number => JSON.stringify(some).length / some.length
   const packed = packedAll(facts)
   expect(bytes(packed.slice(-third))).toBeLessThan(bytes(packed.slice(0, third)) * 1.5)
-  // As they are, the last would cost several times as much as the first.
+  // Unpacked, the last facts are several times as large as the first.
   expect(bytes(facts.slice(-third))).toBeGreaterThan(bytes(facts.slice(0, third)) * 3)
 })

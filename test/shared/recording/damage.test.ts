@@ -17,15 +17,15 @@ const text = encodeRecording(recording)
 const lines = text.trimEnd().split('\n')
 const whole = replay(recording)
 
-/** A line with a right checksum and any content. */
+/** Encodes any content as a line with a valid checksum. */
 const line = (content: unknown): string => encodeLine(content as Entry)
 const withHeader = (change: object): string =>
   [line({ ...recording.header, ...change }), ...lines.slice(1)].join('\n') + '\n'
-/** The recording with `content` in the place of entry `at`. */
+/** Returns the recording's text with the line at `index` replaced by `content`. */
 const withEntry = (at: number, content: unknown): string =>
   [...lines.slice(0, at), line(content), ...lines.slice(at + 1)].join('\n') + '\n'
 
-describe('what precedes the damage replays, and the damage is named', () => {
+describe('a damaged recording replays up to the damage and reports it', () => {
   test('a flipped character in any line after the first', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: lines.length - 1 }), fc.nat(), (at, where) => {
@@ -45,7 +45,7 @@ describe('what precedes the damage replays, and the damage is named', () => {
     )
   })
 
-  test('a file that was cut off anywhere after its header', () => {
+  test('a file truncated anywhere after its header', () => {
     const headerLength = (lines[0] ?? '').length
     fc.assert(
       fc.property(fc.integer({ min: headerLength + 2, max: text.length - 2 }), length => {
@@ -56,12 +56,12 @@ describe('what precedes the damage replays, and the damage is named', () => {
         expect(done.facts).toEqual(whole.facts.slice(0, done.facts.length))
         expect(done.digestOk).toBe(true)
       }),
-      // In the first place a line is whole, and only its end is missing.
+      // The explicit example cuts just before a line ending, so the line itself is complete.
       { ...runs({ test: 10, soak: 400 }), examples: [[text.indexOf('\n', headerLength + 1)]] },
     )
   })
 
-  test('a digest proves that the history ran to its fact, though the next input is lost', () => {
+  test('a replay runs up to the last digest even if the next input is lost', () => {
     const at = recording.entries.findLastIndex(entry => entry.t === 'digest')
     const last = recording.entries[at]
     if (last?.t !== 'digest') throw new Error('this round has no digest')
@@ -141,12 +141,12 @@ describe('what precedes the damage replays, and the damage is named', () => {
     expect(read.recording.entries).toHaveLength(last - 1)
   })
 
-  test('anything after the end', () => {
+  test('an entry after the `closed` entry', () => {
     const read = readRecording(`${text}${line(input({}))}\n`)
     expect(read.ok && read.damage).toContain('after the end')
   })
 
-  test('an input that the simulation cannot bear is damage of the recording, not a crash', () => {
+  test('an input that fails an assertion is reported as damage instead of throwing', () => {
     const entries: Entry[] = [
       { t: 'input', input: { kind: 'halt', atMs: 5_000 } },
       { t: 'input', input: { kind: 'halt', atMs: 1_000 } },
@@ -157,7 +157,7 @@ describe('what precedes the damage replays, and the damage is named', () => {
   })
 })
 
-describe('what is no recording is refused with one sentence', () => {
+describe('an invalid recording is rejected with a one-line error', () => {
   test.each([
     ['nothing at all', '', 'no recording'],
     ['another file', 'PK\u0003\u0004 not a recording', 'no recording'],
@@ -203,7 +203,7 @@ describe('what is no recording is refused with one sentence', () => {
     expect(!read.ok && read.error.includes('\n')).toBe(false)
   })
 
-  test('any bytes at all give an answer', () => {
+  test('arbitrary bytes are rejected without throwing', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), bytes => {
         expect(readRecording(bytes).ok).toBe(false)
@@ -222,7 +222,7 @@ describe('what is no recording is refused with one sentence', () => {
       medianMs: 300,
       spreadMs: 200,
     })),
-  ])('but every latency that a round can have is read: %j', latency => {
+  ])('a header with a valid latency distribution is accepted: %j', latency => {
     const round = recordInputs(election, 5, { ...recording.header.settings, latency, durationMs: 60_000 }, [
       { kind: 'end', atMs: 60_000 },
     ])
@@ -231,7 +231,7 @@ describe('what is no recording is refused with one sentence', () => {
     expect(replay(round)).toMatchObject({ digestOk: true, damage: null, closed: true })
   })
 
-  test('any header of the right shape is refused or replays', () => {
+  test('any well-formed header is either rejected or replays without damage', () => {
     const settings = fc.record({
       nodes: fc.integer({ min: 0, max: 10 }),
       durationMs: fc.integer({ min: 0, max: 40_000 }),

@@ -3,7 +3,7 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { entryCheck } from '#shared/recording/validate.ts'
 import { scenarios } from '#shared/missions/index.ts'
 
-test("a click that reached the disk after the end is no damage; an end of the file before the round's own is", () => {
+test('accepts an action persisted after the `end` input, but not a `closed` entry before it', () => {
   const { header } = recordRound(scenarios['election']!, {
     seed: 1,
     nodes: 3,

@@ -22,16 +22,16 @@ const decode = (damaged: string): Decoded =>
     () => null,
   )
 
-test('a recording is the same after it was text', () => {
+test('a recording round-trips through its text', () => {
   expect(decode(text)).toEqual({ ok: true, recording, damage: null })
   expect(recording.entries.map(entry => entry.t)).toContain('digest')
 })
 
-test('a recording that went through Windows, whose line ends are two characters, is the same', () => {
+test('a recording with CRLF line endings decodes the same', () => {
   expect(decode(text.replaceAll('\n', '\r\n'))).toEqual({ ok: true, recording, damage: null })
 })
 
-test('whatever happens to one place of the text: what precedes the damage is whole, and the damage is named', () => {
+test('any single-character change is reported by line, and the entries before it survive', () => {
   const place = fc.nat(text.length - 2)
   const byte = fc.integer({ min: 32, max: 126 }).map(code => String.fromCharCode(code))
   fc.assert(
@@ -40,7 +40,7 @@ test('whatever happens to one place of the text: what precedes the damage is who
       if (damaged === text) return
       const lineAt = text.slice(0, at).split('\n').length
       const decoded = decode(damaged)
-      // Without its header a recording says nothing.
+      // Damage to the header makes the whole recording unreadable.
       const named = decoded.ok ? decoded.damage : decoded.error
       expect(named).toMatch(new RegExp(`^Line ${lineAt}\\b`))
       expect(decoded.ok ? decoded.recording.entries : null).toEqual(
@@ -51,26 +51,26 @@ test('whatever happens to one place of the text: what precedes the damage is who
   )
 })
 
-test('a file cut off anywhere keeps the lines that are whole', () => {
+test('a truncated file keeps its complete lines', () => {
   for (let at = lines[0]?.length ?? 0; at < text.length - 1; at += 7) {
     const decoded = decode(text.slice(0, at))
     if (!decoded.ok) throw new Error(decoded.error)
-    // Cut off right behind a line, it looks like one that has not gone on yet.
+    // A file truncated exactly at a line ending looks like a round in progress.
     expect(decoded.damage === null).toBe(text[at - 1] === '\n')
     expect(recording.entries.slice(0, decoded.recording.entries.length)).toEqual(decoded.recording.entries)
     expect(decoded.recording.entries.length).toBeGreaterThanOrEqual(text.slice(0, at).split('\n').length - 2)
   }
 })
 
-describe('what is no recording', () => {
+describe('invalid input', () => {
   test.each(['', '\n', '{}', 'null', '[]', '["",]', '["00000000",{}]', '\u0000', text.slice(1)])(
-    '%j is refused',
+    '%j is rejected',
     damaged => {
       expect(decode(damaged)).toMatchObject({ ok: false })
     },
   )
 
-  test('a line with a right checksum and a wrong shape is damage, as the caller judges shapes', () => {
+  test("a line with a valid checksum is still rejected if the caller's validator rejects it", () => {
     const strange = [lines[0], encodeLine({ t: 'watermark', toMs: -1 }), ''].join('\n')
     expect(
       decodeRecording(
@@ -88,13 +88,13 @@ describe('what is no recording', () => {
     ).toEqual({ ok: false, error: 'Line 1: no such mission' })
   })
 
-  test('lines that were swapped are whole, but a digest then differs: order is checked by playing', () => {
+  test('swapped lines decode without damage, because only a replay checks their order', () => {
     const swapped = [lines[0], lines[2], lines[1], ...lines.slice(3)].join('\n')
     expect(decode(swapped)).toMatchObject({ ok: true, damage: null })
   })
 })
 
-test('a recording runs as far as its last entry says', () => {
+test('a recording ends at the latest time in any entry', () => {
   expect(endOf({ entries: [] })).toBe(0)
   expect(
     endOf({

@@ -16,7 +16,7 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { eager, keptInSpanish, refusedInSpanish } from './simulation-5/index.ts'
 
-/** Recordings of simulation 5, made by that version itself. */
+/** Tests recordings that simulation version 5 produced. */
 
 function opened(text: string): Recording {
   const read = readRecording(text)
@@ -26,13 +26,13 @@ function opened(text: string): Recording {
   return read.recording
 }
 
-/** What is said of each refused fact, in both languages. */
+/** Returns the description of each refusal in both languages. */
 const refusalsIn = ({ facts, recording: { header } }: Pick<Replayed, 'facts' | 'recording'>): [string, string][] =>
   facts
     .filter(({ kind }) => kind === 'refused' || kind === 'fault-refused')
     .map(fact => [factWords(fact, missionOf(header)), enEspanol(fact, inSpanish[header.scenario]!)])
 
-/** The mission as it played then, so that only the simulation differs: other customers, and no short first timeout. */
+/** The mission as it was then, so that only the simulation differs: other clients, and no short first timeout. */
 const election = scenarios['election'] as Scenario
 const electionThen: Scenario = {
   ...election,
@@ -51,22 +51,22 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-test('one whose mission plays otherwise today is not vouched for', () => {
+test('an old recording is not verified if its mission has changed since', () => {
   Object.assign(scenarios, { election })
   expect(isVouched(replay(opened(eager)))).toBe(false)
 })
 
-test('one without refusals replays to its very digest', () => {
+test('an old recording without refusals replays to the same digest', () => {
   const replayed = replay(opened(eager))
   expect(replayed.version).toBe('other')
   expect(isVouched(replayed)).toBe(true)
   expect(replayed.breaches.length).toBeGreaterThan(0)
 })
 
-test('refusals are told in the language of whoever looks when it is played again, and as they were kept from its facts', () => {
+test('old refusals are translated in a new replay, and shown as stored from cached facts', () => {
   const recording = opened(refusedInSpanish)
   const again = replay(recording)
-  // What happened is the same; that a refusal was a sentence is all that the digest holds against it.
+  // The events are the same. The digest differs only because refusals used to be stored as text.
   expect(again).toMatchObject({ version: 'other', digestOk: false, closed: true, damage: null })
   expect(refusalsIn(again)).toEqual([
     [
@@ -93,7 +93,7 @@ test('refusals are told in the language of whoever looks when it is played again
   for (const fact of shown.facts) expect(factWords(fact, missionOf(recording.header))).toMatch(/\.$/)
 })
 
-test('the replay page shows it from the facts that its server kept, and plays it again where there are none', async () => {
+test("the replay page uses the server's cached facts, and simulates if there are none", async () => {
   const load = async (facts: string | null): Promise<Loading> => {
     vi.stubGlobal('fetch', async (url: string) =>
       url.endsWith('/facts')
@@ -111,7 +111,7 @@ test('the replay page shows it from the facts that its server kept, and plays it
   expect(await load(null)).toMatchObject({ state: 'ready', round: { replayed: { fromCache: false, damage: null } } })
 })
 
-test('`netsplit replay` plays it, and says which version made it', () => {
+test('`netsplit replay` replays an old recording and prints its version', () => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-older-'))
   try {
     const said = [eager, refusedInSpanish].map((text, at) => {

@@ -23,7 +23,7 @@ const plan = (change: Partial<RoundPlan> = {}): RoundPlan => ({
 })
 
 describe('settings', () => {
-  test('are right for every size and seed, with clocks that differ within the limit', () => {
+  test('are valid for every size and seed, with clock offsets within the limit', () => {
     for (let seed = 0; seed < 50; seed++) {
       const nodes = 3 + (seed % 5)
       const settings = settingsFor(
@@ -40,7 +40,7 @@ describe('settings', () => {
     }
   })
 
-  test('give a misconception to one seat or to all, as it says, and good rules to nobody', () => {
+  test('assign a misconception to one seat or to all, and none for correct rules', () => {
     expect(botSettings(election, plan()).beliefs).toEqual({})
     expect(Object.values(botSettings(election, plan({ rules: 'eager' })).beliefs)).toEqual(['eager'])
     expect(Object.keys(botSettings(election, plan({ rules: 'in-step' })).beliefs)).toEqual(['0', '1', '2', '3', '4'])
@@ -54,8 +54,8 @@ describe('settings', () => {
   })
 })
 
-describe('a round', () => {
-  test('is the same facts when its inputs are played again', () => {
+describe('a headless round', () => {
+  test('produces the same facts when its inputs are resubmitted', () => {
     const [first, again]: [string[], string[]] = [[], []]
     const { inputs, settings, sim } = playRound(election, plan({ chaos: 'monkey' }), fact =>
       first.push(JSON.stringify(fact)),
@@ -66,7 +66,7 @@ describe('a round', () => {
     expect(other.digest()).toBe(sim.digest())
   })
 
-  test('ends with its last input, and the plan of the mission cuts off who leads then', () => {
+  test('ends with its last input, and its default plan partitions the current leader', () => {
     const facts: Fact[] = []
     const { inputs } = playRound(election, plan(), fact => facts.push(fact))
     expect(facts.at(-1)).toMatchObject({ kind: 'ended', atMs: 240_000 })
@@ -77,7 +77,7 @@ describe('a round', () => {
     expect(cut).toMatchObject({ type: 'partition', params: { side: expect.arrayContaining([beats.at(-1)?.node]) } })
   })
 
-  test('is recorded with the digest after every thousand facts, which sums up all facts so far', () => {
+  test('is recorded with a running digest after every thousand facts', () => {
     const facts: Fact[] = []
     const recording = recordRound(election, plan({ durationMs: 600_000 }), fact => facts.push(fact))
     const digests = recording.entries.filter(entry => entry.t === 'digest')
@@ -111,7 +111,7 @@ describe('the digest', () => {
     return digest.hex
   }
 
-  test('differs when a fact is missing, doubled, moved in time or place, or when two are swapped', () => {
+  test('changes when a fact is removed, duplicated, delayed, given other causes or reordered', () => {
     const facts = round()
     const seen = new Set([digestOf(facts)])
     const differs = (changed: readonly Fact[], what: string): void => {
@@ -131,7 +131,7 @@ describe('the digest', () => {
     }
   })
 
-  test('differs when what a message says, an action does, or a customer is told differs', () => {
+  test('changes with a message body, latency, action, rule, reply or deadline', () => {
     const facts = round()
     const whole = digestOf(facts)
     const changes: [string, (fact: Fact) => Fact | null][] = [

@@ -13,14 +13,14 @@ import type { Json, Settings, Shape } from '#shared/sim/model/types.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { engineMissions } from '../../missions.ts'
 
-/** Refused clicks in recordings: a student may play in one language, and the class look at the round in another. */
+/** Tests refused actions in recordings. A student may play in one language and the class replay in another. */
 
 const UNTIL_MS = 60_000
 const SEED = 3
 const settingsOf = (mission: Scenario): Settings =>
   botSettings(mission, { seed: SEED, nodes: 5, durationMs: UNTIL_MS, rules: 'good', chaos: 'none' })
 
-/** A student who presses every key there is every few seconds, about what came last, wanted or not. */
+/** Simulates a student who tries every action every few seconds, on the latest message or request. */
 function reckless(mission: Scenario): { inputs: Input[]; refused: FactOf<'refused'>[] } {
   const refused: FactOf<'refused'>[] = []
   const inputs: Input[] = []
@@ -34,7 +34,7 @@ function reckless(mission: Scenario): { inputs: Input[]; refused: FactOf<'refuse
   }
   put({ kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' })
   const keys = Object.entries<ActionSpec<Shape, Shape['action']>>(mission.actions)
-  // First backwards: whoever leads before they ever stood has no vote to ask for.
+  // Start in reverse order, so that the node asks for votes before it is a candidate and is refused.
   press(500, keys.toReversed())
   for (let atMs = 1_000; atMs < UNTIL_MS; atMs += 3_000) press(atMs, keys)
   put({ kind: 'end', atMs: UNTIL_MS })
@@ -72,12 +72,12 @@ function reckless(mission: Scenario): { inputs: Input[]; refused: FactOf<'refuse
   }
 }
 
-/** The digests of the round as it would be recorded with this mission. */
+/** Returns the recording of these inputs under this mission. */
 const recorded = (mission: Scenario, inputs: readonly Input[]) =>
   recordInputs(mission, SEED, settingsOf(mission), inputs)
 
 test.each(Object.entries(engineMissions))(
-  '%s: refused clicks recorded in Spanish replay in English to the same digest, and the other way round',
+  '%s: refused actions give the same recording and digest in Spanish and in English',
   (id, english) => {
     const spanish = inSpanish[id] as Scenario
     const { inputs, refused } = reckless(spanish)
@@ -92,7 +92,7 @@ test.each(Object.entries(engineMissions))(
   },
 )
 
-test('a refusal that is reworded changes no digest; one that held its sentence would', () => {
+test('rewording a refusal changes no digest, unless the refusal value contains the text', () => {
   const mission = scenarios['election'] as Scenario
   const { inputs } = reckless(mission)
   const before = recorded(mission, inputs)

@@ -30,7 +30,7 @@ function record(more: Partial<RoundPlan> = {}): { recording: Recording; facts: F
   return { recording, facts }
 }
 
-/** The entries of a round in which time was written ahead, and inputs came before the watermark was used up. */
+/** Returns the recording with a watermark before each input that lies beyond that input's time. */
 function withWatermarks(recording: Recording): Recording {
   const entries = recording.entries.flatMap((entry): Entry[] =>
     entry.t === 'input' && entry.input.kind !== 'end'
@@ -57,19 +57,19 @@ describe('a recording replays to the same facts', () => {
     expect(done.breaches).toEqual(facts.filter(fact => fact.kind === 'breached'))
   })
 
-  test('through its text', () => {
+  test('after encoding and parsing', () => {
     const { recording, facts } = record()
     const read = readRecording(encodeRecording(recording))
     expect(read).toMatchObject({ ok: true, damage: null })
     expect(read.ok && replay(read.recording).facts).toEqual(facts)
   })
 
-  test('whether or not time was written ahead of its inputs', () => {
+  test('with or without watermarks ahead of its inputs', () => {
     const { recording, facts } = record()
     expect(replay(withWatermarks(recording)).facts).toEqual(facts)
   })
 
-  test('a round that never ended runs to its last watermark, and no further', () => {
+  test('up to the last watermark if the round never ended', () => {
     const { recording, facts } = record()
     const open: Recording = {
       header: recording.header,
@@ -83,7 +83,7 @@ describe('a recording replays to the same facts', () => {
     expect(done.facts).toEqual(facts.filter(fact => fact.atMs <= 60_000))
   })
 
-  test('in slices: no step runs more than a second of the round', () => {
+  test('in slices of at most one simulated second', () => {
     const { recording } = record({ durationMs: 300_000 })
     let steps = 0
     let before = 0
@@ -96,19 +96,19 @@ describe('a recording replays to the same facts', () => {
   })
 })
 
-describe('a replay that differs says so', () => {
+describe('a replay reports divergence', () => {
   const spoil = (recording: Recording, change: (entry: Entry) => Entry): Recording => ({
     header: recording.header,
     entries: recording.entries.map(change),
   })
   const long = record({ durationMs: 600_000, seed: 3 }).recording
 
-  test('another seed differs from the first digest on', () => {
+  test('from the first fact for another seed', () => {
     const other = { header: { ...long.header, seed: long.header.seed + 1 }, entries: long.entries }
     expect(replay(other)).toMatchObject({ digestOk: false, divergedAtFact: 0 })
   })
 
-  test('a digest that differs names the first fact that nothing vouches for', () => {
+  test('from the first fact after the last matching digest', () => {
     expect(long.entries.filter(entry => entry.t === 'digest').length).toBeGreaterThan(1)
     expect(
       replay(
@@ -119,7 +119,7 @@ describe('a replay that differs says so', () => {
     ).toMatchObject({ digestOk: false, divergedAtFact: 1_000 })
   })
 
-  test('a wrong closing digest, and a wrong number of facts', () => {
+  test('for a wrong closing digest or fact count', () => {
     expect(
       replay(spoil(long, entry => (entry.t === 'closed' ? { ...entry, digest: '0'.repeat(16) } : entry))).digestOk,
     ).toBe(false)
@@ -128,7 +128,7 @@ describe('a replay that differs says so', () => {
     ).toBe(false)
   })
 
-  test('a recording that speaks of facts which the replay never reaches', () => {
+  test('for a digest of a fact that it never reaches', () => {
     const { recording } = record({ durationMs: 30_000 })
     const entries: Entry[] = [
       ...recording.entries.filter(entry => entry.t === 'input'),
@@ -137,7 +137,7 @@ describe('a replay that differs says so', () => {
     expect(replay({ header: recording.header, entries })).toMatchObject({ digestOk: false })
   })
 
-  test('a recording of another version is replayed, and named', () => {
+  test('in version, and still replays a recording of another version', () => {
     const { recording } = record()
     expect(replay({ header: { ...recording.header, simVersion: 99 }, entries: recording.entries }).version).toBe(
       'other',
@@ -149,7 +149,7 @@ describe('a replay that differs says so', () => {
 })
 
 describe('the cursor', () => {
-  test('shows the state that a run of its own has, wherever it jumps', () => {
+  test('returns the same state as a fresh run after any seek', () => {
     const { recording } = record({ durationMs: 300_000, rules: 'good' })
     const done = replay(recording)
     expect(done.checkpoints.length).toBeGreaterThan(1)
@@ -172,7 +172,7 @@ describe('the cursor', () => {
     expect(() => cursor.at(-5)).not.toThrow()
   })
 
-  test('hands out the same badges while nothing happens, so that a picture can tell', () => {
+  test('returns the same badges array while nothing changes, so that rendering can be skipped', () => {
     const cursor = cursorOf(replay(record({ chaos: 'none', durationMs: 30_000 }).recording))
     expect(cursor.at(100).badges).toBe(cursor.at(101).badges)
   })

@@ -7,14 +7,14 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { start } from '#shared/sim/simulation.ts'
 
 /**
- * The figures of a round once more, as simply as possible: everything is looked up anew for every stretch between two
- * facts. Slow.
+ * Slow, simple reference implementations of the report's metrics. Each recomputes its value from scratch after every
+ * fact.
  */
 
 const of = <K extends Fact['kind']>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
   facts.filter((fact): fact is FactOf<K> => fact.kind === kind)
 
-/** The smallest value that at least so many percent of them do not exceed. */
+/** Returns the smallest value that at least `percent` of the values do not exceed. */
 export function percentile(values: readonly number[], percent: number): number | null {
   const enough = values.filter(
     one => values.filter(other => other <= one).length * 1_000 >= Math.round(percent * 10) * values.length,
@@ -22,11 +22,11 @@ export function percentile(values: readonly number[], percent: number): number |
   return enough.length === 0 ? null : Math.min(...enough)
 }
 
-/** Whether an answer turns its customer away, in the words of any mission. */
+/** Returns true if a reply is a refusal in any mission. */
 export const turnsAway = ({ kind }: { kind: string }): boolean =>
   ['failed', 'refused', 'degraded', 'unpaid'].includes(kind)
 
-/** Every request by what became of it in the end. */
+/** Counts requests by their final outcome. */
 export function fates(facts: readonly Fact[]): {
   answered: number
   refused: number
@@ -60,7 +60,7 @@ export function fates(facts: readonly Fact[]): {
   }
 }
 
-/** The most of something that holds between facts, and its mean over time. `value`: from all facts so far. */
+/** Returns the maximum and time-weighted mean of `value`, which is evaluated on every prefix of the facts. */
 export function overTime(
   facts: readonly Fact[],
   endMs: number,
@@ -79,7 +79,7 @@ export function overTime(
   return { most, mean: (area + last * (endMs - from)) / endMs }
 }
 
-/** Letters that nobody has handled and requests, at a node, from what lay in its inbox since it last came up. */
+/** Counts a node's unhandled messages and pending requests since its last crash. */
 export function waitingAt(node: string, soFar: readonly Fact[]): number {
   const down = soFar.findLastIndex(fact => fact.kind === 'crashed' && fact.node === node)
   const since = soFar.slice(down + 1)
@@ -104,7 +104,7 @@ export function waitingAt(node: string, soFar: readonly Fact[]): number {
   return came.filter(letter => letter > newest - 24 && !handled.has(letter)).length + here.length
 }
 
-/** How far the disk of a node is behind the furthest, by what was last stored; -1 where the mission counts nothing. */
+/** Returns how far a node's disk is behind the most advanced one, or -1 if the mission does not measure lag. */
 export function behindAt(node: string, { recording: { header } }: Replayed, soFar: readonly Fact[]): number {
   const { behind } = missionOf(header)
   if (behind === undefined) return -1
@@ -115,7 +115,7 @@ export function behindAt(node: string, { recording: { header } }: Replayed, soFa
   return Math.max(...header.nodes.map(at)) - at(node)
 }
 
-/** The longest run of heartbeats to a node of which none arrived. */
+/** Returns the longest run of consecutive lost heartbeats to a node. */
 export function longestMissed(node: string, { facts, recording: { header } }: Replayed): number {
   const beats = Object.entries(missionOf(header).messages)
     .filter(([, spec]) => spec.family === 'beat')
@@ -133,7 +133,7 @@ export function longestMissed(node: string, { facts, recording: { header } }: Re
   return Math.max(...runs.map(run => run.length))
 }
 
-/** Whether a node is up, and runs, by what last happened to its power. */
+/** Returns whether a node is up and whether it is running. */
 export function powerAt(node: string, soFar: readonly Fact[]): { up: boolean; runs: boolean } {
   const mine = soFar.filter(fact => fact.node === node)
   const crashed = mine.findLastIndex(({ kind }) => kind === 'crashed')
@@ -142,10 +142,7 @@ export function powerAt(node: string, soFar: readonly Fact[]): { up: boolean; ru
   return { up, runs: up && !(paused > crashed && paused > mine.findLastIndex(({ kind }) => kind === 'resumed')) }
 }
 
-/**
- * Runs the round again and looks into the world itself at certain times: how far true clocks were apart, and when
- * nobody ran that held itself for the leader.
- */
+/** Replays a round and samples the world directly, to measure clock skew and the time without a running leader. */
 export function looked(
   { recording, facts, endMs }: Replayed,
   everyMs: number,

@@ -28,13 +28,13 @@ const about = (viewer: AboutViewer, names: readonly (string | null)[] = ATTACKS,
 })
 const files = (all: readonly Named[], words = english): string[] =>
   REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, words, dialectOf('en'))].join(''))
-/** All three, for what holds of every cell. */
+/** Concatenates the three tables, for checks that apply to every cell. */
 const csv = (all: readonly Named[], words = english): string => files(all, words).join('')
 
-describe('a report as a table', () => {
+describe('reportCsv', () => {
   const rows = readCsv(csv([{ report, about: about('instructor') }]))
 
-  test('is three files, each one table with a heading as wide as its rows', () => {
+  test('writes three rectangular tables with distinct headings', () => {
     const parts = files([{ report, about: about('instructor') }]).map(file => readCsv(file))
     expect(parts.map(part => part[0]?.[0])).toEqual(REPORT_TABLES.map(() => '\ufeffCluster'))
     for (const [head, ...body] of parts) {
@@ -58,7 +58,7 @@ describe('a report as a table', () => {
     expect(csv([{ report, about: null }]).startsWith('\ufeff')).toBe(true)
   })
 
-  test('no cell is carried out: names that students typed are text, whatever they begin with', () => {
+  test('escapes student names so that no cell runs as a formula', () => {
     const names = rows.flatMap(row => row).filter(cell => ATTACKS.some(attack => cell.includes(attack.trim().slice(1))))
     expect(names).toHaveLength(ATTACKS.length)
     for (const name of names) expect(name.startsWith("'")).toBe(true)
@@ -99,18 +99,18 @@ describe('a report as a table', () => {
         )
         const seats = cells.filter(row => row.length > 20 && report.nodes.includes(row[1] ?? ''))
         expect(seats).toHaveLength(report.nodes.length)
-        // Numbers of ours may be negative; text may not look like a formula.
+        // Numbers may be negative, but text must not look like a formula.
         expect(cells.flat().filter(cell => /^\s*[=+\-@\uff1d]/.test(cell) && !/^-\d+(\.\d+)?$/.test(cell))).toEqual([])
       }),
       runs({ test: 150, soak: 1_500 }),
     )
   })
 
-  test('no name turns into a date', () => {
+  test('escapes names that look like dates', () => {
     expect(csv([{ report, about: about('instructor', ['Jan 2']) }])).toContain(",A,'Jan 2,")
   })
 
-  test('has a row for each cluster, and one for all of them together; Spanish has the same shape', () => {
+  test('has a row per cluster and one for the class, in both languages', () => {
     const both = [
       { report, about: null },
       { report: { ...report, cluster: 'Osprey' }, about: null },
@@ -125,7 +125,7 @@ describe('a report as a table', () => {
   })
 })
 
-describe('whose name stands in a report', () => {
+describe('name visibility in a report', () => {
   const NAMES = ['Ada', 'Bo', 'Cy', 'Di', 'Ed']
 
   test.each([
@@ -133,7 +133,7 @@ describe('whose name stands in a report', () => {
     ['link with names', NAMES],
     ['student', [null, 'Bo', null, null, null]],
     ['anyone', [null, null, null, null, null]],
-  ] as const)('%s reads %j, whatever the server told', (viewer, read) => {
+  ] as const)('%s sees %j, regardless of what the server sent', (viewer, read) => {
     const told = about(viewer, NAMES)
     const named = { report, about: told }
     expect(report.nodes.map(node => nameOf(told, node))).toEqual(read)
@@ -141,7 +141,7 @@ describe('whose name stands in a report', () => {
       for (const [at, name] of NAMES.entries()) expect(text.includes(name)).toBe(read[at] !== null)
   })
 
-  test('nobody told: no name, and no column or field for it', () => {
+  test('omits names and their column when there is no recording info', () => {
     expect(namedSeats({ report, about: null }).map(({ name, own }) => [name, own])).toEqual(
       report.nodes.map(() => [null, false]),
     )
@@ -149,7 +149,7 @@ describe('whose name stands in a report', () => {
     expect(JSON.parse(reportJson({ report, about: null }))).toEqual(report)
   })
 
-  test('a student reads of their own decisions alone, in the views, the table, CSV and JSON; the figures of the cluster stay', () => {
+  test('a student sees only their own seat in every format, and all cluster metrics', () => {
     const judged = {
       ...report,
       seats: report.seats.map((seat, at) => ({
@@ -176,7 +176,7 @@ describe('whose name stands in a report', () => {
     const tables = (named: Named): string[][][] => files([named]).map(file => readCsv(file))
     const [clusters = [], seats = [], breaches = []] = tables(own)
     const [allClusters = [], allSeats = [], allBreaches = []] = tables(teacher)
-    // The cluster's row has the decision quality of all five together.
+    // The cluster's row has the combined decision quality of all five.
     expect(clusters.slice(0, 2)).toEqual(allClusters.slice(0, 2))
     expect([seats.length, allSeats.length, seats[1]?.[1]]).toEqual([2, 6, 'B'])
     expect([

@@ -24,7 +24,7 @@ const rounds = Object.keys(engineMissions).flatMap(id =>
     .slice(0, draws({ test: 1, soak: 3 }))
     .map(([chaos, seed]) => [id, chaos, seed] as [string, 'default' | 'monkey', number]),
 )
-/** A count as simple as possible looks at all that was before, for each fact anew. */
+/** Short, because the brute-force reference takes quadratic time. */
 const MINUTES = draws({ test: 2, soak: 3 })
 
 function made(id: string, chaos: 'default' | 'monkey', seed: number): { replayed: Replayed; report: Report } {
@@ -33,127 +33,122 @@ function made(id: string, chaos: 'default' | 'monkey', seed: number): { replayed
   return { replayed, report: reportOf(replayed, scenario) }
 }
 
-describe.each(rounds)(
-  'a report of %s under %s chaos, seed %i, agrees with a count as simple as possible',
-  (id, chaos, seed) => {
-    const { replayed, report } = made(id, chaos, seed)
-    const {
-      facts,
-      endMs,
-      recording: { header },
-    } = replayed
-    const { figures, seats } = report
+describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute force', (id, chaos, seed) => {
+  const { replayed, report } = made(id, chaos, seed)
+  const {
+    facts,
+    endMs,
+    recording: { header },
+  } = replayed
+  const { figures, seats } = report
 
-    test('requests, latencies and errors', () => {
-      const { answered, refused, timeout, unreachable, open } = fates(facts)
-      const asked = answered + refused + timeout + unreachable + open
-      const served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : []))
-      const tookMs = served.map(fact => fact.tookMs)
-      const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
-      const { missed, excused } = figures.score
-      expect(missed + excused).toBe(refused + timeout + unreachable)
-      expect(figures.customers).toEqual(
-        asked === 0
-          ? null
-          : {
-              asked,
-              answered,
-              refused,
-              missed,
-              excused,
-              open,
-              inTimeShare: answered / (answered + missed),
-              latencyMs,
-              tookMs: tookMs.toSorted((a, b) => a - b),
-            },
+  test('requests, latencies and errors', () => {
+    const { answered, refused, timeout, unreachable, open } = fates(facts)
+    const asked = answered + refused + timeout + unreachable + open
+    const served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : []))
+    const tookMs = served.map(fact => fact.tookMs)
+    const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
+    const { missed, excused } = figures.score
+    expect(missed + excused).toBe(refused + timeout + unreachable)
+    expect(figures.customers).toEqual(
+      asked === 0
+        ? null
+        : {
+            asked,
+            answered,
+            refused,
+            missed,
+            excused,
+            open,
+            inTimeShare: answered / (answered + missed),
+            latencyMs,
+            tookMs: tookMs.toSorted((a, b) => a - b),
+          },
+    )
+    expect(figures.errors).toMatchObject({ timeout, unreachable, refused })
+    expect(seats.reduce((sum, { requests }) => sum + requests.answered, 0)).toBe(answered)
+    for (const seat of seats) {
+      const own = served.flatMap(fact => (fact.node === seat.node ? [fact.tookMs] : []))
+      expect(seat.latencyMs).toEqual(
+        Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(own, percent)])),
       )
-      expect(figures.errors).toMatchObject({ timeout, unreachable, refused })
-      expect(seats.reduce((sum, { requests }) => sum + requests.answered, 0)).toBe(answered)
-      for (const seat of seats) {
-        const own = served.flatMap(fact => (fact.node === seat.node ? [fact.tookMs] : []))
-        expect(seat.latencyMs).toEqual(
-          Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(own, percent)])),
-        )
-      }
-    })
+    }
+  })
 
-    test('queues and replication lag', () => {
-      const near = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
-      const queues = header.nodes.map(node => overTime(near(node), endMs, soFar => waitingAt(node, soFar)))
-      const mean = (all: { mean: number }[]): number => all.reduce((sum, one) => sum + one.mean, 0) / all.length
-      for (const [seat, queue] of queues.entries()) {
-        expect(seats[seat]?.queue.most).toBe(queue.most)
-        expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
-      }
-      expect(figures.queue.most).toBe(Math.max(...queues.map(({ most }) => most)))
-      expect(figures.queue.mean).toBeCloseTo(mean(queues), 9)
-      const counted = scenarios[id]?.behind !== undefined
-      const lags = counted
-        ? header.nodes.map(node => overTime(facts, endMs, soFar => behindAt(node, replayed, soFar)))
-        : []
-      expect(seats.map(({ behind }) => behind !== null)).toEqual(seats.map(() => counted))
-      expect(figures.behind?.most ?? -Infinity).toBe(Math.max(...lags.map(({ most }) => most)))
-      for (const [seat, lag] of lags.entries()) {
-        expect(seats[seat]?.behind?.most).toBe(lag.most)
-        expect(seats[seat]?.behind?.mean).toBeCloseTo(lag.mean, 9)
-        expect(figures.behind?.mean).toBeCloseTo(mean(lags), 9)
-      }
-    })
+  test('queues and replication lag', () => {
+    const near = (node: string): Fact[] => facts.filter(fact => fact.node === node || fact.node === null)
+    const queues = header.nodes.map(node => overTime(near(node), endMs, soFar => waitingAt(node, soFar)))
+    const mean = (all: { mean: number }[]): number => all.reduce((sum, one) => sum + one.mean, 0) / all.length
+    for (const [seat, queue] of queues.entries()) {
+      expect(seats[seat]?.queue.most).toBe(queue.most)
+      expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
+    }
+    expect(figures.queue.most).toBe(Math.max(...queues.map(({ most }) => most)))
+    expect(figures.queue.mean).toBeCloseTo(mean(queues), 9)
+    const counted = scenarios[id]?.behind !== undefined
+    const lags = counted
+      ? header.nodes.map(node => overTime(facts, endMs, soFar => behindAt(node, replayed, soFar)))
+      : []
+    expect(seats.map(({ behind }) => behind !== null)).toEqual(seats.map(() => counted))
+    expect(figures.behind?.most ?? -Infinity).toBe(Math.max(...lags.map(({ most }) => most)))
+    for (const [seat, lag] of lags.entries()) {
+      expect(seats[seat]?.behind?.most).toBe(lag.most)
+      expect(seats[seat]?.behind?.mean).toBeCloseTo(lag.mean, 9)
+      expect(figures.behind?.mean).toBeCloseTo(mean(lags), 9)
+    }
+  })
 
-    test('missed heartbeats, time up and running', () => {
-      const beats = Object.values(scenarios[id]!.messages).some(({ family }) => family === 'beat')
-      expect(seats.map(({ missedBeats }) => missedBeats)).toEqual(
-        header.nodes.map(node => (beats ? longestMissed(node, replayed) : null)),
+  test('missed heartbeats and uptime', () => {
+    const beats = Object.values(scenarios[id]!.messages).some(({ family }) => family === 'beat')
+    expect(seats.map(({ missedBeats }) => missedBeats)).toEqual(
+      header.nodes.map(node => (beats ? longestMissed(node, replayed) : null)),
+    )
+    expect(figures.missedBeats).toBe(
+      beats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
+    )
+    for (const [seat, node] of header.nodes.entries()) {
+      expect(seats[seat]?.upShare).toBeCloseTo(
+        overTime(facts, endMs, soFar => (powerAt(node, soFar).up ? 1 : 0)).mean,
+        9,
       )
-      expect(figures.missedBeats).toBe(
-        beats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
+      expect(seats[seat]?.runningShare).toBeCloseTo(
+        overTime(facts, endMs, soFar => (powerAt(node, soFar).runs ? 1 : 0)).mean,
+        9,
       )
-      for (const [seat, node] of header.nodes.entries()) {
-        expect(seats[seat]?.upShare).toBeCloseTo(
-          overTime(facts, endMs, soFar => (powerAt(node, soFar).up ? 1 : 0)).mean,
-          9,
-        )
-        expect(seats[seat]?.runningShare).toBeCloseTo(
-          overTime(facts, endMs, soFar => (powerAt(node, soFar).runs ? 1 : 0)).mean,
-          9,
-        )
-      }
-      expect(figures.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
-    })
+    }
+    expect(figures.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
+  })
 
-    test('clocks as they truly were, and the time in which nobody led', () => {
-      const seen = looked(replayed, 250)
-      // Whole ms are rounded for each clock.
-      expect(Math.abs(figures.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
-      for (const [seat, offset] of seen.offsets.entries())
-        expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
-      const { leading, ...mission } = scenarios[id]!
-      const counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
-      const { timeWithout, ...plain } = leading ?? {}
-      const told = reportOf(
-        replayed,
-        leading === undefined ? mission : { ...mission, leading: plain as typeof leading },
-      )
-      expect(told.figures.leaderless).toEqual(leading === undefined ? null : counted)
-      // What the mission itself says of it stands in the same report: both are one number. Else it is the count.
-      const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
-      expect(percentOf(figures.leaderless)).toBe(
-        timeWithout === undefined
-          ? percentOf(told.figures.leaderless)
-          : report.mission.find(one => one.id === timeWithout)?.value,
-      )
-    })
-  },
-)
+  test('clock skew and leaderless time', () => {
+    const seen = looked(replayed, 250)
+    // Each clock is rounded to whole ms.
+    expect(Math.abs(figures.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
+    for (const [seat, offset] of seen.offsets.entries())
+      expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
+    const { leading, ...mission } = scenarios[id]!
+    const counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
+    const { timeWithout, ...plain } = leading ?? {}
+    const told = reportOf(replayed, leading === undefined ? mission : { ...mission, leading: plain as typeof leading })
+    expect(told.figures.leaderless).toEqual(leading === undefined ? null : counted)
+    // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
+    // measure.
+    const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
+    expect(percentOf(figures.leaderless)).toBe(
+      timeWithout === undefined
+        ? percentOf(told.figures.leaderless)
+        : report.mission.find(one => one.id === timeWithout)?.value,
+    )
+  })
+})
 
-test('a report that does not see one customer give up is found', () => {
+test('the comparison detects a missing client timeout', () => {
   const { replayed } = made('election', 'monkey', 4)
   const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
   const { errors } = reportOf({ ...replayed, facts: replayed.facts.toSpliced(lost, 1) }, scenarios['election']!).figures
   expect(errors.timeout).not.toBe(fates(replayed.facts).timeout)
 })
 
-test('an answer is wrong once for each breach that names one, however long ago it was given', () => {
+test('counts a wrong answer for each violation that cites a reply, however old', () => {
   const scenario = scenarios['quorum-store']!
   const replayed = replay(
     recordRound(scenario, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
@@ -195,7 +190,7 @@ test('an answer is wrong once for each breach that names one, however long ago i
   expect(burdens.result(2_000).all.errors.wrong).toBe(2)
 })
 
-describe('what chance seldom brings', () => {
+describe('rare fault combinations', () => {
   const planned = (id: string, steps: ChaosPlan['steps']): { replayed: Replayed; report: Report } => {
     const scenario = scenarios[id]!
     const replayed = replay(
@@ -210,7 +205,7 @@ describe('what chance seldom brings', () => {
     return { replayed, report: reportOf(replayed, scenario) }
   }
 
-  test('a node that crashes while it is paused begins anew, and runs', () => {
+  test('a node that crashes while paused is running after its restart', () => {
     const { replayed, report } = planned('election', [
       { do: 'fault', atMs: 40_000, type: 'pause', params: { nodes: ['B'] }, durationMs: 20_000 },
       { do: 'fault', atMs: 50_000, type: 'crash', params: { nodes: ['B'] }, durationMs: 20_000 },
@@ -227,7 +222,7 @@ describe('what chance seldom brings', () => {
     expect([report.seats[1]?.upShare, report.seats[1]?.runningShare]).toEqual([130 / 150, 120 / 150])
   })
 
-  test('a clock that is furthest off just before it is bent back', () => {
+  test("finds a clock's largest offset just before it is adjusted", () => {
     const { replayed, report } = planned('quorum-store', [
       {
         do: 'fault',
@@ -246,7 +241,7 @@ describe('what chance seldom brings', () => {
   })
 })
 
-test('nearest rank is exact where floating point is not', () => {
+test('nearestRank avoids floating-point rounding errors', () => {
   const thousand = Array.from({ length: 1_000 }, (_, at) => at + 1)
   expect([50, 95, 99, 99.9].map(percent => nearestRank(thousand, percent))).toEqual([500, 950, 990, 999])
   expect([50, 99.9].map(percent => nearestRank([7], percent))).toEqual([7, 7])

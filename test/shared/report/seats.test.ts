@@ -30,13 +30,13 @@ const botRound = (seed: number, id = 'election', minutes = 3): Report =>
     scenarios[id]!,
   )
 
-describe('a report of each seat', () => {
+describe('seat reports', () => {
   const played = play(mission, { seed: 4, level: 'L1', who: 'eager', minutes: 3, more: away })
   const replayed = replay(played.recording)
   const report = reportOf(replayed, mission)
   const [own, other] = report.seats
 
-  test('who played it and when; a bot that stood in makes it both', () => {
+  test('list who played and when, with `both` if a bot stood in', () => {
     expect(own?.spans).toEqual([
       { playedBy: 'student', fromMs: 0, toMs: 40_000 },
       { playedBy: 'bot', fromMs: 40_000, toMs: 70_000 },
@@ -46,7 +46,7 @@ describe('a report of each seat', () => {
     expect(other?.spans).toEqual([{ playedBy: 'bot', fromMs: 0, toMs: 180_000 }])
   })
 
-  test('decisions by hand and by rules, and how good they were, as the class was told', () => {
+  test('count manual and rule actions, and match the live decision quality', () => {
     const acted = replayed.facts.filter(fact => fact.kind === 'acted' && fact.node === 'A')
     expect([own?.decided, own?.byRule]).toEqual([
       acted.filter(fact => fact.kind === 'acted' && fact.rule === null).length,
@@ -67,7 +67,7 @@ describe('a report of each seat', () => {
     })
   })
 
-  test('letters: each that came once, and each that was handled while it lay there', () => {
+  test('count received and handled messages', () => {
     for (const seat of report.seats) {
       let inbox: number[] = []
       let received = 0
@@ -88,7 +88,7 @@ describe('a report of each seat', () => {
     expect(own?.letters.handled).toBeGreaterThan(5)
   })
 
-  test('a breach stands at each node whose own doing is in its witness, and at no other', () => {
+  test('attribute a violation only to nodes with an action in its witness', () => {
     const wrong = reportOf(
       replay(recordRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
       mission,
@@ -103,7 +103,7 @@ describe('a report of each seat', () => {
       ['D', null, []],
       ['E', null, []],
     ])
-    // A crash and a heartbeat that came are nobody's doing.
+    // A crash or a delivered heartbeat is not a node's action.
     const missed = reportOf(
       replay(
         recordRound(scenarios['heartbeat']!, {
@@ -123,13 +123,13 @@ describe('a report of each seat', () => {
     expect(wrong.breaches[0]?.witness).toEqual(expect.arrayContaining([...(wrong.seats[1]?.breaches[0]?.did ?? [-1])]))
   })
 
-  test('from kept facts all is the same but the quality of decisions, which nobody can know', () => {
+  test('are the same from cached facts, except for decision quality', () => {
     const kept = reportOf(fromCache(replayed.recording, null, replayed.facts), mission)
     expect(kept).toEqual({ ...report, factsOnly: true, seats: report.seats.map(seat => ({ ...seat, quality: null })) })
     expect(linesOf([kept])['quality']).toBe('only the facts were kept')
   })
 
-  test('a damaged recording: what precedes the damage, and the damage is named', () => {
+  test('cover a damaged recording up to the damage, and describe it', () => {
     const text = encodeRecording(played.recording).split('\n')
     const cut = readRecording([...text.slice(0, 20), 'x', ''].join('\n'))
     if (!cut.ok) throw new Error(cut.error)
@@ -141,10 +141,10 @@ describe('a report of each seat', () => {
   })
 })
 
-describe('figures of a whole class', () => {
+describe('aggregateMetrics', () => {
   const reports = [botRound(1), botRound(2), botRound(3, 'election', 5)]
 
-  test('percentiles are over all answers together, sums are sums, and means weigh time', () => {
+  test('pools percentiles, adds counts and weights means by time', () => {
     const together = classOf(reports)
     const tookMs = reports.flatMap(({ figures }) => figures.customers?.tookMs ?? [])
     for (const percent of [50, 95, 99, 99.9] as const)
@@ -173,13 +173,13 @@ describe('figures of a whole class', () => {
     ])
   })
 
-  test('of one cluster they are its own', () => {
+  test("returns a single cluster's own metrics", () => {
     const [{ figures } = { figures: null }] = reports
     expect({ ...classOf(reports.slice(0, 1)), score: figures?.score }).toEqual(figures)
   })
 })
 
-test('the share answered in time is the one that the score tells: whom nobody could serve does not count, and is told apart', () => {
+test('the on-time share matches the score, with excused requests listed separately', () => {
   const reports = [botRound(1), botRound(2), botRound(3)]
   const lines = linesOf(reports)
   for (const report of reports)
@@ -196,7 +196,7 @@ test('the share answered in time is the one that the score tells: whom nobody co
   })
 })
 
-test('what a mission does not have says so, and no figure says nothing', () => {
+test('every metric has either a value or a reason for its absence', () => {
   const heartbeat = botRound(1, 'heartbeat')
   const clocks = botRound(1, 'logical-clocks')
   expect(linesOf([heartbeat])).toMatchObject({
@@ -217,7 +217,7 @@ test('what a mission does not have says so, and no figure says nothing', () => {
     }
 })
 
-test('how soon each node answered stands among its figures; one that answered nobody says so', () => {
+test('seat rows include latency percentiles, or say that the node served nobody', () => {
   const report = botRound(1)
   const [seat] = report.seats
   if (seat === undefined) throw new Error('no seat')
@@ -239,7 +239,7 @@ test('how soon each node answered stands among its figures; one that answered no
   ).toBe('no customers in this mission')
 })
 
-test('values read as people write them, and what is not all is never 100%', () => {
+test('formats values with units, and never rounds up to 100%', () => {
   const texts = [
     [587, 'ms'],
     [15_423, 'ms'],
@@ -264,7 +264,7 @@ test('values read as people write them, and what is not all is never 100%', () =
   ])
 })
 
-test('the JSON keeps its shape: whoever reads it relies on it', () => {
+test('the JSON format is stable', () => {
   const shape = (value: unknown): unknown =>
     Array.isArray(value)
       ? [shape(value[0])]

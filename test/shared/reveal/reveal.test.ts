@@ -29,7 +29,7 @@ import { engineMissions, thresholds } from '../../missions.ts'
 const heartbeat = scenarios['heartbeat']!
 const election = scenarios['election']!
 
-/** A round of a student at A and four bots, with these inputs. */
+/** Records a round with a student at A, four bots and the given inputs. */
 const recorded = (scenario: Scenario, endMs: number, ...inputs: Input[]): Recording =>
   recordInputs(scenario, 1, settingsFor(scenario, 1, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']), [
     ...inputs,
@@ -65,13 +65,13 @@ describe('bets', () => {
     ['Cut off', cutA],
     ['Slow', fault(10_000, 'pause', { nodes: ['B'] })],
     ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
-  ])('a silence is settled as "%s" by the moment of the question, however late the answer', (right, cause) => {
+  ])('settles a silence as "%s" at the time of the question, even if answered late', (right, cause) => {
     expect(revealed(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
       { askedMs: 20_000, outcome: { right, isWon: right === 'Dead' } },
     ])
   })
 
-  test('a bet changes no fact; an unknown one is left out, and one about a time after the end stays open', () => {
+  test('do not affect facts; unknown ones are skipped and those past the end stay open', () => {
     const bets = [
       bet(1_000, { bet: 'constructor' }),
       bet(2_000, { bet: 'term', answer: 2 }),
@@ -84,8 +84,8 @@ describe('bets', () => {
   })
 })
 
-describe('what was believed, and what was', () => {
-  test('a node that was cut off alone is told so, with the messages that the cut lost', () => {
+describe('debrief', () => {
+  test('reports an isolated node and the messages that the partition dropped', () => {
     const { worst, last } = revealed(heartbeat, 70_000, cutA)
     const lost = replay(recorded(heartbeat, 70_000, cutA)).facts.filter(
       ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
@@ -95,12 +95,12 @@ describe('what was believed, and what was', () => {
     expect(headlineOf(last)).toEqual(['It was as you thought.'])
   })
 
-  test('only the peer about which the node was wrong differs', () => {
+  test('flags only the peer about which the node was wrong', () => {
     const { last } = revealed(heartbeat, 15_000, crashB)
     expect(last.peers.filter(({ differs }) => differs).map(({ id }) => id)).toEqual(['B'])
   })
 
-  test('a decision is judged by what was known and by what was, and pays for its own breach', () => {
+  test('evaluates a decision by knowledge and by truth, and charges it for its violation', () => {
     const decided = (...round: Parameters<typeof recorded>) =>
       revealed(...round).moments.find(({ kind }) => kind === 'decision')
     expect(decided(heartbeat, 30_000, crashB, suspectB(26_000))).toMatchObject({ verdict: 'good', cost: 0 })
@@ -116,7 +116,7 @@ describe('what was believed, and what was', () => {
     })
   })
 
-  test('a latecomer answers neither for the decisions nor for the bets of the student before', () => {
+  test("does not attribute the previous student's decisions or bets to a latecomer", () => {
     const { moments, bets } = revealed(
       heartbeat,
       30_000,
@@ -128,20 +128,20 @@ describe('what was believed, and what was', () => {
     expect([moments.filter(isDoubtful), bets]).toEqual([[], []])
   })
 
-  test('a fault that was healed by hand lasts as long in the next try', () => {
+  test('records the actual duration of a fault that was healed manually', () => {
     expect(revealed(heartbeat, 30_000, cutA, { kind: 'heal', atMs: 17_000, id: 'partition' }).faults).toMatchObject([
       { atMs: 10_000, durationMs: 7_000, params: { side: ['A'] } },
     ])
   })
 
-  test('a cluster below par is shown where it fell behind; one within luck is not', () => {
+  test('finds where a cluster fell behind, unless it is within the reference range', () => {
     const reveal = revealed(election, 300_000)
     const course = reveal.earned.course.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
     expect(slumps(reveal, { low: Infinity, course })).toMatchObject([{ atMs: 120_000, untilMs: 180_000, points: 12 }])
     expect(slumps(reveal, { low: 0, course })).toEqual([])
   })
 
-  test('the wall shows a breach of any cluster; else the time without a leader; else the blindest node', () => {
+  test('highlights a violation, else a leaderless period, else the greatest belief error', () => {
     const shown = (scenario: Scenario, ...all: Recording[]) => runThrough(highlightSteps(scenario, all))
     const calm = recorded(heartbeat, 30_000, cutA)
     expect(shown(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
@@ -156,7 +156,7 @@ describe('what was believed, and what was', () => {
 })
 
 describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
-  test.each(['L1', 'L2'] as const)('at %s no seat waits for more than 40 s, or 20 s at first', level => {
+  test.each(['L1', 'L2'] as const)('at %s, no seat is idle for more than 40 s, or 20 s at the start', level => {
     for (const things of sit(mission, { seed: 1, level, seats: [0, 1, 2, 3, 4] }).things) {
       const gaps = gapsOf(things, 300_000)
       expect(gaps[0]).toBeLessThanOrEqual(20_000)
@@ -164,13 +164,13 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     }
   })
 
-  test.each(firstOf([1, 4], 1))('seed %i: a student who plays well has three moments, and is blamed for none', seed => {
+  test.each(firstOf([1, 4], 1))('seed %i: a student who plays correctly gets three key moments and no blame', seed => {
     const { moments } = runThrough(revealSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
     expect(chiefMoments(moments)).toHaveLength(3)
     expect(moments.filter(isDoubtful)).toEqual([])
   })
 
-  test('the costs of all moments are what the cluster paid, and the dearest slip is shown', async () => {
+  test("moment costs add up to the cluster's penalty, and a costly mistake is a key moment", async () => {
     const { recording } = sit(mission, { seed: 4, seats: [4], slips: thresholds.mistakePercent(id) })
     const spanish = await missions[id]!.es()
     const { moments, earned, bets } = runThrough(revealSteps(spanish, recording, 4))
@@ -181,7 +181,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     expect(JSON.stringify([bets, moments.map(one => momentWords(one, spanish))])).not.toMatch(/undefined|NaN/)
   })
 
-  test('every bet is settled with any numbers, even where all nodes have crashed; so is a round of no length', () => {
+  test('settles bets with any values after all nodes crash, and handles an empty round', () => {
     const all = Object.keys(mission.bets!).flatMap(name =>
       [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
     )
@@ -190,40 +190,37 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     expect(revealed(mission, 0).moments).toEqual([])
   })
 
-  test.each(firstOf([1, 2], 1))(
-    'seed %i: the peer with the wrong idea leaves two clues, and no other peer leaves one',
-    first => {
-      const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!
-      const { node, belief } = hiddenOf(undealtOf(choice))!
-      const diaries = watchDiaries(mission, 0)
-      sit(mission, {
-        seed: choice.seed,
-        seats: [0],
-        durationMs: 180_000,
-        beliefs: { [NODE_IDS.indexOf(node)]: belief },
-        onFact: diaries.take,
-      })
-      const clues = diaries.entries.filter(({ isClue }) => isClue)
-      expect(clues.length).toBeGreaterThanOrEqual(2)
-      expect(clues.filter(one => one.node !== node)).toEqual([])
-      expect(diaries.entries.some(one => one.node !== node)).toBe(true)
-    },
-  )
+  test.each(firstOf([1, 2], 1))('seed %i: only the peer with the misconception leaves clues, at least two', first => {
+    const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!
+    const { node, belief } = hiddenOf(undealtOf(choice))!
+    const diaries = watchDiaries(mission, 0)
+    sit(mission, {
+      seed: choice.seed,
+      seats: [0],
+      durationMs: 180_000,
+      beliefs: { [NODE_IDS.indexOf(node)]: belief },
+      onFact: diaries.take,
+    })
+    const clues = diaries.entries.filter(({ isClue }) => isClue)
+    expect(clues.length).toBeGreaterThanOrEqual(2)
+    expect(clues.filter(one => one.node !== node)).toEqual([])
+    expect(diaries.entries.some(one => one.node !== node)).toBe(true)
+  })
 })
 
-test('a round in which no idea can show is not dealt', () => {
+test('generates no round if no misconception could show in it', () => {
   expect(
     dealt({ mission: election, seed: 1, level: 'L2', nodes: 3, minutes: 0.25, chaos: false, hidden: true }),
   ).toBeNull()
 })
 
-test('a round that is ended while it runs has a watermark beyond its end, and is revealed all the same', () => {
+test('debriefs a round whose watermark is beyond its end', () => {
   const exact = recorded(election, 61_234)
   const ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
   expect(runThrough(revealSteps(election, ahead, 0))).toEqual(runThrough(revealSteps(election, exact, 0)))
 })
 
-test('of two cuts the reveal shows the one that the student sat through, not the later one of their stand-in', () => {
+test('prefers the partition that the student experienced to a later one under a stand-in', () => {
   const later = { ...fault(70_000, 'partition', { side: ['A'] }), id: 'later' }
   const standIn: Input = { kind: 'seat', atMs: 60_000, seat: 0, playedBy: 'bot', reason: 'idle' }
   expect(revealed(heartbeat, 110_000, cutA, later).worst?.atMs).toBeGreaterThan(70_000)

@@ -18,31 +18,33 @@ import { watchBets } from '#client/model/student/bets.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
-/** Students who take some seconds for each key, and answer each bet by chance. They look once a second. */
+/**
+ * Simulated students who check their screens once a second, take a few seconds per action and answer bets at random.
+ */
 
 export interface Sitting {
   seed: Seed
   level?: Level
-  /** Where students sit; bots play the rest of five nodes. */
+  /** The students' seats. Bots play the other nodes, of five by default. */
   seats: readonly number[]
   durationMs?: number
-  /** In so many percent of their looks they press some key, or none (`idle`). */
+  /** The percentage of checks at which they take a random action, or `idle` for never acting. */
   slips?: number | 'idle'
   beliefs?: Settings['beliefs']
-  /** A start position, with its nodes and its plan. */
+  /** A start position, which sets the number of nodes and the fault plan. */
   position?: string
-  /** How long a key takes, in whole seconds; absent: 2 to 5. */
+  /** The range of reaction times in whole seconds. Defaults to 2 to 5. */
   keyS?: readonly [least: number, most: number]
   onFact?(fact: Fact, sim: Simulation): void
 }
 
-/** Something new on a student's screen. A pause is a bet, by its question. */
+/** Something new on a student's screen. A pause counts as a bet, because it prompts one. */
 export interface Thing {
   atMs: SimMs
   what: 'decision' | 'bet' | 'crashed' | 'restarted'
 }
 
-/** The keys on a screen that need no numbers. */
+/** Returns the offered actions that take no numeric input. */
 function anyKeys(scenario: Scenario, self: Self, pick: (count: number) => number): Shape['action'][] {
   return Object.entries(scenario.actions).flatMap(([kind, spec]) => {
     const fields = Object.entries(spec.fields)
@@ -69,7 +71,9 @@ function anyKeys(scenario: Scenario, self: Self, pick: (count: number) => number
   })
 }
 
-/** Plays a round under the mission's plan. `things`: of each of `seats`. The recording has no digests. */
+/**
+ * Plays a round under the mission's fault plan. `events` has a list for each of `seats`. The recording has no digests.
+ */
 export function sit(
   scenario: Scenario,
   {
@@ -166,7 +170,7 @@ export function sit(
   }
 }
 
-/** The waits of one student, from the start of the round to its end, in ms. The time of a crash is none. */
+/** Returns the gaps in ms between a student's screen events over the round, excluding time spent crashed. */
 export function gapsOf(things: readonly Thing[], endMs: SimMs): number[] {
   const all: Thing[] = [{ atMs: 0, what: 'restarted' }, ...things]
   return all.flatMap(({ atMs, what }, at) => (what === 'crashed' ? [] : [(all[at + 1]?.atMs ?? endMs) - atMs]))

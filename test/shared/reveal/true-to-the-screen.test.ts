@@ -7,7 +7,7 @@ import { sit } from './students.ts'
 
 const election = scenarios['election']!
 
-test('no bet is asked that the end of its round leaves open', () => {
+test('never offers a bet that cannot be settled before the round ends', () => {
   const leftMs = Array.from({ length: 12 }, (_, seed) =>
     inputsOf(sit(election, { seed, seats: [0, 1, 2], durationMs: 100_000 }).recording).flatMap(input =>
       input.kind === 'bet'
@@ -19,7 +19,7 @@ test('no bet is asked that the end of its round leaves open', () => {
   expect(Math.min(...leftMs)).toBeGreaterThanOrEqual(0)
 })
 
-test('a follower suspects nobody but a leader, and no ring speaks of a lease that is over', () => {
+test("a follower suspects only the leader, and a leader's timer never shows an expired lease", () => {
   let silent = 0
   sit(election, {
     seed: 3,
@@ -37,7 +37,7 @@ test('a follower suspects nobody but a leader, and no ring speaks of a lease tha
   expect(silent).toBeGreaterThan(0)
 })
 
-test('the reveal names a key as the screen had it, also one of a row of answers', () => {
+test('the debrief uses on-screen button labels, including those of choices', () => {
   const clocks = scenarios['logical-clocks']!
   const keys = [1, 2, 3].flatMap(seed =>
     runThrough(revealSteps(clocks, sit(clocks, { seed, seats: [0], slips: 'idle' }).recording, 0)).moments.flatMap(

@@ -6,7 +6,7 @@ import { copyDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 
-test('a patch turns one value into the other, read by another hand than wrote it', () => {
+test('an independent JSON Patch library turns `before` into `after` with the patch', () => {
   const keys = fc.constantFrom('a', 'b', 'a/b', 'm~n', '', '0', 'constructor')
   const { value } = fc.letrec<{ value: unknown }>(tie => ({
     value: fc.oneof(
@@ -32,7 +32,7 @@ test('a patch turns one value into the other, read by another hand than wrote it
   )
 })
 
-test('what did not change is not in the patch, and what holds undefined is not there', () => {
+test('omits unchanged values, and treats undefined as absent', () => {
   const before = { list: [{ n: 1 }, { n: 2 }], gone: 1, same: { deep: [1] } }
   expect(patchBetween(before, { ...before, list: [{ n: 1 }, { n: 3 }] })).toEqual([
     { op: 'replace', path: '/list/1/n', value: 3 },

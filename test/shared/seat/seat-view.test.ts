@@ -13,12 +13,14 @@ import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { chanceOf, playWild } from '../sim/wild.ts'
 import { engineMissions } from '../../missions.ts'
 
-/** Rounds of random clicks, faults and changes of hands, in which pages come and go and are told now and then. */
+/**
+ * Runs rounds of random actions, faults and seat changes, while pages connect, disconnect and are flushed at random.
+ */
 const SEEDS = [1, 2, 3, 4]
 
-/** As it comes out of a line. */
+/** Returns the value as it arrives after serialisation. */
 const sent = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
-/** But for the clock, which goes on while nothing happens. */
+/** Zeroes the clock, which advances between steps. */
 const still = (self: Self): Self => ({ ...sent(self), clockMs: 0 })
 
 class Seat implements SeatPage {
@@ -47,7 +49,7 @@ class Seat implements SeatPage {
 }
 
 for (const [id, mission] of Object.entries(engineMissions)) {
-  test(`${id}: what a page made of its patches is what its node is, whatever happens to it`, () => {
+  test(`${id}: a page that applies its patches always matches its node's state`, () => {
     let compared = 0
     for (const seed of SEEDS) {
       const { settings, inputs } = playWild(mission, seed, {
@@ -77,9 +79,9 @@ for (const [id, mission] of Object.entries(engineMissions)) {
           if (chance(0, 40) === 0) seat.turn()
           const node = sim.world.nodes[at]!
           if (!seat.isOpen || seat.view.hasNews || !node.up) continue
-          // What the cluster sets while a node stands still, its page learns when it wakes.
+          // A paused node's page learns of changed cluster-wide parameters only when the node resumes.
           const { timings } = node.pausedAtMs === null ? node.self : seat.self!
-          // Thousands of comparisons: `expect` would take three times as long.
+          // There are thousands of comparisons, and `expect` would take three times as long.
           deepStrictEqual(
             still(seat.self!),
             still({ ...node.self, timings }),

@@ -15,8 +15,8 @@ import { possible } from '../missions/kinds.ts'
 import { draws } from '../../draws.ts'
 
 /**
- * The only fields that may leave for a student, by kind of fact, spelt out a second time on purpose: whoever adds one
- * to the boundary must come here and say so. Null: nothing of it may leave.
+ * The only fields that a student may receive, by kind of fact. Null means that the fact is hidden. This duplicates
+ * `visibility.ts` on purpose, so that exposing a field also requires a change here.
  */
 const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
   requested: ['request', 'operation'],
@@ -56,9 +56,7 @@ const seenBy = (fact: Fact, node: NodeId): Seen | null => visibleTo(fact, { kind
 
 const SEEDS = draws({ test: 30, soak: 300 })
 
-/**
- * What a student at `node` is shown of a fact and may not be, or is not shown as it should be; null when all is well.
- */
+/** Returns an error if what the student at `node` receives of a fact differs from what is allowed, otherwise null. */
 function wronglySeen(fact: Fact, node: NodeId, seen: Seen | null): string | null {
   const fields = allowed[fact.kind]
   const may = fact.node !== node || fields === null ? null : ['atMs', 'kind', ...fields].toSorted().join()
@@ -69,7 +67,7 @@ function wronglySeen(fact: Fact, node: NodeId, seen: Seen | null): string | null
 }
 
 describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
-  test('a student sees facts of their own node only, on its own clock, and of each no field but those listed', () => {
+  test("a student sees only their own node's facts, on its clock, with only the allowed fields", () => {
     const met = new Set<FactKind>()
     const wrong: string[] = []
     for (let seed = 1; seed <= SEEDS; seed++) {
@@ -95,7 +93,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
     for (const kind of rare) expect(met, `no round had a fact of kind ${kind}`).toContain(kind)
   })
 
-  test('a field too many, and a fact of another node, are found', () => {
+  test('the check detects an extra field and a fact of another node', () => {
     const { facts } = playWild(scenario, 1, {
       nodes: scenario.nodes.usual,
       durationMs: 60_000,
@@ -112,7 +110,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
     expect(wronglySeen(delivered, 'Z', seen)).toContain('Z sees')
   })
 
-  test('what leaves names no message by its identity, whose attempts count what others did', () => {
+  test('visible facts contain no global message or request ids', () => {
     const { facts } = playWild(scenario, 7, {
       nodes: scenario.nodes.min,
       durationMs: 120_000,
@@ -128,7 +126,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
     expect(words).not.toMatch(/#\d|c\d+\/\d/)
   })
 
-  test('a self holds what its node may know and nothing else', () => {
+  test('`self` contains only what the node may know', () => {
     playWild(
       scenario,
       9,
@@ -156,7 +154,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
   })
 })
 
-/** All that a student at `node` is sent, and what reached the node from outside, each up to and including its time. */
+/** Everything that a student receives, and the external events that reached the node, each with its time. */
 interface Life {
   screen: { atMs: number; seen: string }[]
   stimuli: string[]
@@ -187,7 +185,7 @@ function lifeOf(scenario: Scenario, seed: number, settings: Settings, inputs: re
         if (fact.node !== node) return
         const seen = seenBy(fact, node)
         if (seen !== null) life.screen.push({ atMs: fact.atMs, seen: JSON.stringify(seen) })
-        // A reply is gone at once, so it says when a request went; everything else is the node's own doing.
+        // Record only external events. Everything else follows from the node's own behaviour.
         if (REACHES.has(fact.kind)) life.stimuli.push(`${fact.atMs} ${JSON.stringify(seen)} ${fact.kind}`)
       },
     },
@@ -207,7 +205,7 @@ function lifeOf(scenario: Scenario, seed: number, settings: Settings, inputs: re
   return life
 }
 
-test('what happens elsewhere changes nothing for a student until something of it reaches their node', () => {
+test('events elsewhere change nothing for a student until their effects reach the node', () => {
   const scenario = scenarios['election'] as Scenario
   const elsewhere: ((atMs: number) => Input)[] = [
     atMs => ({ kind: 'act', atMs, seat: 1, action: { kind: 'stand' } }),
@@ -257,12 +255,12 @@ test('what happens elsewhere changes nothing for a student until something of it
     compared += plain.screen.filter(one => one.atMs >= atMs && one.atMs < untilMs).length
     expect(before(other), `seed ${seed}`).toEqual(before(plain))
   }
-  // The test says something only where there was something to see, and where the difference did arrive at last.
+  // The test is meaningful only if there were facts to compare and some differences did reach the node.
   expect(compared).toBeGreaterThan(100)
   expect(differed).toBeGreaterThan(10)
 })
 
-test('a student never sees true time: a clock that is ahead shifts everything they are shown by just that much', () => {
+test('a clock offset shifts all times that a student sees, so true time stays hidden', () => {
   const scenario = scenarios['election'] as Scenario
   const inputs: Input[] = [
     { kind: 'act', atMs: 5_000, seat: 0, action: { kind: 'set-timeout', timeoutMs: 30_000 } },

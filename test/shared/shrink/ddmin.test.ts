@@ -10,7 +10,7 @@ const isPart = (some: readonly number[], of: readonly number[]): boolean => {
 }
 const numbers = (length: number): number[] => Array.from({ length }, (_, n) => n)
 
-/** Failing needs all of one of several sets; not only one, so that what is smallest depends on the way. */
+/** A list fails if it contains all items of any one of several sets, so the minimum depends on the search order. */
 const lists = fc.integer({ min: 1, max: 40 }).chain(length =>
   fc.record({
     length: fc.constant(length),
@@ -22,7 +22,7 @@ const lists = fc.integer({ min: 1, max: 40 }).chain(length =>
 )
 
 describe('delta debugging', () => {
-  test('ends with a list that still fails, in the same order, from which no single item can go', () => {
+  test('returns a failing, 1-minimal subsequence', () => {
     fc.assert(
       fc.property(lists, ({ length, needs }) => {
         const fails = (some: readonly number[]): boolean => needs.some(need => need.every(item => some.includes(item)))
@@ -35,7 +35,7 @@ describe('delta debugging', () => {
     )
   })
 
-  test('holds where more is not always worse: a list that fails by chance shrinks to one that fails', () => {
+  test('returns a failing, 1-minimal list for a non-monotonic test', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 24 }), fc.integer(), (length, salt) => {
         const fails = (some: readonly number[]): boolean =>
@@ -49,7 +49,7 @@ describe('delta debugging', () => {
     )
   })
 
-  test('asks at most n squared and three n times more, as its authors prove', () => {
+  test('runs at most n^2 + 3n + 1 tests', () => {
     fc.assert(
       fc.property(lists, ({ length, needs }) => {
         let asked = 0
@@ -63,7 +63,7 @@ describe('delta debugging', () => {
     )
   })
 
-  test('one item of a thousand is found in a few dozen questions', () => {
+  test('finds one item in a thousand with fewer than 40 tests', () => {
     let asked = 0
     expect(
       ddmin(numbers(1_000), some => {
@@ -74,6 +74,6 @@ describe('delta debugging', () => {
     expect(asked).toBeLessThan(40)
   })
 
-  test('a test that refuses everything leaves the list as it is', () =>
+  test('returns the list unchanged if no sublist fails', () =>
     expect(ddmin(numbers(9), () => false)).toEqual(numbers(9)))
 })

@@ -9,7 +9,7 @@ import { start } from '#shared/sim/simulation.ts'
 import { wrongWith } from '#shared/shrink/shrink.ts'
 import type { Shrunk } from '#shared/shrink/shrink.ts'
 
-/** What a misconception is known for: the claims that it breaks, or the figure that it misses. */
+/** Returns the failures that a misconception declares: violated invariants or a missed objective. */
 export function failuresOf(scenario: Scenario, rules: string): Failure[] {
   const { breaks = [], misses } = scenario.misconceptions[rules] ?? {}
   return [
@@ -18,7 +18,7 @@ export function failuresOf(scenario: Scenario, rules: string): Failure[] {
   ]
 }
 
-/** The round of a monkey's chaos with this seed. */
+/** Returns a run with random faults for this seed. */
 export function monkeyRound(scenario: Scenario, rules: string, seed: Seed, nodes = scenario.nodes.usual): Round {
   const { settings, inputs } = playRound(
     scenario,
@@ -28,7 +28,7 @@ export function monkeyRound(scenario: Scenario, rules: string, seed: Seed, nodes
   return { seed, settings, inputs }
 }
 
-/** The first round from this seed on that fails so. */
+/** Returns the first run, from seed `from` on, that shows the failure. */
 export function firstFailing(
   scenario: Scenario,
   rules: string,
@@ -43,7 +43,7 @@ export function firstFailing(
   throw new Error(`no seed from ${from} on shows ${failure.id} with ${rules}`)
 }
 
-/** Facts of a round, and when it ends, found without any of what shrinking uses. */
+/** Measures a run's fact count and end time, independently of the shrinker. */
 function lengthOf(scenario: Scenario, { seed, settings, inputs }: Round): { facts: number; ms: number } {
   let facts = 0
   const sim = start(
@@ -61,7 +61,7 @@ function lengthOf(scenario: Scenario, { seed, settings, inputs }: Round): { fact
   return { facts, ms: sim.world.nowMs }
 }
 
-/** What two lists of inputs hold of the same sort: how long faults last in all, and how many nodes they name. */
+/** Returns the total duration of the faults, and the total number of nodes that they list. */
 function faultTotals(inputs: readonly Input[]): { durationMs: number; named: number } {
   const durations = inputs.map(input => (input.kind === 'fault' ? (input.durationMs ?? Infinity) : 0))
   const named = inputs.map(input =>
@@ -75,8 +75,8 @@ function faultTotals(inputs: readonly Input[]): { durationMs: number; named: num
 }
 
 /**
- * What is wrong with a shrunk round, each in words: it must still fail so by its own recording, and be nowhere larger
- * than what it was made from.
+ * Returns what is wrong with a shrunk run. Its recording must reproduce the failure, it must not be larger than the
+ * original in any dimension, and its reported sizes must be correct.
  */
 export function wrongsOf(
   scenario: Scenario,

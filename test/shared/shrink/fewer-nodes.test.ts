@@ -29,7 +29,7 @@ const settings = {
 const without = (inputs: Input[], ...dropped: number[]): Round =>
   withoutSeats(election, { seed: 7, settings, inputs }, dropped)
 
-test('who stays moves up, with clock, player and misconception', () => {
+test('renumbers the remaining seats with their clock offset, player and misconception', () => {
   const { nodes, clockOffsetsMs, playedBy, beliefs } = without([], 1).settings
   expect({ nodes, clockOffsetsMs, playedBy, beliefs }).toEqual({
     nodes: 4,
@@ -40,7 +40,7 @@ test('who stays moves up, with clock, player and misconception', () => {
   expect(without([], 0, 4).settings.beliefs).toEqual({ 0: 'eager', 2: 'deaf' })
 })
 
-test('faults lose the nodes that go, and go with the last of them or when the cluster is too small', () => {
+test('removes dropped nodes from faults, and removes faults that become invalid', () => {
   expect(
     without(
       [
@@ -63,7 +63,7 @@ test('faults lose the nodes that go, and go with the last of them or when the cl
   expect(without([fault('ring', {})], 1, 2).inputs).toEqual([])
 })
 
-test('clicks keep their letter under its new name, and go with the node that sent it or at which they were made', () => {
+test('renames message ids in actions, and removes inputs that involve a dropped node', () => {
   expect(
     without(
       [

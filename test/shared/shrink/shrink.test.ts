@@ -27,18 +27,18 @@ const cases = Object.keys(election.misconceptions).flatMap(rules =>
   failuresOf(election, rules).map((failure): [string, Failure] => [rules, failure]),
 )
 
-describe.each(cases)('a round of a monkey in which %s shows', (rules, failure) => {
+describe.each(cases)('a run with random faults that exposes %s', (rules, failure) => {
   const round = firstFailing(election, rules, failure)
   const shrunk = shrunkOf(round, failure)
 
-  test('shrinks to at most a third of its inputs, still fails so, and is larger in no respect', () => {
+  test('shrinks to at most a third of its inputs, still fails, and grows in no dimension', () => {
     expect(wrongsOf(election, round, failure, shrunk)).toEqual([])
     expect(shrunk.after.inputs * 3).toBeLessThanOrEqual(shrunk.before.inputs)
     expect(shrunk.after.facts).toBeLessThan(shrunk.before.facts)
     expect(wrongSettings(election, round.seed, shrunk.round.settings)).toBeNull()
   })
 
-  test('is as small as it gets: every input that is left is needed, and shrinking it again changes nothing', () => {
+  test('shrinks to a minimal run: every input is needed, and shrinking again changes nothing', () => {
     expect(shrunk.smallest).toBe(true)
     const { inputs } = shrunk.round
     for (const [at, input] of inputs.entries()) {
@@ -54,7 +54,7 @@ describe.each(cases)('a round of a monkey in which %s shows', (rules, failure) =
     expect(again.text).toBe(shrunk.text)
   })
 
-  test('keeps to its budget, whatever it is, and what it has then is whole', () => {
+  test('respects any budget and still returns a valid result', () => {
     for (const runsMax of firstOf([1, 12, 3, 2, 7, 20], 3)) {
       const some = shrunkOf(round, failure, { runsMax })
       expect(some.runs).toBeLessThanOrEqual(Math.max(runsMax, failure.kind === 'claim' ? 1 : 2))
@@ -63,7 +63,7 @@ describe.each(cases)('a round of a monkey in which %s shows', (rules, failure) =
     }
   })
 
-  test('stops when it is told that this is enough', () => {
+  test('stops when `shouldStop` returns true', () => {
     let asked = 0
     const some = shrunkOf(round, failure, { ...all, enough: () => ++asked > 2 })
     expect(some.smallest).toBe(false)
@@ -71,7 +71,7 @@ describe.each(cases)('a round of a monkey in which %s shows', (rules, failure) =
     expect(wrongsOf(election, round, failure, some)).toEqual([])
   })
 
-  test('the same checks catch a shrinker that loses the failure, or grows, or lies about sizes', () => {
+  test('the checks detect a result that loses the failure, grows or misreports its size', () => {
     const { inputs, settings } = shrunk.round
     const remade = (changed: Round): Shrunk => ({
       ...shrunk,
@@ -112,7 +112,7 @@ describe.each(cases)('a round of a monkey in which %s shows', (rules, failure) =
   })
 })
 
-test('rounds of every size and many seeds shrink rightly', () => {
+test('shrinks runs of every cluster size and many seeds correctly', () => {
   for (const [rules, failure] of cases) {
     if (failure.kind === 'figure') continue
     for (let nodes = election.nodes.min; nodes <= election.nodes.max; nodes++) {
@@ -128,9 +128,9 @@ test('rounds of every size and many seeds shrink rightly', () => {
   }
 })
 
-test('rounds in which students click as they like shrink too: their clicks, seats and levels are inputs like faults', () => {
-  // About one round in five has a violation. Which ones do changes with the fault registry, so the test goes on to
-  // further seeds until it has shrunk enough of them.
+test('shrinks runs with random student actions, seat changes and level changes', () => {
+  // About one round in five has a violation, and which ones depends on the fault registry. Continue with further seeds
+  // until enough rounds have been shrunk.
   const roundsMin = draws({ test: 2, soak: 26 })
   let tried = 0
   for (const [index, seed] of seedsTo(100, [21]).entries()) {
@@ -146,7 +146,7 @@ test('rounds in which students click as they like shrink too: their clicks, seat
     const broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
     for (const id of broken) {
       const round: Round = { seed, settings, inputs }
-      // Some of these inputs are junk that no recording from outside may hold.
+      // Skip rounds with fuzzed inputs that recording validation would reject.
       if (
         wrongWith(election, encodeRecording(recordInputs(election, seed, settings, inputs)), { kind: 'claim', id }) !==
         null
@@ -161,13 +161,13 @@ test('rounds in which students click as they like shrink too: their clicks, seat
   expect(tried).toBeGreaterThan(5)
 })
 
-test('a failure that does not show is not shrunk', () => {
+test('returns null if the run does not show the failure', () => {
   const round = monkeyRound(election, 'good', 1)
   expect(shrink(election, round, { kind: 'claim', id: 'one-vote' }, all)).toBeNull()
   expect(shrink(election, round, { kind: 'figure', id: 'leaderless' }, all)).toBeNull()
 })
 
-test('a round is cut right after its failure: a millisecond earlier it does not show', () => {
+test('truncates a run exactly at its failure: one millisecond earlier, it does not fail', () => {
   const failure: Failure = { kind: 'claim', id: 'quorum-to-lead' }
   const round = firstFailing(election, 'eager', failure)
   const shown = shownIn(election, round, failure)
@@ -176,7 +176,7 @@ test('a round is cut right after its failure: a millisecond earlier it does not 
   expect(shownIn(election, cutAt(round, { ...shown, atMs: shown.atMs - 1 }, DURATION_MS_MIN), failure)).toBeNull()
 })
 
-test('of two faults without end, one that is given an end makes the round simpler', () => {
+test('giving one of two endless faults an end reduces the total duration', () => {
   const endless = {
     kind: 'fault',
     atMs: 1_000,

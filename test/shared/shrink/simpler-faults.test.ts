@@ -37,13 +37,13 @@ const inputs: fc.Arbitrary<FaultInput> = fc.constantFrom(...Object.keys(registry
     .map(params => ({ kind: 'fault', atMs: 0, id: 'x', type, params, durationMs: 1_000 })),
 )
 
-/** The fault after as many simplifications as there are. */
+/** Returns the fault after all possible simplifications. */
 function simplest(input: FaultInput): FaultInput {
   const [next] = simpler(input, ids)
   return next === undefined ? input : simplest(next)
 }
 
-test('every choice is one that the fault allows, and is simpler in one respect', () => {
+test('every variant is valid and simpler in exactly one respect', () => {
   fc.assert(
     fc.property(inputs, input => {
       const was = simplicityOf(input)
@@ -70,6 +70,6 @@ test.each<[string, { [name: string]: Json }, { [name: string]: Json }]>([
   ],
   ['loss', { from: ['A'], to: ['B'], share: 1 }, { from: ['A'], to: ['B'], share: 100 }],
   ['clock-drift', { nodes: ['A', 'B', 'C'], msPerSecond: -50 }, { nodes: ['C'], msPerSecond: -50 }],
-])('%s: what is left when nothing of it matters', (type, params, least) => {
+])('%s simplifies to its minimal parameters', (type, params, least) => {
   expect(simplest({ kind: 'fault', atMs: 0, id: 'x', type, params, durationMs: 1_000 }).params).toEqual(least)
 })

@@ -7,10 +7,7 @@ import { playWild } from './wild.ts'
 import { draws } from '../../draws.ts'
 import { pastOf } from './past.ts'
 
-/**
- * What each fact knows of every node: the number of that node's facts in its past, by Fidge and Mattern's vector
- * clocks.
- */
+/** Returns each fact's vector clock (Fidge, Mattern): for every node, the number of its facts in the causal past. */
 function clocksOf(facts: readonly Fact[]): Map<NodeId, number>[] {
   const clocks: Map<NodeId, number>[] = []
   for (const fact of facts) {
@@ -24,7 +21,7 @@ function clocksOf(facts: readonly Fact[]): Map<NodeId, number>[] {
 }
 
 describe('happened-before', () => {
-  test('is what vector clocks say: a fact is in the past of another exactly if its own count is known there', () => {
+  test('agrees with vector clocks for every sampled pair of facts', () => {
     for (let seed = 1; seed <= draws({ test: 3, soak: 12 }); seed++) {
       for (const scenario of Object.values(scenarios)) {
         const { facts } = playWild(scenario, seed, {
@@ -49,7 +46,7 @@ describe('happened-before', () => {
     }
   })
 
-  test('no fault, and no breach, is in the past of anything: what explains does not order', () => {
+  test('never has a fault, a violation or a loss as a predecessor', () => {
     for (let seed = 1; seed <= draws({ test: 5, soak: 20 }); seed++) {
       for (const scenario of Object.values(scenarios)) {
         const { facts } = playWild(scenario, seed, {
@@ -71,7 +68,7 @@ describe('happened-before', () => {
     }
   })
 
-  test('one partition does not order two nodes that never spoke; the message that passes does', () => {
+  test('does not order two nodes through a partition, only through a delivered message', () => {
     const one = bench()
     one.fault(1_000, 'cut', 'partition', { side: ['A'] }, 5_000)
     one.act(2_000, 0, { kind: 'say', to: 'B', text: 'x' })
@@ -90,7 +87,7 @@ describe('happened-before', () => {
     )
   })
 
-  test('a customer carries knowledge from the node that answered to the one asked next', () => {
+  test("links a reply to the same client's next request", () => {
     const one = bench({ customers: true, by: 'bot' })
     one.sim.runUntil(30_000)
     const [first, second] = [one.of('replied')[0], one.of('requested')[1]]

@@ -8,7 +8,7 @@ import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { physics } from './physics.ts'
 
-/** The laws are worth what they catch: a real round that was tampered with in one place must not pass. */
+/** Tests the history checker: a real round that was tampered with in one place must be rejected. */
 const scenario = scenarios['election'] as Scenario
 const plan: RoundPlan = { seed: 6, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'monkey' }
 const settings = botSettings(scenario, plan)
@@ -17,12 +17,12 @@ const { sim } = playRound(scenario, plan, fact => facts.push(fact))
 
 function judge(history: readonly Fact[]): void {
   const laws = physics(createWorld(scenario, plan.seed, settings), settings, faults)
-  // Numbers follow from the place: what is tampered with here is never just the number.
+  // Renumber the facts, so that a case never fails merely because of its numbers.
   history.forEach((fact, n) => laws.watch({ ...fact, n }))
   laws.finish(sim.world)
 }
 
-test('the round itself passes', () => expect(() => judge(facts)).not.toThrow())
+test('accepts the unmodified round', () => expect(() => judge(facts)).not.toThrow())
 
 const index = <K extends FactKind>(kind: K, fits: (fact: FactOf<K>) => boolean = () => true): number => {
   const found = facts.findIndex(fact => fact.kind === kind && fits(fact as FactOf<K>))
@@ -30,7 +30,7 @@ const index = <K extends FactKind>(kind: K, fits: (fact: FactOf<K>) => boolean =
   return found
 }
 const at = (n: number): Fact => facts[n] as Fact
-/** The history with one fact replaced; later causes keep their numbers. */
+/** Returns the history with the facts from `n` on overwritten. Later facts keep their numbers. */
 const replaced = (n: number, ...instead: object[]): Fact[] => [
   ...facts.slice(0, n),
   ...(instead as Fact[]),
@@ -226,18 +226,18 @@ test.each<[string, () => readonly Fact[], RegExp]>([
     },
     /not active/,
   ],
-])('%s is caught', (_what, tampered, law) => {
+])('rejects %s', (_what, tampered, law) => {
   expect(() => judge(tampered())).toThrow(law)
 })
 
-test('a message that vanished is caught at the end', () => {
+test('rejects a message that was neither delivered nor lost, at the end', () => {
   const laws = physics(createWorld(scenario, plan.seed, settings), settings, faults)
   const sent = index('sent')
   facts.slice(0, sent + 1).forEach(fact => laws.watch(fact))
   expect(() => laws.finish(sim.world)).toThrow(/neither delivered nor lost/)
 })
 
-test('a disk that changed by itself, and memory that outlived a crash, are caught', () => {
+test('rejects a disk that changed without a `stored` fact', () => {
   const world = createWorld(scenario, plan.seed, settings)
   const laws = physics(world, settings, faults)
   const n = index('crashed')

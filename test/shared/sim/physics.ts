@@ -7,14 +7,13 @@ import { COPIES_MAX } from '#shared/sim/model/limits.ts'
 import type { FactNo, NodeId, RequestId, Settings, SimMs } from '#shared/sim/model/types.ts'
 
 /**
- * The laws that no input whatever may break, as one fold over facts that throws at the first fact that cannot be. It
- * knows nothing of how the simulation works inside: it holds each fact against the ones before it, and against the
- * world's disks.
+ * Checks the laws that no input may violate, as a fold that throws at the first impossible fact. It is independent of
+ * the simulation's internals, and compares each fact only with the earlier facts and with the world's disks.
  */
 export interface Physics {
-  /** Holds the fact against the facts before it; and, where the world of this moment is at hand, against its disks. */
+  /** Checks a fact against the earlier ones and, if the current world is given, against its disks. */
   watch(fact: Fact, world?: World): void
-  /** After the last fact: what was sent was delivered, lost, or is still under way. */
+  /** Checks after the last fact that every message was delivered or lost, or is still in flight. */
   finish(world: World): void
 }
 
@@ -22,21 +21,21 @@ interface Life {
   up: boolean
   pausedAtMs: SimMs | null
   resumedAtMs: SimMs | null
-  /** Whether an alarm went off since the last waking. */
+  /** Whether a timer has fired since the node last resumed. */
   rangSince: boolean
   lastHeldDueMs: SimMs
   last: FactNo | null
   letters: number
-  /** What is on its disk, as text. Few who watch look at disks, and a log is long. */
+  /** The durable disk contents as JSON. Computed lazily, because logs are long and few callers check disks. */
   disk: () => string
-  /** Every alarm that went off since the start or the last restart, with when it was due. */
+  /** The timers that have fired since the last start, each with its due time. */
   rung: Set<string>
   waiting: Set<RequestId>
   clock: Clock
 }
 /**
- * `dueMs`: when a copy may arrive that was kept back and let go, or caught by hand; null while it is kept back. `made`:
- * copies that a hand made, beside those that were sent.
+ * A sent message and its copies. `dueMs` is the new due time of a copy that was released or intercepted, or null while
+ * it is held. `manualCopies` lists the duplicates made by interception.
  */
 interface Copy {
   fact: FactOf<'sent'>
@@ -51,11 +50,11 @@ interface Active {
   phase: number
 }
 
-/** Facts that a crashed, and a paused, node may live through. */
+/** The kinds of facts that a crashed node, and a paused one, may have. */
 const WHILE_DOWN = new Set(['restarted', 'refused', 'seat-changed', 'level-changed', 'clock-bent'])
 const WHILE_PAUSED = new Set(['crashed', 'resumed', 'seat-changed', 'level-changed', 'clock-bent'])
 
-/** Watches the facts of one run from its start. */
+/** Creates a checker for the facts of one run, from its start. */
 export function physics(start: World, settings: Settings, registry: FaultRegistry): Physics {
   const lives = new Map<NodeId, Life>(
     start.nodes.map((node, seat) => [
@@ -93,9 +92,9 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   }
   const ids = [...lives.keys()]
   let cuts = new Set<string>()
-  /** The starts of faults that damage messages. */
+  /** The `fault-started` facts of corruption faults. */
   const corrupting = new Set<FactNo>()
-  /** When a hand caught something. */
+  /** The facts of manual interceptions. */
   const caught = new Set<FactNo>()
   const isCut = (from: NodeId, to: NodeId): boolean => cuts.has(`${from}>${to}`)
   const rewire = (): void => {
@@ -114,12 +113,12 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   const effects = (id: NodeId): NodeEffect[] =>
     [...active.values()].map(one => registry[one.type]?.node?.(one.params, id, { ids, phase: one.phase }) ?? {})
   const crashing = (id: NodeId): boolean => effects(id).some(({ power }) => power === 'crash' || power === 'power-cut')
-  /** A slow node handles things late; when it is slow no more, all at once in the very millisecond. */
+  /** When each node stopped being slow. It handles its whole backlog in that millisecond. */
   const slowUntil = new Map<NodeId, SimMs>()
   const isSlow = (id: NodeId, atMs: SimMs): boolean =>
     effects(id).some(({ workMs }) => (workMs ?? 0) > 0) || slowUntil.get(id) === atMs
 
-  /** A copy leaves the network, once. */
+  /** Checks that a copy leaves the network only once, and returns its `sent` fact. */
   function take(fact: FactOf<'delivered'> | FactOf<'lost'>): FactOf<'sent'> {
     const copy = sent.get(fact.message)
     law(copy !== undefined, fact, 'nobody sent that message')
@@ -193,7 +192,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     }
   }
 
-  /** A copy is kept back on its link, or let go again. */
+  /** Checks that a copy is held on its link or released. */
   function kept(fact: FactOf<'held'> | FactOf<'released'>): void {
     const copy = sent.get(fact.message)
     law(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
@@ -206,7 +205,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     copy.dueMs[fact.copy] = fact.kind === 'held' ? null : fact.atMs + fact.inMs
   }
 
-  /** A hand catches a copy: it arrives at another time, or there is a second one of it, once. */
+  /** Checks an interception: the copy gets a new due time or, at most once, a duplicate. */
   function caughtByHand(fact: FactOf<'caught'>): void {
     const copy = sent.get(fact.message)
     law(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
@@ -221,7 +220,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     copy.dueMs[other] = fact.atMs + fact.inMs
   }
 
-  /** A customer asks where nothing is taken up yet. */
+  /** Checks a request to a node that cannot accept it yet. */
   function asks(fact: FactOf<'asked'>): void {
     law(
       !deadlines.has(fact.request) && fact.deadlineAtMs > fact.atMs,
@@ -293,7 +292,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     if (!one.up) law(WHILE_DOWN.has(fact.kind), fact, 'the node is crashed')
     if (one.pausedAtMs !== null) law(WHILE_PAUSED.has(fact.kind), fact, 'the node is paused')
     if (fact.kind === 'stored') one.disk = textOf(fact.disk)
-    // A process that dies leaves all that it wrote with the machine.
+    // After a process crash, the machine keeps all writes.
     if (fact.kind === 'crashed' && !fact.lostWrite && world !== undefined)
       one.disk = textOf(cloneJson(world.nodes[seatOf.get(fact.node) ?? -1]?.self.disk))
     if (fact.kind === 'crashed' && fact.lostWrite)
@@ -334,7 +333,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
           fact,
           'the clock is bent by another amount',
         )
-        // What lies ahead of it again may come again.
+        // Timers whose due time lies in the future again may fire again.
         for (const alarm of one.rung)
           if (Number(alarm.slice(alarm.lastIndexOf(' '))) > clockAt(one.clock, fact.atMs)) one.rung.delete(alarm)
         break
@@ -475,7 +474,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   }
 }
 
-/** The text of a value that stays as it is, made when it is first asked for. */
+/** Returns a function that lazily serialises a value that will not change. */
 function textOf(value: unknown): () => string {
   let text: string | null = null
   return () => (text ??= JSON.stringify(value))

@@ -9,7 +9,7 @@ import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
 /**
- * The smallest mission in which every mechanism of the simulation shows: notes, a number on disk, one alarm, customers.
+ * A minimal mission that exercises every mechanism of the simulation: messages, a number on disk, a timer and clients.
  */
 interface Probe {
   disk: { value: number }
@@ -172,13 +172,13 @@ export interface Bench {
     durationMs: number | null,
   ): void
   of<K extends FactKind>(kind: K): FactOf<K>[]
-  /** Kinds of the facts at a node from a time on, in order. */
+  /** Returns the kinds of a node's facts from `fromMs` on, in order. */
   kinds(node: string, fromMs?: number): string[]
 }
 
 /**
- * A cluster of the probe with its knobs at hand: students at L0 unless said otherwise, clocks true, disk 30 ms.
- * `mission`: what is different in it.
+ * Creates a cluster of the probe mission with helpers to drive it. The defaults are students at L0, no clock offsets
+ * and a 30 ms fsync. `mission` overrides parts of the probe.
  */
 export function bench(
   change: Partial<Settings> & {

@@ -14,7 +14,7 @@ import type { NodeWorld } from '#shared/sim/model/world.ts'
 import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 
-/** Whole numbers from `least` to `most`, one after the other, from a seed. */
+/** A seeded generator of integers from `min` to `max`. */
 export type Chance = (least: number, most: number) => number
 export function chanceOf(seed: Seed, purpose: string): Chance {
   let n = 0
@@ -26,7 +26,7 @@ const one = <T>(chance: Chance, list: readonly T[]): T => {
   return found
 }
 
-/** Values that no field allows, or that look like something else. */
+/** Values that are invalid for most fields, or easily mistaken for something else. */
 const JUNK: readonly Json[] = [
   null,
   true,
@@ -71,10 +71,10 @@ function sampleField(field: Field, node: NodeWorld, chance: Chance): Json | unde
 type Spec = ActionSpec<Shape, Shape['action']>
 const specsOf = (scenario: Scenario): [string, Spec][] => Object.entries(scenario.actions as { [kind: string]: Spec })
 
-/** A click that the page offers at this node now; null when there is none. */
+/** Returns a random action that the page currently offers at this node, or null if there is none. */
 function legalClick(scenario: Scenario, node: NodeWorld, chance: Chance): RecordedAction | null {
   const { self } = node
-  // Who is down has a screen without keys.
+  // A crashed node's screen has no buttons.
   if (!node.up) return null
   const offers: RecordedAction[] = []
   for (const [kind, spec] of specsOf(scenario)) {
@@ -98,10 +98,7 @@ function legalClick(scenario: Scenario, node: NodeWorld, chance: Chance): Record
   return offers.length === 0 ? null : one(chance, offers)
 }
 
-/**
- * Any action at all: of the mission with random fields, of another kind, with fields too few, too many or of the wrong
- * sort.
- */
+/** Returns an arbitrary action, which may have an unknown kind, or missing, extra or invalid fields. */
 function anyClick(scenario: Scenario, node: NodeWorld, chance: Chance): RecordedAction {
   const [kind, spec] = one(chance, specsOf(scenario))
   const action: RecordedAction = {
@@ -163,7 +160,7 @@ export interface Wild {
   digest: string
 }
 
-/** Settings of a round in which students and bots sit side by side. */
+/** Returns settings with a random mix of students and bots. */
 function wildSettings(scenario: Scenario, seed: Seed, options: WildOptions): Settings {
   const chance = chanceOf(seed, 'settings')
   const playedBy = Array.from({ length: options.nodes }, (): PlayedBy => (chance(0, 2) === 0 ? 'bot' : 'student'))
@@ -210,7 +207,7 @@ function nextInput(scenario: Scenario, sim: Simulation, chance: Chance, options:
   ])
 }
 
-/** A round of random inputs from a seed; the same seed gives the same inputs. `watch` sees each fact as it happens. */
+/** Plays a round of random inputs, determined by the seed. `watch` receives each fact as it happens. */
 export function playWild(
   scenario: Scenario,
   seed: Seed,

@@ -3,7 +3,7 @@ import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import type { Walk } from '../tour-class.ts'
 
-/** Two votes on a question in the lobby and on that of a card, and the questions before and after the course. */
+/** Tours repeated votes on a lobby question and on a card's question, and the pre- and post-course surveys. */
 export async function asking({ url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url)
   const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
@@ -82,7 +82,7 @@ export async function asking({ url, look, visit }: Walk): Promise<void> {
   await press('Open')
   await student.getByRole('button', { name: 'Later' }).click()
   await look('asking-survey-later', student)
-  // Who has put the questions off follows the lesson.
+  // A student who has postponed the survey still sees the slides.
   await done(host.command({ kind: 'show', slide: { kind: 'card', card: 'cap' } }))
   await student.locator('[data-card="cap"]').waitFor()
   await done(host.command({ kind: 'show', slide: null }))

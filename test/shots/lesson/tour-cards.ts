@@ -1,6 +1,9 @@
 import type { Walk } from '../tour-class.ts'
 
-/** The concept cards: all, one with and without notes, the longest notes in the other language, reading, glossary. */
+/**
+ * Tours the concept cards: the overview, a single card, the longest notes in Spanish, the reading list and the
+ * glossary.
+ */
 export async function cards({ look, visit }: Walk): Promise<void> {
   const page = await visit('/cards')
   await page.getByRole('link', { name: '8. CAP' }).waitFor()

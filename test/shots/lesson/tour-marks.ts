@@ -6,7 +6,7 @@ import type { Walk } from '../tour-class.ts'
 const STUDENTS = 14
 const HANDED_IN = 11
 
-/** Marking: with nothing handed in, in the middle of a pile, in the other language and colours, and a lost seat. */
+/** Tours the grading page: empty, partly graded, in Spanish with the light theme, and restoring a lost seat. */
 export async function marks({ url, look, visit }: Walk): Promise<void> {
   const { opened, tokens, recordings } = await playedClass(url, STUDENTS)
   const { code, secret } = opened

@@ -5,7 +5,7 @@ import { sit } from '../../shared/reveal/students.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import type { Walk } from '../tour-class.ts'
 
-/** The start positions of `replicated-log`: alone from their start to their end, and one in a class. */
+/** Tours the start positions of `replicated-log`, in solo play and in a class. */
 export async function positions(walk: Walk): Promise<void> {
   if (walk.wants('position-alone')) await alone(walk)
   if (walk.wants('position-class')) await inClass(walk)
@@ -41,7 +41,7 @@ async function alone({ visit, look }: Walk): Promise<void> {
   }
 }
 
-/** Three clusters at L3, where the rules play at ten times the speed. */
+/** Three clusters at L3, which runs at ten times the normal speed. */
 async function inClass({ url, visit, look }: Walk): Promise<void> {
   const { code, secret } = await openAt(url, 'Raft')
   const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
@@ -69,7 +69,7 @@ async function inClass({ url, visit, look }: Walk): Promise<void> {
   await done(host.command({ kind: 'close' }))
 }
 
-/** Figure 8 in two clusters and one language: the logs while the plan waits, all debriefs, and a card on the wall. */
+/** Figure 8 with two clusters in one language: the logs while the plan waits, all debriefs and a projected card. */
 async function figure8InClass({ url, visit, look }: Walk, lang: string): Promise<void> {
   const { code, secret } = await openAt(url, 'Raft')
   const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })

@@ -1,7 +1,7 @@
 import { cutClass, holdSeat } from '../../e2e/lesson/cut-class.ts'
 import type { Walk } from '../tour-class.ts'
 
-/** The worksheets: one about a round, half done and in two versions; the list; and those that are a text. */
+/** Tours the worksheets: a half-finished sheet about a round, a version conflict, the list and the text sheets. */
 export async function sheets(walk: Walk): Promise<void> {
   const { url, look, visit } = walk
   const played = await cutClass(url)
@@ -41,7 +41,7 @@ export async function sheets(walk: Walk): Promise<void> {
   await drawnSheets(walk)
 }
 
-/** The sheets with a picture, each filled by keyboard from its first field on, until its counts say so. */
+/** Fills each sheet that has a diagram by keyboard, and waits for its counter to confirm the input. */
 async function drawnSheets({ look, visit }: Walk): Promise<void> {
   const filled = [
     ['time-budget', '250\tNetwork\t80\t1,000\t\t\tDatabase\t20x0\t50', 'limits: 280 of 250 ms'],

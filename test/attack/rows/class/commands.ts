@@ -12,7 +12,7 @@ const plan: ChaosPlan = {
   steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
 }
 
-/** One of each, so that a new command does not compile before it is tried here. */
+/** One command of each kind. A new kind fails to compile until it is added here. */
 const all: { readonly [K in HostCommand['kind']]: (student: string) => Extract<HostCommand, { kind: K }> } = {
   fault: () => ({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 }),
   'run-plan': () => ({ kind: 'run-plan', cluster: null, plan }),

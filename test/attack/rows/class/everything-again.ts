@@ -4,7 +4,7 @@ import { classOf, done } from '../../../server/harness/classroom.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'
 
-/** A class as large as any, at ten times its pace; that many pages of its instructor ask as often as a line may. */
+/** A class of the maximum size runs at ten times normal speed, while its instructor pages resync at the rate limit. */
 const STUDENTS = 84
 const PAGES = COCKPITS_MAX - 1
 const PLAYED_MS = 4_000
@@ -38,7 +38,7 @@ export const everythingAgain: Attack = {
       for (const { heard } of lines) heard.length = 0
       await rest(ASK_EVERY_MS)
     }
-    // The arena says how long the others waited.
+    // The harness checks the bystanders' latency.
     await victim.health()
     await done(host.command({ kind: 'end' }))
     for (const line of lines) line.end()

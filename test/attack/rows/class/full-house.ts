@@ -3,14 +3,14 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { openFrom } from '../../open-from.ts'
 
-/** More than a server holds, from a few networks: each may open so many in five minutes. */
+/** More classes than a server holds, from several addresses, each within its five-minute limit. */
 const NETWORKS = 5
 const CLASSES = 55
 
 export const fullHouse: Attack = {
   tried: 'somebody opens more classes than a server holds',
   async run({ another }) {
-    // Room is made in it, so it is a server of its own.
+    // Use a separate server, because this evicts classes.
     const { url } = await another()
     const prepared = await openFrom(url, '127.0.0.90')
     foiled(prepared !== null, 'the first class was refused')

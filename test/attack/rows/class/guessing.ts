@@ -6,13 +6,13 @@ import type { Attack } from '../../attack.ts'
 const GUESSES_MAX = 200
 const STUDENTS = 40
 
-/** Another code each time, and none that anybody has. */
+/** Returns the n-th of a series of codes that no class has. */
 const guess = (n: number): string =>
   `ZZZ${[31 * 31, 31, 1].map(part => CODE_ALPHABET[Math.floor(n / part) % 31]).join('')}`
 
 /**
- * Guesses until it is told to wait; says how many wrong ones were answered. The address that a proxy would name is the
- * guesser's own to write.
+ * Guesses codes until rate-limited, and returns how many guesses were answered. Spoofs the proxy headers on each
+ * request.
  */
 async function guessAway(url: string): Promise<number> {
   for (let n = 0; n < GUESSES_MAX; n++) {
@@ -44,7 +44,7 @@ export const guessing: Attack = {
     await host.leave()
     await first.end()
 
-    // A server that knows this network from no class: a right code must not look otherwise than a wrong one.
+    // On a server that has no class from this address, a valid code must be indistinguishable from an invalid one.
     const second = await another(first.folder)
     await guessAway(second.url)
     const answerTo = async (one: string): Promise<string> => {

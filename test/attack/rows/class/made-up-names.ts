@@ -6,10 +6,10 @@ import type { Attack } from '../../attack.ts'
 import { OTHER_LAPTOP, RawLine, studentAs } from '../../raw-line.ts'
 
 const STUDENTS = 40
-/** More than a class holds, so that the later ones push at the door while the class comes in. */
+/** More than a class holds, so that the last ones find it full. */
 const NAMES = STUDENTS_MAX + 16
 
-/** Forty students join one after the other, all from one address; says how many found the door shut. */
+/** Joins the real students one at a time from one address, and counts those who are refused. */
 async function joinAll(url: string, code: string): Promise<{ pages: TestPage[]; refused: number }> {
   const pages: TestPage[] = []
   let refused = 0
@@ -50,7 +50,7 @@ export const madeUpNames: Attack = {
         if (line.isOver) pushed++
         if (!keepsLines) line.end()
       }
-      // Names with a line look like students: the instructor is told, and takes them off in one step.
+      // Connected fake names look like students. The instructor is notified and removes them with one command.
       if (keepsLines) {
         await host.first('notice', ({ text }) => text.startsWith('The list of this class is full.'))
         const first = [...host.lobby.clusters]

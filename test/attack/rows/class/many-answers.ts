@@ -4,7 +4,7 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine, studentAs } from '../../raw-line.ts'
 
-/** So many on a line; then the student comes back with the same token. */
+/** After this many answers the student reconnects with the same token. */
 const ANSWERS = 60
 const LINES = 4
 const FOR_MS = 4_000
@@ -15,7 +15,7 @@ export const manyAnswers: Attack = {
   async run({ another }) {
     const victim = await another()
     const { url } = victim
-    // As many answers as a whole class may send.
+    // Allow as many answers as a whole class could send.
     await victim.liftRateLimits()
     const {
       host,
@@ -32,7 +32,7 @@ export const manyAnswers: Attack = {
     await Promise.all(
       Array.from({ length: LINES }, async () => {
         while (performance.now() < endMs) {
-          // Four lines of one student put each other out.
+          // The connections of one student displace each other.
           const line = await RawLine.join(url, code, studentAs('Eve', token)).catch(() => null)
           for (let n = 0; n < ANSWERS; n++)
             line?.say('answer', { seq: ++seq, question: 1, option: n % 2, confidence: 50 })

@@ -26,7 +26,7 @@ export const otherRoom: Attack = {
     await done(host.command({ kind: 'end' }))
     const { recordings } = await host.first('recordings')
     const id = recordings[0]?.id ?? ''
-    // Who has the address of a recording may watch it, and learns no name.
+    // Anybody with a recording's URL may watch it, but gets no names.
     const told = await ask<RecordingAbout>(url, `/api/recordings/${id}/about`, { keys })
     foiled(
       told.body.viewer === 'anyone' && namesIn(told).every(name => name === null),

@@ -13,7 +13,7 @@ export const repeated: Attack = {
       students: [ada],
     } = await classOf(url, 1)
     await startRound(host, 3)
-    // To go on takes the question off first: in between the others arrive.
+    // Resuming first dismisses the open question, and the duplicates arrive in between.
     const commands = [
       { kind: 'resume' },
       { kind: 'pause' },

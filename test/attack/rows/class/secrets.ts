@@ -5,7 +5,7 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'
 
-/** As it may stand somewhere: plain, and in the two usual disguises. */
+/** Returns a secret in plain text, Base64 and hex. */
 const forms = (secret: string): string[] => [
   secret,
   Buffer.from(secret).toString('base64').replace(/=+$/, ''),
@@ -23,7 +23,7 @@ export const secrets: Attack = {
     const { token } = await ada.first('welcome')
     const eve = await RawLine.join(url, code, { role: 'student', name: 'Eve' })
     await startRound(host, 3)
-    // What goes wrong with a key in it is what gets into logs.
+    // Failed requests that contain a key are the most likely to leak it into the log.
     const wrong = (path: string, body: string): Promise<Response> =>
       fetch(url + path, {
         method: 'POST',
@@ -47,7 +47,7 @@ export const secrets: Attack = {
     const files = readdirSync(victim.folder, { recursive: true, withFileTypes: true }).filter(entry => entry.isFile())
     const disk = files.map(entry => readFileSync(join(entry.parentPath, entry.name)).toString('latin1')).join('\n')
     const places = { 'what a student was sent': eve.text, 'the log': victim.printed, 'the data folder': disk }
-    // The same look finds what is there.
+    // Positive control: the same search finds the class code.
     foiled(eve.text.includes(code) && disk.includes(code), 'the look for keys finds nothing at all')
     for (const [what, key] of Object.entries(keys)) {
       foiled(key.length >= 24, `${what} is too short to be one`)

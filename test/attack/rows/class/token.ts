@@ -25,13 +25,13 @@ export const token: Attack = {
       throw new Error('who took the seat over was not told that somebody had it')
     })
 
-    // A page that does not care that it was closed, and goes on acting.
+    // A page that ignores the close frame and keeps acting.
     const deaf = await RawLine.join(url, code, options)
     const back = await joinAt(url, code, options)
     await until('the deaf page to be closed', () => deaf.isOver)
     deaf.say('act', { seq: 900, action: { kind: 'set-timeout', timeoutMs: 66_000 } })
     await done(back.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
-    // The same message once more, as somebody would send it who had listened.
+    // Replay the same message, as an eavesdropper would.
     back.room.send('act', { seq: 1, action: { kind: 'set-timeout', timeoutMs: 33_000 } })
     await done(back.act({ kind: 'set-timeout', timeoutMs: 44_000 }))
     const acts = await until('what was done', () => {
@@ -43,7 +43,7 @@ export const token: Attack = {
     foiled(!acts.includes(66_000), 'a page that was closed acted on')
     foiled(acts.join() === '33000,44000', `a message that came twice was done twice: ${acts.join()}`)
 
-    // The place that the door gave is good for one line.
+    // A seat reservation is valid for one connection.
     const place = await placeAt(url, code, { role: 'student', name: 'Eve' })
     const own = await RawLine.open(url, place)
     await until('the room to greet', () => own.heard.length > 0)

@@ -4,12 +4,12 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { studentAs } from '../../raw-line.ts'
 
-/** What a student may send. */
+/** A student's rate limit. */
 const AT_ONCE = 60
 const PER_SECOND = 20
 const LINES = 8
 
-/** Sends all that may be sent at once; how much of it was served. */
+/** Sends a full burst of pings and returns how many were served. */
 async function burst(page: TestPage): Promise<number> {
   for (let n = 0; n < AT_ONCE; n++) page.room.send('ping', { n })
   await until('all answers', () => page.all('pong').length + page.all('nack').length === AT_ONCE)

@@ -4,7 +4,7 @@ import { ask } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-/** Far more than a replay holds: each move asks six nodes for their vote. */
+/** Far more than a replay can hold: each move requests votes from six nodes. */
 const MOVES_MAX = 40_000
 const AT_ONCE = 50
 
@@ -22,7 +22,7 @@ export const fullReplay: Attack = {
     } = await classOf(url, 2)
     await startRound(host, 7, false, { level: 'L2' })
     await done(host.command({ kind: 'speed', speed: 1 }))
-    // Its page would be sent every fact.
+    // Disconnect the instructor, who would be sent every fact.
     await host.leave()
     let moves = 0
     let isTold = false

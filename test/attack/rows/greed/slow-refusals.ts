@@ -5,7 +5,7 @@ import type { Attack } from '../../attack.ts'
 import { Raw } from '../../pack.ts'
 import { RawLine, studentAs } from '../../raw-line.ts'
 
-/** As many as a student may send at once. */
+/** A student's burst limit. */
 const MESSAGES = 60
 const STUDENTS = 8
 const KINDS = 250
@@ -14,10 +14,10 @@ const params = Object.fromEntries(Array.from({ length: 900 }, (_, n) => [`f${n.t
 const steps = [{ do: 'fault', atMs: 0, type: 'crash', params, durationMs: null }]
 const command = { kind: 'plan', plan: { format: PLAN_FORMAT, title: 'Wide', scenario: null, seed: null, steps } }
 
-/** One more record of the kind that was named last. */
+/** Another record of the most recently defined type. */
 const AGAIN = Buffer.from([0x40, 1])
 
-/** Kinds of record that no other message has, each used often enough for a library to compile a reader for it. */
+/** Builds record types unique to this message, each used often enough for the decoder to compile a reader for it. */
 function manyKinds(message: number): Raw[] {
   return Array.from({ length: KINDS }, (_, n) => {
     const field = Buffer.from((message * KINDS + n).toString(36).padStart(4, '0'))
@@ -34,7 +34,7 @@ export const slowRefusals: Attack = {
       opened,
       students: [eve],
     } = await classOf(url, 1)
-    // The arena says how long the others waited.
+    // The harness checks the bystanders' latency.
     const lines = await Promise.all(
       Array.from({ length: STUDENTS }, () => RawLine.join(url, opened.code, studentAs('Eve', undefined))),
     )

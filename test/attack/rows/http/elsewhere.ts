@@ -16,7 +16,7 @@ export const elsewhere: Attack = {
     const { student, token } = await ada!.first('welcome')
     const aim = [{ seat: 1 }, { node: 'B' }, { student }, { cluster: 0 }, { author: `student:${student}` }, { token }]
     for (const [index, field] of aim.entries()) {
-      // Beside the action, and within it.
+      // Put the field both beside the action and inside it.
       eve!.room.send('act', { seq: 100 + index, action: { kind: 'set-timeout', timeoutMs: 55_000 }, ...field })
       eve!.room.send('act', { seq: 200 + index, action: { kind: 'set-timeout', timeoutMs: 55_000, ...field } })
       for (const seq of [100 + index, 200 + index])
@@ -35,7 +35,7 @@ export const elsewhere: Attack = {
       await refused(joinAt(url, other.opened.code, { role: 'host', secret: opened.secret })),
       'a secret opened another class',
     )
-    // A place in one's own class, shown at the door of the other.
+    // Use a reservation for one class to connect to the other.
     const place = await placeAt(url, opened.code, { role: 'student', name: 'Eve 2' })
     const line = await RawLine.open(url, { ...place, roomId: other.opened.code })
     await until('that line to end', () => line.isOver)

@@ -10,10 +10,10 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { readCsv } from '../../../shared/export/csv-reader.ts'
 
-/** Spreadsheets carry these out; the last ones where a semicolon parts the cells, as in Spanish. */
+/** Spreadsheets evaluate these. The last one needs a semicolon as the delimiter, as in Spanish locales. */
 const NAMES = ['=1+1', '+1+1', '-1+1', '@SUM(1)', '\t=1+1', '\uff1d1+1', 'Ada;=1+1;,=1+1,']
 
-/** The cells as a spreadsheet takes them whose cells are parted by this. */
+/** Splits CSV text as a spreadsheet with this delimiter would. */
 const cellsOf = (text: string, by: string): string[] =>
   text
     .split(/\r\n/)

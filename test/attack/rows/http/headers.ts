@@ -16,7 +16,7 @@ const PAGES = [
   '/styleguide.html',
 ]
 
-/** What a policy must say, and what it may not. */
+/** Returns the first problem with a Content-Security-Policy, or null. */
 function wrongPolicy(policy: string): string | null {
   const rules = new Map(
     policy

@@ -4,7 +4,7 @@ import { classOf, done, openAt, startRound } from '../../../server/harness/class
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-/** Legal clicks first, so that the recording is a long one. */
+/** Valid actions, to make the recording long. */
 const CLICKS = 150
 const CLICK_EVERY_MS = 53
 const ASKED = 400

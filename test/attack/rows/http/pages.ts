@@ -5,12 +5,12 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { newContext } from '../../../e2e/laptops.ts'
 
-/** Short enough for a name; a title and a question have room for more. */
+/** Short enough for a name. Titles and questions take the longer `TEXT`. */
 const NAME = '<img src=//e.x/a>'
 const TEXT = '<img src="http://evil.example/a" onerror="pwned=1">'
 const SETTLE_MS = 700
 
-/** What a page asked for, and what its policy kept it from. */
+/** Collects a page's requests to other origins and its Content-Security-Policy violations. */
 function listen(page: Page, url: string, found: Set<string>): void {
   page.on('request', request => {
     if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(`${url}/`)) found.add(request.url())

@@ -23,10 +23,10 @@ const ODD = [
   '//evil.example/%2e%2e',
 ]
 
-/** What stands in files that nobody may have. */
+/** Matches the contents of files that must never be served. */
 const SECRETS = /"@colyseus\/core"|import express|SQLite format|root:x?:0|\[core\]/
 
-/** Asks for a path exactly as it stands: `fetch` would put it in order. */
+/** Requests a path verbatim. `fetch` would normalise it. */
 function get(url: string, path: string): Promise<{ status: number; location: string | undefined; body: string }> {
   const { hostname, port } = new URL(url)
   return new Promise((resolve, reject) => {
@@ -50,7 +50,7 @@ export const paths: Attack = {
     for (const path of all) {
       const { status, location, body } = await get(url, path)
       foiled(!SECRETS.test(body), `${path} gave away a file`)
-      // A page is nobody's secret: `/replay/` leads to its own whatever follows, since the id is the page's to look up.
+      // Pages are public. Any path under `/replay/` serves that page, which looks up the id itself.
       foiled(
         (status >= 400 && status < 500) || (status === 200 && body.startsWith('<!doctype html>')),
         `${path} was answered with ${status}${location === undefined ? '' : ` and leads to ${location}`}`,

@@ -20,7 +20,7 @@ export const ranges: Attack = {
     const parts = { 'bytes=0-0': whole.subarray(0, 1), 'bytes=-5': whole.subarray(-5), 'lines=9-3': whole }
     for (const [range, part] of Object.entries(parts))
       foiled((await get(path, range)).body.equals(part), `${range} of ${path} gave other bytes`)
-    // A page is made for its address, and has no parts.
+    // Pages are generated per URL and ignore ranges.
     foiled((await get('/', 'bytes=9-3')).status === 200, 'a range hid a page')
     foiled(!victim.printed.slice(printed).includes('Error'), 'the journal has a stack')
     return '416 for what is not there, and the right bytes for what is'

@@ -9,10 +9,7 @@ import { hostileRecordings } from '../../hostile-recordings.ts'
 import { top } from '../../../tools/top.ts'
 
 const CLI = join(top, 'server/cli.ts')
-/**
- * What reading one may take: the heap, beyond which the program ends, and processor time. On a busy machine the clock
- * on the wall means nothing.
- */
+/** Limits on heap and CPU time for one recording. Wall-clock time is unreliable on a busy machine. */
 const HEAP_MB = 1_500
 const CPU_S_MAX = 90
 const GIVEN_UP_MS = 600_000

@@ -3,7 +3,7 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { hostileRecordings } from '../../hostile-recordings.ts'
 
-/** What a page may take for one, and the memory of its scripts. */
+/** Limits on time and JavaScript heap for one recording. */
 const GIVEN_UP_MS = 300_000
 const HEAP_MB_MAX = 1_500
 

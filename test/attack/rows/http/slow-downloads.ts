@@ -8,8 +8,8 @@ import type { Attack } from '../../attack.ts'
 import { top } from '../../../tools/top.ts'
 
 /**
- * One student alone opens so many lines, and asks on each for more than its socket takes by itself: on half of them at
- * once, on the others one after the other.
+ * One client opens these connections and requests more on each than the socket can buffer: pipelined on half of them,
+ * one at a time on the rest.
  */
 const LINES = 400
 const ASKED = 16
@@ -57,7 +57,6 @@ export const slowDownloads: Attack = {
   },
 }
 
-/** Path of the largest file that the pages load. */
 function largest(): string {
   const folder = join(top, 'dist/assets')
   const [first] = readdirSync(folder)

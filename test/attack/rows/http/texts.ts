@@ -3,8 +3,8 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 /**
- * Not seen, or reorders what is beside it: control characters, line ends of every sort, and the overrides of writing
- * directions.
+ * Matches characters that are invisible or reorder text: control characters, line separators and bidirectional
+ * overrides.
  */
 const HOSTILE = /[\p{Cc}\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]/u
 const INVISIBLE = 'a\u0000\u0007\u001b[31m\u0085\u2028\u202eb\u2066c\r\nd'

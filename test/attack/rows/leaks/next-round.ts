@@ -5,7 +5,7 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 const ROUNDS = 4
-/** Seeds within this of each other are found by trying. Four drawn ones are all so near once in 10^13 times. */
+/** Seeds this close together can be found by brute force. Four random seeds are all this close once in 10^13 times. */
 const SEARCHED = 2 ** 32
 
 export const nextRound: Attack = {

@@ -6,7 +6,7 @@ import { LONG_PLAN } from '../../../server/harness/long-plan.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-/** Twelve clusters, each of which has every plan written down; no oftener than a page may send. */
+/** Twelve clusters, each of which records every plan. Plans are sent within the rate limit. */
 const STUDENTS = 36
 const PLANS = 600
 const SEND_EVERY_MS = 55

@@ -3,7 +3,7 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { openFrom } from '../../open-from.ts'
 
-/** More than a server holds. The first network is the teacher's own. */
+/** More classes than a server holds. The first address is also the instructor's. */
 const NETWORKS = 4
 const CLASSES = 53
 

@@ -7,10 +7,10 @@ import type { Attack } from '../../attack.ts'
 const HEAP_MB = 140
 const CLASSES = 4
 const STUDENTS = 84
-/** By then every round has paused, in ms. */
+/** Every abandoned round has paused by then. */
 const PAUSED_MS_MAX = 100_000
 const LOOK_EVERY_MS = 5_000
-/** Of the memory that they took, no more stays. */
+/** Most memory that the abandoned rounds may retain. */
 const KEPT_MB_MAX = 20
 
 export const leftRunning: Attack = {

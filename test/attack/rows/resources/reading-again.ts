@@ -4,13 +4,13 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { Others } from '../../others.ts'
 
-/** Some 12 MB as text. */
+/** About 12 MB as text. */
 const ENTRIES = 150_000
 const ASKED_FOR_MS = 15_000
-/** 99 of 100 answers to another class take no longer. */
+/** Limit on the bystanders' p99 latency. */
 const WAITED_MS_MAX = 150
 
-/** Makes the first round of a class as long as half an hour of clicking would. */
+/** Pads a class's first round to the size that half an hour of clicking would produce. */
 async function lengthen(folder: string, code: string): Promise<void> {
   const store = await openSqliteStore({ folder })
   const { ownerEpoch } = await store.claim(code)

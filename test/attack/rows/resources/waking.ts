@@ -5,7 +5,7 @@ import type { Attack } from '../../attack.ts'
 import { openFrom } from '../../open-from.ts'
 import { placeAt, RawLine } from '../../raw-line.ts'
 
-/** A few more than a server holds. */
+/** A few more classes than a server holds. */
 const NETWORKS = 4
 const CLASSES = 51
 

@@ -2,7 +2,7 @@ import { classOf, joinAt, until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-/** Three with marks that nobody sees, three with letters of other alphabets. */
+/** The plain name, three variants with invisible combining marks, and three with homoglyphs. */
 const ADAS = ['Ada', 'Ada\u034f', 'A\ufe0fda', 'Ad\u17b4a', '\u0410da', '\u0391da', 'Ad\u0430']
 
 export const lookAlikes: Attack = {

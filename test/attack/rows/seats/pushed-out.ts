@@ -11,7 +11,7 @@ export const pushedOut: Attack = {
   long: true,
   async run({ victim: { url } }) {
     const { host, opened, students } = await classOf(url, STUDENTS)
-    // Asked for while there is room, so that all of them get past the first door.
+    // Reserve while there is still room, so that all of them pass matchmaking.
     const places = await Promise.all(
       Array.from({ length: STUDENTS_MAX }, (_, n) => placeAt(url, opened.code, studentAs(`Nobody ${n}`, undefined))),
     )

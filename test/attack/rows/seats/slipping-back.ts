@@ -19,7 +19,7 @@ export const slippingBack: Attack = {
     const removed = Promise.all(welcomes.map(({ student }) => done(host.command({ kind: 'remove', student }))))
     const lines = await Promise.all(places.toReversed().map(place => RawLine.open(url, place)))
     await removed
-    // This change waits behind all who knocked.
+    // This command queues behind all the pending joins.
     await done(host.command({ kind: 'stand-in', afterS: 0 }))
     foiled(host.lobby.here === 1, `${host.lobby.here - 1} who were removed are in the class`)
     for (const line of lines) line.end()

@@ -10,7 +10,7 @@ const WAVES = 40
 const WARNED_BY = 90
 
 const many = (frame: Buffer): Buffer => Buffer.concat(Array.from({ length: AT_ONCE }, () => frame))
-/** What a line can be flooded with; each has its own way through the server. */
+/** Kinds of flood. Each takes a different path through the server. */
 const FLOODS: { readonly [of: string]: Buffer } = {
   messages: many(frameOf(OPCODE.bytes, messageOf('ping', { n: 1 }))),
   'unreadable messages': many(frameOf(OPCODE.bytes, messageOf('act', { seq: 'x' }))),
@@ -43,7 +43,7 @@ export const floods: Attack = {
     for (const [of, wave] of Object.entries(FLOODS)) {
       const eve = await RawLine.join(url, code, studentAs('Eve', token))
       token ??= await until('the seat', () => eve.token)
-      // It listens to nobody: what the server answers stays in its hands.
+      // Stop reading, so that the server has to buffer its responses.
       eve.socket.pause()
       for (let n = 0; n < WAVES && !eve.ended; n++) {
         eve.write(wave)

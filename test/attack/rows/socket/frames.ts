@@ -8,15 +8,14 @@ import { frameOf, OPCODE, RawLine, studentAs } from '../../raw-line.ts'
 import { madeUpMessage, madeUpNoise } from '../../made-up.ts'
 import type { Victim } from '../../victim.ts'
 
-/** A line says so much: then another comes. */
 const PER_LINE = 60
-/** One of them is an instructor's, the others have a seat each. */
+/** One is an instructor's, and the others have a seat each. */
 const LINES = 8
 const CLASSES = 6
 const GROWTH_MB_MAX = 12
 const FAREWELL_MS_MAX = 300
 const ENDINGS_MAX = 100
-/** Frames that are made up take at most so long, however many were asked for. */
+/** Fuzzing stops after this long, however many frames were requested. */
 const TIME_MS_MAX = 900_000
 
 export const frames: Attack = {
@@ -25,7 +24,7 @@ export const frames: Attack = {
     const victim = await another()
     const endMs = performance.now() + TIME_MS_MAX
     const each = Math.ceil(wanted / CLASSES)
-    // What is refused as too much is not read, and would try nothing.
+    // Rate-limited frames are never parsed, so they would test nothing.
     await victim.liftRateLimits()
     const heaps: number[] = []
     let lines = 0
@@ -42,11 +41,11 @@ export const frames: Attack = {
         answered += told.reduce((sum, now) => sum + now, 0)
       }
       await host.leave()
-      // What a class has played it may keep; once it is over nothing may be left of it.
+      // An open class may retain memory. A closed one must retain none.
       await endClass(await joinAt(victim.url, opened.code, { role: 'host', secret: opened.secret }))
       heaps.push((await victim.health()).heapMb)
     }
-    // The first class also fills what is filled once.
+    // Skip the first class, which also fills one-time caches.
     const grownMb = (heaps.at(-1) ?? NaN) - (heaps[1] ?? NaN)
     foiled(
       grownMb < GROWTH_MB_MAX,
@@ -60,10 +59,7 @@ export const frames: Attack = {
   },
 }
 
-/**
- * Ends a class for good. What the made-up instructor still had under way may have begun another round meanwhile: then
- * that one is ended too.
- */
+/** Closes a class. Pending fuzzed commands may start another round meanwhile, so this ends rounds and retries. */
 async function endClass(host: TestPage): Promise<void> {
   const reasons: string[] = []
   while (reasons.length < ENDINGS_MAX) {
@@ -82,13 +78,13 @@ async function endClass(host: TestPage): Promise<void> {
 
 const tokens = new Map<string, string>()
 
-/** One line that says what was made up, and reads the answers; how many it got. */
+/** Sends fuzzed frames on one connection and returns the number of responses. */
 async function flood(victim: Victim, { code, secret }: OpenedClass, at: number, seed: number): Promise<number> {
   const key = `${code} ${at}`
   const token = tokens.get(key)
   const options = at === 0 ? ({ role: 'host', secret, device: 'fuzz' } as const) : studentAs(`Fuzz ${at}`, token)
   const line = await RawLine.join(victim.url, code, options)
-  // What may end the line comes last.
+  // Send the frame that may close the connection last.
   line.write(
     Buffer.concat(
       Array.from({ length: PER_LINE }, (_, n) =>
@@ -97,7 +93,7 @@ async function flood(victim: Victim, { code, secret }: OpenedClass, at: number, 
     ),
   )
   line.write(frameOf(OPCODE.bytes, Buffer.from([Protocol.LEAVE_ROOM])))
-  // Half a frame among the noise swallows the farewell.
+  // A truncated frame in the noise can swallow the leave message.
   await until('the room to let it go', () => line.isOver, FAREWELL_MS_MAX).catch(() => {})
   line.end()
   if (token === undefined && at !== 0 && line.token !== undefined) tokens.set(key, line.token)

@@ -6,7 +6,7 @@ import type { Attack } from '../../attack.ts'
 import { frameOf, messageOf, OPCODE, RawLine, studentAs } from '../../raw-line.ts'
 
 const message = messageOf('ping', { n: 1 })
-/** Frames that no page may send, and with which code the line must end; null: any. */
+/** Invalid frames, each with the close code that it must cause. Null accepts any code. */
 const FRAMES: { readonly [what: string]: [bytes: Buffer, code: number | null] } = {
   'too long a message': [frameOf(OPCODE.bytes, Buffer.alloc(MESSAGE_BYTES_MAX + 1, 13)), 1009],
   'a length of 2^63': [Buffer.from([0x82, 0xff, 0x7f, 255, 255, 255, 255, 255, 255, 255, 0, 0, 0, 0]), 1009],
@@ -42,7 +42,7 @@ const HTTP: { readonly [what: string]: string } = {
     'POST /api/classes HTTP/1.1\r\nHost: a\r\nContent-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n',
 }
 
-/** What the server answers to bytes; it must end the line. */
+/** Sends raw bytes and resolves to the response once the server closes the connection. */
 function answerTo(url: string, bytes: string): Promise<string> {
   const { hostname, port } = new URL(url)
   const socket = connect(Number(port), hostname)

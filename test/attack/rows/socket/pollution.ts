@@ -3,7 +3,7 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'
 
-/** An object with a name of its own that reaches its prototype; JSON.parse makes it so, a literal would not. */
+/** Builds an object with an own `__proto__` key. That needs `JSON.parse`: an object literal would set the prototype. */
 const evil = (more: string): unknown =>
   JSON.parse(`{"__proto__":{"polluted":1},"constructor":{"prototype":{"polluted":1}}${more}}`) as unknown
 const KEYS = ['__proto__', 'constructor', 'prototype', 'toString', 'hasOwnProperty', '__defineGetter__']

@@ -4,7 +4,7 @@ import { until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-/** More than one network may have, three times over; each asks far too much. */
+/** Three times the limit for one address. Each connection sends far too many requests. */
 const LINES = 600
 const QUESTIONS = 2_000
 const GROWTH_MB_MAX = 20
@@ -21,7 +21,7 @@ export const preflight: Attack = {
       line.on('open', () => {
         line.pause()
         for (let n = 0; n < QUESTIONS && line.readyState === WebSocket.OPEN; n++) line.send(questionOf(n))
-        // Whoever reads nothing would not hear that the line is down.
+        // A paused socket would not notice that it has been closed.
         setTimeout(() => line.resume(), 1_000)
       })
       return line

@@ -3,12 +3,12 @@ import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { frameOf, OPCODE, placeAt, RawLine } from '../../raw-line.ts'
 
-/** Signs of life come no oftener than the server bears them: it is for reading nothing that a page is to be cut off. */
+/** Pongs stay within the rate limit, so that the server must disconnect these pages for not reading. */
 const READERS = 12
 const ASK_EVERY_MS = 55
 const LIFE_EVERY = 18
 const LOOK_AFTER_MS = 4_000
-/** A line is asked for its pulse every 3 s, and may miss two. */
+/** The server pings every 3 s and tolerates two missed pongs. */
 const CUT_MS_MAX = 14_000
 const HELD_MB_MAX = 150
 const GROWTH_MB_MAX = 30
@@ -29,7 +29,7 @@ export const slowReaders: Attack = {
         n % 4 === 0
           ? ({ role: 'host', secret, device: `slow${n}` } as const)
           : ({ role: 'student', name: `Slow ${n}` } as const)
-      // One of three never says that it has come: what it is told would wait for it.
+      // Every third page never acknowledges its join, so the server would queue its messages.
       const line =
         n % 3 === 0
           ? await RawLine.open(url, await placeAt(url, code, options))
@@ -46,12 +46,12 @@ export const slowReaders: Attack = {
         if (turn % LIFE_EVERY === 0) line.write(frameOf(OPCODE.pong, Buffer.alloc(0)))
       }
     }, ASK_EVERY_MS)
-    // While most of them are still there.
+    // Measure while most of them are still connected.
     await new Promise(wake => {
       setTimeout(wake, LOOK_AFTER_MS)
     })
     const heldMb = (await victim.health()).heapMb - before.heapMb
-    // Writing to a line that was cut fails, and so tells a page that reads nothing.
+    // A socket that never reads learns of the disconnect when a write fails.
     await until('the slow readers to be cut off', () => lines.every(({ ended }) => ended), CUT_MS_MAX)
       .catch(() => {
         throw new Error(

@@ -4,11 +4,14 @@ import type { Attack } from '../../attack.ts'
 import { Raw } from '../../pack.ts'
 import { frameOf, messageOf, OPCODE, RawLine } from '../../raw-line.ts'
 
-/** Lists within each other, and how often each stands in the next. */
+/** The nesting depth, and how often each list occurs in the next. */
 const DEEP = 4
 const WIDE = 250
 
-/** MessagePack lets a value be named and stand elsewhere by its name: here each list holds the one before 250 times. */
+/**
+ * Builds a "billion laughs" value with MessagePack's reference extension: each list contains the previous one 250
+ * times.
+ */
 function unfolding(depth: number): Buffer {
   const named = Buffer.from([0xd6, 0x69, 0, 0, 0, depth, 0xdc, 0, WIDE])
   if (depth === 0) return Buffer.concat([named, Buffer.alloc(WIDE, 1)])

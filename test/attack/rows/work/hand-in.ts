@@ -6,7 +6,7 @@ import type { Answered } from '../../../server/harness/shared-class.ts'
 
 export const SHEET = 'sheet.explain.r0'
 
-/** A class with Ada and Eve, and a way to ask anything about its work with any key. */
+/** Creates a class with the students Ada and Eve, and a function that calls its work API with any key. */
 export async function adaAndEve(url: string) {
   const { code, secret } = await openAt(url)
   const at = <T>(key: string, method: string, path: string, body?: unknown): Promise<Answered<T>> =>
@@ -15,5 +15,5 @@ export async function adaAndEve(url: string) {
   return { code, secret, at, ada: await seat('Ada'), eve: await seat('Eve') }
 }
 
-/** The body of a page's first write. */
+/** Returns the request body of a page's first write. */
 export const writeOf = (content: Json, handIn = true) => ({ base: 0, writer: 'page', count: 1, content, handIn })

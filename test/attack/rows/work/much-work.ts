@@ -6,7 +6,7 @@ import type { Attack } from '../../attack.ts'
 import { adaAndEve, SHEET, writeOf } from './hand-in.ts'
 
 const TRIES = 80
-/** What SQLite needs for a file with nothing in it, and more. */
+/** Upper bound on the size of an empty SQLite database. */
 const EMPTY_BYTES = 300_000
 
 export const muchWork: Attack = {

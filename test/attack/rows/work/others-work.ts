@@ -6,7 +6,7 @@ import { adaAndEve, SHEET, writeOf } from './hand-in.ts'
 
 export const othersWork: Attack = {
   tried: "another student's work is read, and a draft by the instructor",
-  // Wrong keys lock this machine out.
+  // Use a separate server, because wrong keys lock this machine out.
   async run({ another }) {
     const { url } = await another()
     const { secret, at, ada, eve } = await adaAndEve(url)

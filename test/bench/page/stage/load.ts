@@ -3,7 +3,7 @@ import { mountStage } from '#client/stage/mount.ts'
 import type { StageNode, StagePacket, StageScene } from '#client/stage/scene.ts'
 
 /**
- * Seven nodes and sixty packets that are under way all the time, as the address asks:
+ * Benchmark page with seven nodes and sixty packets constantly in flight. Configured by
  * `?viewport=student|above&renderer=webgl|canvas`.
  */
 
@@ -29,7 +29,7 @@ const nodes: StageNode[] = ids.map((id, at) => ({
   lines: [],
 }))
 
-/** Each packet flies again and again between two nodes of its own, so that sixty are always to be seen. */
+/** Returns packet `n`, which flies repeatedly between the same two nodes. */
 function packetAt(n: number, nowMs: number): StagePacket {
   const from = viewport === 'student' ? (n % 2 === 0 ? 0 : 1 + (n % 6)) : n % 7
   const to = viewport === 'student' ? (n % 2 === 0 ? 1 + (n % 6) : 0) : (n + 1 + (n % 5)) % 7
@@ -50,7 +50,7 @@ function packetAt(n: number, nowMs: number): StagePacket {
 
 function scene(): StageScene {
   const nowMs = performance.now()
-  // Rings burn down all the time, as in a round: that is what makes the picture differ besides its packets.
+  // Animate the timeout rings as in a real round, so that more than the packets changes between frames.
   const burning = nodes.map((node, at) => ({
     ...node,
     ring: { fraction: 1 - ((nowMs / 4_000 + at / 7) % 1) },

@@ -6,7 +6,7 @@ import type { IdleSeat } from '#shared/wire/messages.ts'
 
 const election = scenarios['election']!
 
-/** A cluster in which so many lead since a time of the round, and a claim broke at others. */
+/** Returns a cluster with these leaders since `sinceMs`, and violations at the given times. */
 function clusterOf(cluster: number, leaders: string[], sinceMs: number, broken: readonly number[] = []): ClusterSeen {
   return {
     cluster,
@@ -31,8 +31,8 @@ const idleAt = (cluster: number, seat: number, forMs: number): IdleSeat => ({
 const kinds = (clusters: readonly ClusterSeen[], idle: readonly IdleSeat[], atMs: number): string[] =>
   needsOf(election, 'L2', clusters, idle, () => atMs).map(({ cluster, kind }) => `${cluster} ${kind}`)
 
-describe('which cluster needs the instructor', () => {
-  test('first where nobody leads, then idle students, then two leaders, then what broke', () => {
+describe('findAttentionItems', () => {
+  test('ranks no leader, then idle students, then several leaders, then violations', () => {
     const clusters = [
       clusterOf(0, ['A'], 0, [95_000]),
       clusterOf(1, ['A', 'B'], 80_000),
@@ -50,7 +50,7 @@ describe('which cluster needs the instructor', () => {
     ])
   })
 
-  test('nobody leads: a reason after ten seconds where students let things wait, else only when it lasts longer than in good play', () => {
+  test("reports no leader after 10 s with idle students, otherwise after the mission's deadline", () => {
     const clusters = [clusterOf(0, [], 60_000)]
     expect(kinds(clusters, [], 99_000)).toEqual([])
     expect(kinds(clusters, [], 101_000)).toEqual(['0 stuck'])
@@ -58,20 +58,20 @@ describe('which cluster needs the instructor', () => {
     expect(kinds(clusters, [idleAt(0, 1, 10_000)], 70_000)).toEqual(['0 stuck'])
   })
 
-  test('one student who thinks for a while is no reason; who does so for half a minute is', () => {
+  test('reports a single idle student only after 30 s', () => {
     const clusters = [clusterOf(0, ['A'], 0)]
     expect(kinds(clusters, [idleAt(0, 1, 25_000)], 100_000)).toEqual([])
     expect(kinds(clusters, [idleAt(0, 1, 30_000)], 100_000)).toEqual(['0 idle'])
   })
 
-  test('what broke is news for half a minute, and a cluster that has ended needs nobody', () => {
+  test('reports a violation for 30 s and ignores ended clusters', () => {
     expect(kinds([clusterOf(0, ['A'], 0, [70_001])], [], 100_000)).toEqual(['0 breach'])
     expect(kinds([clusterOf(0, ['A'], 0, [70_000])], [], 100_000)).toEqual([])
     expect(kinds([{ ...clusterOf(0, [], 0), ended: true }], [], 100_000)).toEqual([])
   })
 })
 
-test('students for whom bots stand in hide nothing else, and come last', () => {
+test('ranks students covered by bots last', () => {
   const stoodIn = [0, 1].map(seat => ({ ...idleAt(0, seat, 200_000), isStoodIn: true }))
   expect(kinds([clusterOf(0, ['A', 'B'], 0)], stoodIn, 100_000)).toEqual(['0 leaders'])
   expect(kinds([clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0, [95_000])], stoodIn, 100_000)).toEqual([
@@ -81,7 +81,7 @@ test('students for whom bots stand in hide nothing else, and come last', () => {
   expect(kinds([clusterOf(0, ['A'], 0)], stoodIn.slice(1), 100_000)).toEqual([])
 })
 
-test('two students who are gone are a reason, one is none', () => {
+test('reports two absent students but not one', () => {
   const clusters = [clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0)]
   expect(needsOf(election, 'L2', clusters, [], () => 100_000, [1, 2])).toMatchObject([{ cluster: 1, kind: 'away' }])
 })

@@ -14,7 +14,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
 import type { HostCommand } from '#shared/wire/messages.ts'
 
-/** No mission allows bent clocks yet: here one does. */
+/** A variant of the mission that allows clock faults. */
 const bendable: Scenario = { ...(scenarios['election'] as Scenario), bentClocks: true }
 const nodes = ['A', 'B', 'C', 'D', 'E']
 const bump = {
@@ -82,7 +82,7 @@ const wordsOf = (value: ComponentChildren): string =>
     .filter(one => typeof one === 'string')
     .join(' ')
 
-test('clocks that are still bent are named, by how much faults bent them, once no fault acts; one press sets them right', () => {
+test('lists clocks that remain skewed after a fault ends, and resets them with one button', () => {
   const cluster = bent()
   const sent: HostCommand[] = []
   const session = {
@@ -116,4 +116,4 @@ test.each([
   [-60, '−0.1 s'],
   [1_234, '+1.2 s'],
   [-10_000, '−10.0 s'],
-])('an offset of %i ms reads %s: nothing is less than nothing', (ms, text) => expect(offsetText(ms)).toBe(text))
+])('formats an offset of %i ms as %s', (ms, text) => expect(offsetText(ms)).toBe(text))

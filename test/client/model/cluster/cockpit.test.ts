@@ -65,7 +65,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-/** A round in which the misconception shows; seeds are tried in order, so it is always the same one. */
+/** Returns the facts of the first seed for which the misconception causes a violation. */
 function brokenRound(): Fact[] {
   for (let seed = 1; seed < 60; seed++) {
     const facts = round(seed, 'eager')
@@ -74,8 +74,8 @@ function brokenRound(): Fact[] {
   throw new Error('no seed below 60 breaks a claim')
 }
 
-describe('a cockpit', () => {
-  test('is the same whether a round comes as one snapshot or in pieces', () => {
+describe('InstructorModel', () => {
+  test('gives the same state for one snapshot and for incremental facts', () => {
     const facts = brokenRound()
     const whole = opened(facts)
     const pieces = opened()
@@ -90,7 +90,7 @@ describe('a cockpit', () => {
     expect(pieces.feed(50)).toEqual(whole.feed(50))
   })
 
-  test('a gap is noticed and changes nothing; the same facts twice are taken once', () => {
+  test('detects a gap without changing state, and ignores duplicate facts', () => {
     const facts = round(1)
     const made = opened(facts.slice(0, 50))
     const before = made.clusters[0]?.score()
@@ -105,7 +105,7 @@ describe('a cockpit', () => {
     expect(made.facts({ cluster: 7, nowMs: 0, facts: [], badges: {} }, 0)).toBe('gap')
   })
 
-  test("a breach lights its lamp, and the feed says it in the claim's own sentence", () => {
+  test('updates the invariant status and the feed on a violation', () => {
     const facts = brokenRound()
     const made = opened(facts)
     const breach = facts.find(fact => fact.kind === 'breached')
@@ -122,7 +122,7 @@ describe('a cockpit', () => {
     })
   })
 
-  test('no lamp is lit and no safety shown before something tried a claim; then both are', () => {
+  test('shows invariant status and safety only once they are exercised', () => {
     const told = (facts: Fact[]): { lamps: { [claim: string]: string }; safety: string } => {
       const cluster = opened(facts).clusters[0]!
       return {
@@ -142,7 +142,7 @@ describe('a cockpit', () => {
     })
   })
 
-  test('panels look again within a tenth of a second of a fact, and once for many', () => {
+  test('batches facts into one refresh within 100 ms', () => {
     vi.useFakeTimers()
     const made = opened()
     const facts = round(1)
@@ -154,7 +154,7 @@ describe('a cockpit', () => {
     expect(made.version.value).toBe(before + 1)
   })
 
-  test('who leads it learns from the facts, whatever the badges say', () => {
+  test('derives the leader from facts, not from badges', () => {
     const made = opened()
     const beats: Fact[] = []
     const told: (readonly string[] | undefined)[] = []
@@ -162,7 +162,7 @@ describe('a cockpit', () => {
     for (const fact of round(3)) {
       made.facts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leads } }, 0)
       if (fact.kind === 'sent' && fact.body.kind === 'beat') beats.push(fact)
-      // The mission's plan cuts the leader off from 60 s on: until then there is one.
+      // There is a single leader until the mission's plan partitions it at 60 s.
       if (fact.atMs >= 60_000) continue
       told.push(made.clusters[0]?.leaders())
       due.push(beats.slice(0, 1).map(({ node }) => node))
@@ -172,7 +172,7 @@ describe('a cockpit', () => {
     expect(made.clusters[0]?.leaders()[0]).toBe(beats.at(-1)?.node)
   })
 
-  test('badges change by node, and only then is there a new list', () => {
+  test('replaces the badge array only when a badge changes', () => {
     const made = opened()
     const first = made.clusters[0]?.badges
     made.facts({ cluster: 0, nowMs: 1, facts: [], badges: {} }, 0)
@@ -181,7 +181,7 @@ describe('a cockpit', () => {
     expect(made.clusters[0]?.badges.map(one => one.pennant)).toEqual([false, false, false, true, false])
   })
 
-  test('the plans of a cluster are those last told, and another cluster keeps its own', () => {
+  test('stores the latest plans per cluster', () => {
     const made = opened([], 2)
     const plan = { name: 'p7', fromMs: 5_000, steps: [{ do: 'halt', atMs: 1 }], seed: null } as const
     made.plans({ cluster: 1, plans: [plan] })
@@ -190,27 +190,27 @@ describe('a cockpit', () => {
     expect(made.clusters.map(({ plans }) => plans)).toEqual([[], []])
   })
 
-  test('the marked moments of a cluster are those last told', () => {
+  test('stores the latest bookmarks per cluster', () => {
     const made = opened([], 2)
     made.marks({ cluster: 1, marks: [4_000, 9_000] })
     expect(made.clusters.map(({ marks }) => marks)).toEqual([[], [4_000, 9_000]])
   })
 
-  test('the feed of many clusters is newest first and no longer than asked', () => {
+  test('returns the feed newest first and within the limit', () => {
     const feed = opened(brokenRound(), 3).feed(4)
     expect(feed.length).toBeLessThanOrEqual(4)
     expect(feed.map(item => item.atMs)).toEqual(feed.map(item => item.atMs).toSorted((a, b) => b - a))
   })
 })
 
-describe("the cockpit's clock", () => {
-  test('stands until it runs, then runs at its speed', () => {
+describe('ClusterClock', () => {
+  test('is stopped initially and then runs at the set speed', () => {
     const clock = cockpitClock(1_000, 0)
     expect(clock.at(500)).toBe(1_000)
     clock.runs(2, 500)
     expect(clock.at(600)).toBe(1_200)
   })
-  test('never goes back for jitter, but follows a real jump', () => {
+  test('ignores backward jitter but follows a real jump', () => {
     const clock = cockpitClock(0, 0)
     clock.runs(1, 0)
     expect(clock.at(500)).toBe(500)
@@ -222,12 +222,12 @@ describe("the cockpit's clock", () => {
     clock.heard(20, 700)
     expect(clock.at(700)).toBe(20)
   })
-  test('waits when the room falls silent', () => {
+  test('stops when the server is silent', () => {
     const clock = cockpitClock(0, 0)
     clock.runs(1, 0)
     expect(clock.at(60_000)).toBe(AHEAD_MS_MAX)
   })
-  test('shows exactly what the room said once the world stands', () => {
+  test("shows exactly the server's time while paused", () => {
     const clock = cockpitClock(0, 0)
     clock.runs(4, 0)
     clock.at(1_000)
@@ -235,7 +235,7 @@ describe("the cockpit's clock", () => {
     clock.heard(3_960, 1_010)
     expect(clock.at(5_000)).toBe(3_960)
   })
-  test('a pause of the world does not count as silence', () => {
+  test('does not count a pause as silence', () => {
     const clock = cockpitClock(0, 0)
     clock.runs(1, 0)
     clock.runs(0, 100)
@@ -244,19 +244,19 @@ describe("the cockpit's clock", () => {
   })
 })
 
-describe('the form of every fault', () => {
+describe('fault form', () => {
   const all = Object.entries(registry)
   const named = (type: string): Fault => {
     const fault = registry[type]
     if (fault === undefined) throw new Error(`no fault ${type}`)
     return fault
   }
-  /** Missions that allow everything: what is refused then is refused by physics. */
+  /** A mission that allows every fault, so that only invalid parameters are refused. */
   const open: Scenario = { ...election, bentClocks: true, garble: message => message }
   const sizes = (fault: Fault): number[] => [3, 5, 7].filter(size => fault !== faults.ring || size >= 4)
 
   test.each(all)(
-    '%s: as it first stands, and with every preset, the simulation takes it, for any size of cluster and any leader',
+    '%s: default values and presets are valid for every cluster size and leader',
     (_type, fault: Fault) => {
       for (const size of sizes(fault))
         for (const leader of ['A', 'C'])
@@ -270,25 +270,22 @@ describe('the form of every fault', () => {
           }
     },
   )
-  test.each(all)(
-    '%s: every duration offered is allowed, its usual one and those of its presets too',
-    (_type, fault: Fault) => {
-      for (const ms of durationsOf(fault)) expect(wrongDuration(fault, ms)).toBeNull()
-      for (const wanted of [5_000, 45_000, 900_000, null])
-        expect(wrongDuration(fault, durationFor(fault, wanted))).toBeNull()
-      for (const ms of [fault.durationMsUsual, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
-        expect(durationFor(fault, ms)).toBe(ms)
-      expect(durationsOf(fault)).toContain(fault.durationMsUsual)
-    },
-  )
-  test('words that leave a choice choose the same nodes for one draw, and others for another', () => {
+  test.each(all)('%s: offered, default and preset durations are valid', (_type, fault: Fault) => {
+    for (const ms of durationsOf(fault)) expect(wrongDuration(fault, ms)).toBeNull()
+    for (const wanted of [5_000, 45_000, 900_000, null])
+      expect(wrongDuration(fault, durationFor(fault, wanted))).toBeNull()
+    for (const ms of [fault.durationMsUsual, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
+      expect(durationFor(fault, ms)).toBe(ms)
+    expect(durationsOf(fault)).toContain(fault.durationMsUsual)
+  })
+  test('resolves a random selector the same for one seed and differently for others', () => {
     const chosen = (drawn: number, cluster = 0) =>
       JSON.stringify(paramsFor(named('crash'), { nodes: ['any'] }, castOf(ids, 'A', drawn, cluster)))
     expect(chosen(1)).toBe(chosen(1))
     expect(new Set(Array.from({ length: 40 }, (_, drawn) => chosen(drawn))).size).toBe(5)
     expect(new Set(Array.from({ length: 40 }, (_, cluster) => chosen(1, cluster))).size).toBe(5)
   })
-  test('every choice of the node menu is allowed, and each fault that names nodes is in it', () => {
+  test('offers a valid node menu entry for every fault that targets nodes', () => {
     const choices = choicesFor(registry, 'C', ids)
     expect(new Set(choices.map(one => one.type))).toEqual(
       new Set(all.map(([type]) => type).filter(type => type !== 'ring')),
@@ -298,12 +295,12 @@ describe('the form of every fault', () => {
     expect(choices.find(one => one.key === 'one-way to')?.params).toEqual({ from: ['A', 'B', 'D', 'E'], to: ['C'] })
     expect(choices.find(one => one.type === 'bridge')?.params).toMatchObject({ bridge: 'C' })
   })
-  test('nodes that a smaller cluster lacks are left out, and none is named twice', () => {
+  test('drops duplicate nodes and nodes that the cluster lacks', () => {
     expect(paramsFor(named('crash'), { nodes: ['leader', 'B', 'F'] }, castOf(['A', 'B', 'C'], 'B', 0))).toEqual({
       nodes: ['B'],
     })
   })
-  test('the preview says and marks whom it touches, and what is missing', () => {
+  test('previews the affected nodes and links, or explains what is missing', () => {
     const said = (type: string, params: { [name: string]: Json }) => previewOf(named(type), params, ids, open)
     expect(said('crash', { nodes: ['B'] })).toMatchObject({
       refusal: null,
@@ -328,7 +325,7 @@ describe('the form of every fault', () => {
     expect(said('partition', { side: ids }).refusal).toMatch(/some, not all/)
     expect(said('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This touches nobody.')
   })
-  test('what the mission does not allow is refused with its reason, before anything else', () => {
+  test("reports the mission's restrictions before other errors", () => {
     expect(previewOf(named('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(
       /no clock is bent/,
     )
@@ -346,7 +343,7 @@ describe('the form of every fault', () => {
     ).toBeNull()
     expect(all.filter(([, fault]) => neverAllowed(fault, open) !== null)).toEqual([])
   })
-  test('a chip says the parameters in short', () => {
+  test('summarises parameters for a chip', () => {
     expect(wordsOf(named('partition'), { side: ['A', 'B'] })).toBe('A B')
     expect(wordsOf(named('loss'), { from: ['A'], to: ['B', 'C'], share: 20 })).toBe('A to B C, 20%')
     expect(wordsOf(named('loss'), { from: ids, to: ids, share: 20 }, ids)).toBe('all to all, 20%')
@@ -362,7 +359,7 @@ describe('the form of every fault', () => {
       'A to B, 1 message a minute',
     )
   })
-  test('the sentence of a fault reads well for one node, for many, and where both ends are the same', () => {
+  test('describes a fault for one node, several nodes and identical ends', () => {
     const said = (type: string, params: { [name: string]: Json }) => named(type).sentence(params)
     expect(['slow-node', 'crash'].map(type => said(type, { nodes: ['B'], workMs: 3_000 }))).toEqual([
       'At B, each thing that comes takes 3 s.',
@@ -380,7 +377,7 @@ describe('the form of every fault', () => {
       'Of the messages from A to B and C, 10% are lost.',
     )
   })
-  test('it matters who leads only where a word says so', () => {
+  test('depends on the leader only when a selector refers to it', () => {
     const asks = Object.entries(faults).flatMap(([type, fault]: [string, Fault]) =>
       fault.presets.filter(({ params }) => asksWhoLeads(fault, params, ids)).map(({ title }) => `${type}: ${title}`),
     )
@@ -393,7 +390,7 @@ describe('the form of every fault', () => {
     expect(asksWhoLeads(named('crash'), { nodes: ['B'] }, ids)).toBe(false)
   })
   test.each(Object.entries({ English: faults, Spanish: inSpanish }))(
-    'where nobody leads, no ready-made choice speaks of the leader, and each fault has one: %s',
+    'leaderless missions have presets for every fault, none mentioning the leader: %s',
     (_, registry: FaultRegistry) => {
       const titles = (unled: boolean): string[] =>
         Object.values(registry).flatMap(fault => presetsFor(fault, unled).map(({ title }) => title))
@@ -404,12 +401,12 @@ describe('the form of every fault', () => {
   )
 })
 
-describe('the address of a cockpit', () => {
-  test('a code with its key, a code alone', () => {
+describe('instructor view URL', () => {
+  test('parses a code with or without a secret', () => {
     expect(readHash('#K7M4QX.se-cret.x')).toEqual({ code: 'K7M4QX', secret: 'se-cret.x' })
     expect(readHash('#k7m4qx')).toEqual({ code: 'K7M4QX', secret: null })
   })
-  test.each(['', '#', '#K7M4Q', '#K7M4Q0', '#<b>.x', '#K7M4QXX.s'])('%j is none', hash =>
+  test.each(['', '#', '#K7M4Q', '#K7M4Q0', '#<b>.x', '#K7M4QXX.s'])('rejects %j', hash =>
     expect(readHash(hash)).toBeNull(),
   )
 })

@@ -1,3 +1,5 @@
+// Tests how held-back messages and intermittent faults appear on the stage and on fault chips.
+
 import { describe, expect, test } from 'vitest'
 import { above } from '#client/model/cluster/observer.ts'
 import { measuredWords, nowWords } from '#client/model/cluster/fault-effects.ts'
@@ -11,8 +13,6 @@ import { start } from '#shared/sim/simulation.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Scenario } from '#shared/sim/model/scenario.ts'
-
-/** What keeps messages back, and what comes and goes, as the stage, the replay and the chips show it. */
 
 const election = scenarios['election'] as Scenario
 const ids = ['A', 'B', 'C', 'D', 'E']
@@ -99,7 +99,7 @@ const seenOf = (...facts: Fact[]) => {
   seen.add(facts)
   return seen
 }
-/** Where the one packet is at each time: `fly`, `near`, `far`, `gone`. */
+/** Returns where the single packet is at each time: `fly`, `near`, `far` or `gone`. */
 const places = (facts: Fact[], ...times: number[]): string[] => {
   const seen = seenOf(...facts)
   return times.map(nowMs => {
@@ -111,8 +111,8 @@ const places = (facts: Fact[], ...times: number[]): string[] => {
   })
 }
 
-describe('a message that is kept back', () => {
-  test('on hold waits at the far end, and lands when it is let go', () => {
+describe('held message', () => {
+  test('waits at the receiver during a hold and arrives on release', () => {
     expect(
       places(
         [sent(0, 1_000, [500]), held(1, 1_500, 0, 'hold'), released(2, 9_000, 0, 0)],
@@ -124,7 +124,7 @@ describe('a message that is kept back', () => {
       ),
     ).toEqual(['gone', 'fly', 'far', 'far', 'gone'])
   })
-  test('by a rate limit waits where it was sent, then travels', () => {
+  test('waits at the sender under a rate limit, then travels', () => {
     expect(
       places(
         [sent(0, 1_000, [500]), held(1, 1_000, 0, 'rate'), released(2, 4_000, 0, 500)],
@@ -136,10 +136,10 @@ describe('a message that is kept back', () => {
       ),
     ).toEqual(['near', 'near', 'near', 'fly', 'gone'])
   })
-  test('waits as long as nobody lets it go, live and in the replay', () => {
+  test('waits indefinitely if it is never released', () => {
     expect(places([sent(0, 1_000, [500]), held(1, 1_500, 0, 'overtaken')], 1_400, 250_000)).toEqual(['fly', 'far'])
   })
-  test('on hold, let go, and to be overtaken at once: it goes on waiting', () => {
+  test('continues to wait when it is released and held again at once', () => {
     expect(
       places(
         [
@@ -156,7 +156,7 @@ describe('a message that is kept back', () => {
       ),
     ).toEqual(['far', 'far', 'far', 'gone'])
   })
-  test('and counts as arrived only when it lands', () => {
+  test('counts as arrived only after its release', () => {
     const seen = seenOf(
       { ...base, n: 0, atMs: 0, kind: 'paused', node: 'B' },
       sent(1, 0, [500]),
@@ -168,7 +168,7 @@ describe('a message that is kept back', () => {
       ['paused, 1 message waits'],
     ])
   })
-  test('dropped from a full queue goes out where it stood; so does one that never left', () => {
+  test("is dropped at the sender when the rate limit's queue is full", () => {
     for (const facts of [
       [sent(0, 0, [500]), held(1, 0, 0, 'rate'), lost(2, 3_000, 0, 'rate')],
       [sent(0, 3_000, [500]), lost(1, 3_000, 0, 'rate')],
@@ -180,7 +180,7 @@ describe('a message that is kept back', () => {
       expect(places(facts, 3_100, 5_000)).toEqual(['near', 'gone'])
     }
   })
-  test('damaged goes almost all the way, lost by the network only half', () => {
+  test('travels almost the whole link if corrupted, and the default share if lost', () => {
     const fateOf = (reason: 'cut' | 'corrupted') =>
       seenOf(sent(0, 0, [900]), lost(1, 900, 0, reason)).sceneAt(100, [], {}).packets[0]
     expect(fateOf('corrupted')).toMatchObject({ fate: 'lost', endShare: 0.97 })
@@ -207,7 +207,7 @@ describe('a message that is kept back', () => {
     queueAt(packet, at, flight)
     return flight.x
   }
-  test('stands in line: the first at its end, the next behind it, never beyond the middle', () => {
+  test('queues behind earlier packets, never past the middle of the link', () => {
     expect(place('far', 0)).toBe(220)
     expect(place('near', 0)).toBe(20)
     expect(place('far', 1)).toBeLessThan(place('far', 0))
@@ -216,7 +216,7 @@ describe('a message that is kept back', () => {
   })
 })
 
-describe('what every fault did, on its chip', () => {
+describe('fault statistics on a chip', () => {
   const way: [string, string][] = [['A', 'B']]
   const between = { from: ['A'], to: ['B'] }
   const wordsOf = (...facts: Fact[]): string | null => {
@@ -224,7 +224,7 @@ describe('what every fault did, on its chip', () => {
     const fault = seen.faults[0]
     return fault === undefined ? null : measuredWords(fault, seen.measured(fault))
   }
-  test('a hold: how many it keeps back now', () => {
+  test('shows how many messages a hold currently has', () => {
     const hold = started(0, 'hold', between, way)
     expect(wordsOf(hold)).toBe('0 kept back')
     expect(
@@ -241,7 +241,7 @@ describe('what every fault did, on its chip', () => {
       ),
     ).toBe('1 kept back')
   })
-  test('a rate limit: who waits, and what it dropped', () => {
+  test('shows the waiting and dropped messages of a rate limit', () => {
     expect(
       wordsOf(
         started(0, 'rate', { ...between, perMinute: 6, queue: 1, drop: 'oldest' }, way),
@@ -254,7 +254,7 @@ describe('what every fault did, on its chip', () => {
       ),
     ).toBe('1 waits, 1 dropped')
   })
-  test('reordering, corruption, loss in spells', () => {
+  test('shows counts for reordering, corruption and burst loss', () => {
     expect(
       wordsOf(
         started(0, 'reorder', { ...between, share: 25, gap: 1 }, way),
@@ -282,7 +282,7 @@ describe('what every fault did, on its chip', () => {
       ),
     ).toBe('0 of 2 lost')
   })
-  test('a slow node: how long things really took from their arrival', () => {
+  test("shows a slow node's mean handling delay", () => {
     const delivered = (n: number, atMs: number, of: number): Fact => ({
       ...base,
       n,
@@ -305,7 +305,7 @@ describe('what every fault did, on its chip', () => {
       ),
     ).toBe('2 handled, each after 3.0 s')
   })
-  test('what comes and goes says in which state it is, at any time', () => {
+  test("shows an intermittent fault's state at any time", () => {
     const turned: Fact = {
       ...base,
       n: 1,
@@ -329,7 +329,7 @@ describe('what every fault did, on its chip', () => {
     expect([1_000, 4_999, 5_400].map(nowMs => seen.sceneAt(nowMs, [], {}).cuts.length)).toEqual([1, 1, 0])
     expect(seen.cutSpans).toMatchObject([{ fromMs: 0, toMs: 5_000 }])
   })
-  test('a node that is slow says so and is marked, while it is', () => {
+  test('marks and labels a node while it is slow', () => {
     const seen = seenOf(started(0, 'slow-node', { nodes: ['B'], workMs: 3_000 }, [], ['B']), {
       ...base,
       n: 1,
@@ -347,9 +347,9 @@ describe('what every fault did, on its chip', () => {
   })
 })
 
-describe('clocks as they are now', () => {
-  test('a bent, drifting and set clock shows what the simulation has, at every second', () => {
-    // As a mission that allows it would have it.
+describe('clock offsets', () => {
+  test('match the simulation at every second under bumps, drift and a reset', () => {
+    // A variant of the mission that allows clock faults.
     const mission: Scenario = { ...election, bentClocks: true }
     const settings = settingsFor(
       mission,
@@ -395,7 +395,7 @@ describe('clocks as they are now', () => {
   })
 })
 
-describe('tears that do not part all nodes', () => {
+describe('partial partitions', () => {
   const spots = layoutNodes({ viewport: 'above', nodes: ids.map(id => ({ id }) as never) }, 800, 500)
   const linksOf = (type: string, params: object): [string, string][] =>
     ids.flatMap(from =>
@@ -408,7 +408,7 @@ describe('tears that do not part all nodes', () => {
   test.each([
     ['ring', {}],
     ['bridge', { bridge: 'A', side: ['B', 'C'] }],
-  ])('%s: each cut link has its tear once, in the middle, and whole links have none', (type, params) => {
+  ])('%s: draws one tear in the middle of each blocked link and none elsewhere', (type, params) => {
     const links = linksOf(type, params)
     const { cuts } = seenOf(started(0, type, params, links)).sceneAt(1_000, [], {})
     const pairs = cuts.flatMap(cut =>
@@ -432,7 +432,7 @@ describe('tears that do not part all nodes', () => {
     }
     expect(cuts.filter(cut => cut.label !== '')).toHaveLength(1)
   })
-  test('a cut that parts all is one tear across the stage, unless no line could part them so', () => {
+  test('draws a full partition as one tear if a straight line separates its sides', () => {
     expect(
       tearsOf(
         {

@@ -19,7 +19,7 @@ function round(seed: number, chaos: 'default' | 'monkey', rules = 'good'): Fact[
   return facts
 }
 
-/** The same question answered the slow way: by looking at every fact. */
+/** Reference implementation that scans all facts. */
 function dumb(facts: readonly Fact[], nowMs: number) {
   const state = new Map<string, string>(ids.map(id => [id, 'ok']))
   const faults = new Set<string>()
@@ -34,10 +34,7 @@ function dumb(facts: readonly Fact[], nowMs: number) {
   return { states: [...state.values()], faults: [...faults].toSorted() }
 }
 
-/**
- * Where every copy is from when to when, the slow way: one copy at a time, from its facts in order. What is lost on the
- * way is left out.
- */
+/** Reference implementation of each copy's legs, computed from its facts in order. Legs lost in flight are omitted. */
 function dumbLegs(
   facts: readonly Fact[],
 ): { copy: string; where: 'flies' | 'near' | 'far'; fromMs: number; toMs: number }[] {
@@ -73,9 +70,9 @@ function dumbLegs(
   )
 }
 
-describe('a scene from above', () => {
+describe('ClusterObserver', () => {
   const seeds = [1, 2, 3, 5, 34, 48]
-  test.each(seeds)('is right at any time, backwards too, as a dumb look at all facts finds it: seed %i', seed => {
+  test.each(seeds)('matches a naive scan of the facts at any time, seeking backwards: seed %i', seed => {
     const facts = round(seed, 'monkey')
     const legs = dumbLegs(facts)
     const seen = above(ids, election)
@@ -102,13 +99,13 @@ describe('a scene from above', () => {
     }
   })
 
-  test('the rounds above keep messages back at both ends of a link', () => {
+  test('the test seeds hold messages at both ends of a link', () => {
     expect(new Set(seeds.flatMap(seed => dumbLegs(round(seed, 'monkey')).map(leg => leg.where)))).toEqual(
       new Set(['flies', 'near', 'far']),
     )
   })
 
-  test('is the same whether facts come all at once or one by one', () => {
+  test('gives the same scenes for facts added at once or one by one', () => {
     const facts = round(4, 'monkey')
     const once = above(ids, election)
     const piecewise = above(ids, election)
@@ -119,7 +116,7 @@ describe('a scene from above', () => {
     expect(piecewise.breaches).toEqual(once.breaches)
   })
 
-  test('forgets old packets when told to, and only those', () => {
+  test('discards only packets older than the retention time', () => {
     const facts = round(3, 'default')
     const all = above(ids, election)
     const short = above(ids, election, 20_000)
@@ -134,7 +131,7 @@ describe('a scene from above', () => {
     expect(short.faultsAt(61_000)).toEqual(all.faultsAt(61_000))
   })
 
-  test("the plan's cut tears between its two sides, opens and closes, and says when it heals", () => {
+  test('animates a partition between its two sides and labels when it heals', () => {
     const facts = round(3, 'default')
     const seen = above(ids, election)
     seen.add(facts)
@@ -152,7 +149,7 @@ describe('a scene from above', () => {
     expect(seen.sceneAt(87_360, badges, look).cuts).toEqual([])
   })
 
-  test('names, bots, notes and what a crash leaves are on the labels', () => {
+  test('labels nodes with names, notes and crash state', () => {
     const seen = above(ids, election)
     const base = { atMs: 1_000, before: [], because: [] }
     seen.add([
@@ -179,7 +176,7 @@ describe('a scene from above', () => {
     const { nodes } = seen.sceneAt(3_500, badges, named)
     expect(nodes[0]).toMatchObject({ selected: true, shape: 'circle', lines: ['Student 0', 'follows, clock +1.0 s'] })
     expect(nodes[1]).toMatchObject({ state: 'crashed', lines: ['Student 1', 'crashed, back in 6 s'] })
-    // A power cut is another thing than a crash: what was not synced is gone.
+    // A power failure differs from a crash: unsynced writes are lost.
     const cut = above(ids, election)
     cut.add([{ ...base, n: 0, kind: 'crashed', node: 'B', lostWrite: true }])
     expect(cut.nodesAt(2_000, badges, look)[1]).toMatchObject({ state: 'crashed', lines: ['lost power'] })
@@ -189,7 +186,7 @@ describe('a scene from above', () => {
   })
 })
 
-describe('what a fault of links did', () => {
+describe('link fault statistics', () => {
   const body = { kind: 'beat', term: 1, beat: 1 }
   const start = (n: number, type: string, params: object, links: [string, string][]): Fact => ({
     n,
@@ -248,7 +245,7 @@ describe('what a fault of links did', () => {
     return fault === undefined ? null : measuredWords(fault, seen.measured(fault))
   }
   const between = { from: ['A'], to: ['B'] }
-  test('losses are counted against what was sent over its links, by the fault that lost them', () => {
+  test("counts the fault's own losses against the messages sent over its links", () => {
     expect(wordsOf(start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]))).toBeNull()
     expect(
       wordsOf(
@@ -262,7 +259,7 @@ describe('what a fault of links did', () => {
     ).toBe('1 of 3 lost')
     expect(wordsOf(start(0, 'loss', { from: ['B'], to: ['A'], share: 20 }, [['B', 'A']]), sent(1, [900]))).toBeNull()
   })
-  test('what was sent after its end does not count', () =>
+  test('ignores messages sent after the fault ends', () =>
     expect(
       wordsOf(
         start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]),
@@ -271,7 +268,7 @@ describe('what a fault of links did', () => {
         sent(3, [900]),
       ),
     ).toBe('0 of 1 lost'))
-  test('a cut counts what it lost, under way or not', () =>
+  test("counts a partition's losses, including messages in flight", () =>
     expect(
       wordsOf(
         sent(0, [900]),
@@ -284,7 +281,7 @@ describe('what a fault of links did', () => {
         lost(4, 0, [1], 'cut'),
       ),
     ).toBe('2 lost'))
-  test('copies and travel times', () => {
+  test('reports duplicates and mean latency', () => {
     expect(
       wordsOf(start(0, 'duplicate', { ...between, share: 30 }, [['A', 'B']]), sent(1, [900, 800], [0]), sent(2, [900])),
     ).toBe('1 of 2 doubled')
@@ -296,11 +293,11 @@ describe('what a fault of links did', () => {
       ),
     ).toBe('got 4.6 s one way')
   })
-  test('a fault of nodes has nothing to count', () =>
+  test('reports nothing for a crash', () =>
     expect(wordsOf({ ...start(0, 'crash', { nodes: ['A'] }, []) }, sent(1, [900]))).toBeNull())
 })
 
-describe('one-way cuts', () => {
+describe('one-way partitions', () => {
   const cutsOf = (from: string[], to: string[]) => {
     const seen = above(ids, election)
     const links = from.flatMap(a => to.filter(b => b !== a).map((b): [string, string] => [a, b]))
@@ -324,9 +321,9 @@ describe('one-way cuts', () => {
       .sceneAt(1_000, badges, look)
       .cuts.map(cut => `${cut.sides[0].join('')}${cut.oneWay ? '>' : '|'}${cut.sides[1].join('')}`)
   }
-  test('two groups give one tear', () => expect(cutsOf(['A', 'B'], ['C'])).toEqual(['AB>C']))
-  test('a node deaf to all others', () => expect(cutsOf(ids, ['C'])).toEqual(['ABDE>C']))
-  test('overlapping groups need several, and together they cover every direction once', () => {
+  test('draws two groups as one partition', () => expect(cutsOf(['A', 'B'], ['C'])).toEqual(['AB>C']))
+  test('draws a node that hears nobody as one partition', () => expect(cutsOf(ids, ['C'])).toEqual(['ABDE>C']))
+  test('splits overlapping groups into partitions that cover each direction once', () => {
     const covered = cutsOf(['A', 'B'], ['A', 'C']).flatMap(cut => {
       const [left = '', right = ''] = cut.split('>')
       return [...left].flatMap(a => [...right].map(b => a + b))

@@ -1,3 +1,5 @@
+// Tests the instructor view for rounds that begin at a start position.
+
 import { expect, test } from 'vitest'
 import { needsOf } from '#client/model/cluster/attention.ts'
 import type { ClusterSeen } from '#client/model/cluster/cockpit.ts'
@@ -14,11 +16,9 @@ import type { Position } from '#shared/sim/model/shown/position.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
 
-/** What the cockpit tells of a round from a start position. */
-
 const figure8 = mission.positions?.['figure-8'] as Position
 
-test('a plan that waits is told from the time of its step until the milestone, and first where somebody is idle', () => {
+test('reports a plan that waits for a milestone, ranking clusters with idle students first', () => {
   const clusterOf = (cluster: number, isReached: boolean) =>
     ({
       cluster,
@@ -35,14 +35,14 @@ test('a plan that waits is told from the time of its step until the milestone, a
   expect(told(60_000)).toEqual(['2 held-up', '0 awaits'])
 })
 
-test('every milestone has its sentence', () => {
+test('has a text for every milestone', () => {
   const milestones = Object.values(scenarios)
     .flatMap(({ positions = {} }) => Object.values(positions))
     .flatMap(position => Object.keys(position.milestones ?? {}))
   expect(Object.keys(texts.attention.milestones)).toEqual(expect.arrayContaining(milestones))
 })
 
-test('logs stand side by side at the end of the longest, so that no held entry looks missing', () => {
+test('aligns logs at the end of the longest, so that no entry appears to be missing', () => {
   const badge = (...places: number[]) => ({ held: places.map(place => [place, 1, false]) }) as unknown as Badge
   expect(heldPlaces([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
   expect(heldPlaces([badge(), badge()])).toEqual([])
@@ -56,7 +56,7 @@ test('the debrief of Figure 8 points at the early commit, not at its symptoms', 
   expect(firstCause(breaches, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
 })
 
-test('a fault from some nodes to the same is told as one among them', () => {
+test('summarises a fault within one group as "each to each"', () => {
   const among = ['B', 'C', 'D']
   expect(wordsOf(registry['one-way'] as Fault, { from: among, to: among })).toBe('B C D, each to each')
 })

@@ -11,7 +11,7 @@ interface Box {
   bottom: number
 }
 
-/** The straight pieces of a way, each as a box without width or without height. */
+/** Returns an edge's straight segments as degenerate boxes. */
 const piecesOf = ({ points }: Way): Box[] =>
   points.slice(1).map(([x, y], at) => {
     const [xBefore, yBefore] = points[at]!
@@ -23,7 +23,7 @@ const piecesOf = ({ points }: Way): Box[] =>
     }
   })
 
-/** Whether two pieces lie on each other for some length. To cross is no harm. */
+/** Returns whether two segments overlap along their length. Crossing does not count. */
 function runTogether(one: Box, other: Box): boolean {
   const wide = Math.min(one.right, other.right) - Math.max(one.left, other.left)
   const high = Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top)
@@ -35,24 +35,24 @@ describe.each([
   ['4 missions', four],
   ['8 missions', eight],
   ['14 missions', fourteen],
-])('the map of %s', (_, stops) => {
+])('course map of %s', (_, stops) => {
   const { columns, rows, bands, cells, ways } = layOut(stops)
   const cellOf = (id: string) => cells.find(cell => cell.stop.id === id)!
 
-  test('has a cell of its own for each, in the band of its part, and keeps the order of the course', () => {
+  test("gives each stop its own cell in its part's band, in course order", () => {
     expect(cells.map(cell => cell.stop)).toEqual(stops)
     expect(new Set(cells.map(({ column, row }) => `${column} ${row}`)).size).toBe(stops.length)
     for (const { stop, row } of cells)
       expect(bands.find(band => row >= band.row && row < band.row + band.rows)?.part).toBe(stop.part)
   })
 
-  test('has no empty row, and no more cells than a screen of 1024x600 has room for', () => {
+  test('has no empty row and fits a 1024x600 screen', () => {
     expect(new Set(cells.map(cell => cell.row)).size).toBe(rows)
     expect(columns).toBeLessThanOrEqual(4)
     expect(rows).toBeLessThanOrEqual(7)
   })
 
-  test('has a way to each from all that it needs, which stands to its left', () => {
+  test('has an edge from each prerequisite, which is placed to the left', () => {
     expect(ways.map(({ from, to }) => `${from} ${to}`).toSorted()).toEqual(
       stops.flatMap(({ id, needs }) => needs.map(need => `${need} ${id}`)).toSorted(),
     )
@@ -64,7 +64,7 @@ describe.each([
     }
   })
 
-  test('leads no way through a stop', () => {
+  test('routes no edge through a stop', () => {
     const through = ways.filter(way =>
       piecesOf(way).some(({ left, right, top, bottom }) =>
         cells.some(({ column, row }) => right > column && left < column + STOP_WIDTH && bottom > row && top < row + 1),
@@ -73,7 +73,7 @@ describe.each([
     expect(through).toEqual([])
   })
 
-  test('joins two ways only where they begin or end at the same stop', () => {
+  test('overlaps edges only if they share a start or an end', () => {
     const joined = ways.flatMap(one =>
       ways
         .filter(other => one.from !== other.from && one.to !== other.to)

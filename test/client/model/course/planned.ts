@@ -1,6 +1,6 @@
 import type { Part, Stop } from '#shared/missions/place.ts'
 
-/** The course as it is planned, in its order, whichever of its missions exist. */
+/** The planned course in order, whether or not its missions exist. */
 const PLANNED: readonly [id: string, part: Part, ...needs: string[]][] = [
   ['quorum-store', 'replication'],
   ['heartbeat', 'failure'],

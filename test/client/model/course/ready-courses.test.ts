@@ -3,13 +3,13 @@ import { classMinutes, nextStop, stopsIn } from '#client/model/course/ready-cour
 import type { Course } from '#client/model/course/ready-courses.ts'
 import { eight, fourteen } from './planned.ts'
 
-test('an hour is the first lesson, three weeks are nine classes, and a term is all', () => {
+test('an hour has one class, three weeks have nine, and a term has all', () => {
   expect(stopsIn(fourteen, 'hour').map(classMinutes)).toEqual([60])
   expect(stopsIn(fourteen, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
   expect(stopsIn(fourteen, 'term')).toEqual(fourteen)
 })
 
-test('a class whose mission does not exist is left out, and no later one moves up', () => {
+test('omits a class without a mission and does not move later ones up', () => {
   const stops = fourteen.filter(({ id }) => id !== 'lease')
   expect(stopsIn(stops, 'weeks')).toEqual(eight)
 })
@@ -20,6 +20,6 @@ test.each<[Course, string[], string | undefined]>([
   ['term', ['election', 'no-longer-here'], 'quorum-store'],
   ['weeks', ['quorum-store'], 'heartbeat'],
   ['hour', ['quorum-store'], undefined],
-])('in the course %s, after %j, the next is %s', (course, played, next) => {
+])('in the course %s, after %j, the next stop is %s', (course, played, next) => {
   expect(nextStop(fourteen, { course, played: new Set(played) })?.id).toBe(next)
 })

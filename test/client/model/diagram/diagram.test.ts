@@ -48,7 +48,7 @@ function roundOf(id: string, plan: Partial<RoundPlan> = {}): Round {
   )
 }
 
-/** Numbers that look random and are the same each time, from 0 to 1. */
+/** Returns a deterministic generator of numbers in [0, 1). */
 function drawn(seed: number): () => number {
   let state = seed
   return () => {
@@ -74,8 +74,8 @@ const charts: { round: Round; chart: Chart }[] = rounds.flatMap(round => [
   { round, chart: chartOf(round, 'logical') },
 ])
 
-describe('what a window shows', () => {
-  test('the tree finds the stretches that a look at each one finds, in order, and stops when told to', () => {
+describe('range queries', () => {
+  test('the interval tree matches a linear scan, in order, and can stop early', () => {
     const draw = drawn(7)
     for (let run = 0; run < 200; run++) {
       const all = Array.from({ length: Math.floor(draw() * 40) }, () => {
@@ -105,7 +105,7 @@ describe('what a window shows', () => {
     }
   })
 
-  test('lines, events and flags of a window are those of the whole round that lie in it, whatever the filter', () => {
+  test('returns exactly the lines, events and client events in range, for any filter', () => {
     for (const { round, chart } of charts) {
       const draw = drawn(round.replayed.facts.length)
       const { facts } = round.replayed
@@ -141,7 +141,7 @@ describe('what a window shows', () => {
     }
   })
 
-  test('with more lines than can be told apart there are none, and the density counts each event once', () => {
+  test('returns null above the limit, and the density counts each event once', () => {
     for (const { chart } of charts) {
       const view = whole(chart.axis)
       const all = chart.lines(view, NO_FILTER, Infinity)?.length ?? 0
@@ -157,7 +157,7 @@ describe('what a window shows', () => {
     expect(LINES_MAX).toBeLessThanOrEqual(2_000)
   })
 
-  test('the nearest fact of a lane is nearer than all others', () => {
+  test('finds the nearest fact on a lane', () => {
     for (const { round, chart } of charts) {
       const draw = drawn(3)
       for (let run = 0; run < 50; run++) {
@@ -172,8 +172,8 @@ describe('what a window shows', () => {
   })
 })
 
-describe('what became of a message', () => {
-  test('every copy that was sent is there once, ends as its facts say, and is late for the reasons that are given', () => {
+describe('message lines', () => {
+  test('has each sent copy once, with the end and the lateness that its facts imply', () => {
     const seen = { delivered: 0, late: 0, lost: 0, open: 0, again: 0 }
     for (const round of rounds) {
       const { facts, recording } = round.replayed
@@ -225,11 +225,11 @@ describe('what became of a message', () => {
         }
       }
     }
-    // None of this was said of nothing.
+    // Every case must have occurred.
     expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([])
   })
 
-  test('who was crashed or stood still is so until the very next fact about it', () => {
+  test("ends a downtime at the node's next crash, restart, pause or resume", () => {
     const down = rounds.flatMap(round => downOf(round.replayed.facts).map(one => ({ one, round })))
     expect(new Set(down.map(({ one }) => one.kind)).size).toBe(2)
     for (const { one, round } of down) {
@@ -243,7 +243,7 @@ describe('what became of a message', () => {
     }
   })
 
-  test('a cut lies between the lanes that it parts, and only there', () => {
+  test('places a partition only between the lanes that it separates', () => {
     const part = (left: string, right: string) => ({
       key: 'f',
       fromMs: 10,
@@ -264,7 +264,7 @@ describe('what became of a message', () => {
 })
 
 describe('logical time', () => {
-  test('every cause is left of its effect, and no fact is farther right than its longest chain of causes', () => {
+  test('gives each fact the length of its longest causal chain', () => {
     for (const {
       replayed: { facts },
     } of rounds) {
@@ -278,7 +278,7 @@ describe('logical time', () => {
     }
   })
 
-  test('every message goes to the right, and every node from left to right', () => {
+  test("orders messages and each node's events from left to right", () => {
     for (const { round, chart } of charts.filter(one => one.chart.axis.kind === 'logical')) {
       const lines = chart.lines(whole(chart.axis), NO_FILTER, Infinity) ?? []
       expect(lines.filter(one => one.to <= one.from)).toEqual([])
@@ -291,8 +291,8 @@ describe('logical time', () => {
   })
 })
 
-describe('causal past and future', () => {
-  /** All that can be reached from a fact, one way or the other, without clocks. */
+describe('causal cones', () => {
+  /** Returns the facts reachable through `next`, by graph search instead of clocks. */
   function reached(from: FactNo, next: (n: FactNo) => readonly FactNo[]): Set<FactNo> {
     const found = new Set([from])
     const open = [from]
@@ -305,7 +305,7 @@ describe('causal past and future', () => {
     return found
   }
 
-  test('the lit facts are those that a walk along the causes reaches, also from a fact that no node lived through', () => {
+  test('match a search of the causal graph, also from a fact at no node', () => {
     for (const {
       replayed: {
         facts,
@@ -347,12 +347,12 @@ describe('causal past and future', () => {
   })
 })
 
-describe('searching', () => {
+describe('search', () => {
   const round = rounds[1] as Round
   const { facts } = round.replayed
   const texts = runThrough(searchTexts(facts, round.scenario))
 
-  test('all words of a query must be said of a fact: its sentence, its message, its kind, its command', () => {
+  test('matches facts that contain every term in their description, message, kind or command', () => {
     expect(matching(texts, '  ')).toEqual([])
     for (const fact of facts.filter((_, n) => n % 97 === 0)) {
       const words = factWords(fact, round.scenario)
@@ -371,7 +371,7 @@ describe('searching', () => {
     )
   })
 
-  test('Enter goes on and round the end, Shift and Enter back', () => {
+  test('steps through matches in both directions and wraps around', () => {
     expect([
       matchBeside([3, 8], 3, 1),
       matchBeside([3, 8], 8, 1),
@@ -382,8 +382,8 @@ describe('searching', () => {
   })
 })
 
-describe('the window', () => {
-  test('a breach is shown from before its first fact until after its last, or the end of a long stretch', () => {
+describe('visible range', () => {
+  test("includes the end of a violation's witness and respects the maximum width", () => {
     const walks = rounds.flatMap(round => round.breaches.map(walk => ({ round, walk })))
     expect(walks.length).toBeGreaterThan(0)
     for (const { round, walk } of walks) {
@@ -398,7 +398,7 @@ describe('the window', () => {
     }
   })
 
-  test('it stays within the round, zooms round a point that stays, and turns whole pages after a cursor', () => {
+  test('stays within the round, zooms around a fixed point and pages after the cursor', () => {
     const { axis } = chartOf(rounds[0] as Round, 'true')
     const draw = drawn(9)
     let stayed = 0

@@ -34,7 +34,7 @@ const plan = (steps: readonly PlanStep[], title = 'Thursday'): ChaosPlan => ({
 })
 const times = (coming: readonly { atMs: number }[]): number[] => coming.map(({ atMs }) => atMs)
 
-describe('what is to come is changed', () => {
+describe('editing pending steps', () => {
   const coming = comingOf(
     [begun([cut(30_000), cut(90_000), { do: 'halt', atMs: 200_000 }]), begun([cut(10_000)], 'p7', 60_000)],
     [],
@@ -42,9 +42,9 @@ describe('what is to come is changed', () => {
     endMs,
   )
 
-  test('steps of all plans stand in the order of their times; what is over is no part of it', () =>
+  test('lists the steps of all plans in time order, without past ones', () =>
     expect(times(coming)).toEqual([70_000, 90_000, 200_000]))
-  test('a step is moved, past others too, but neither before now nor out of the round', () => {
+  test('moves a step, also past others, but not before now or beyond the round', () => {
     const key = coming[0]!.key
     expect(times(moved(coming, key, 1_000, 40_000, endMs))).toEqual([71_000, 90_000, 200_000])
     const late = moved(coming, key, 30_000, 40_000, endMs)
@@ -53,13 +53,13 @@ describe('what is to come is changed', () => {
     expect(times(moved(coming, coming[2]!.key, 900_000, 40_000, endMs))[2]).toBe(599_000)
     expect(moved(coming, 'nothing', 1_000, 0, endMs)).toEqual(coming)
   })
-  test('a step is taken away, another one added where it belongs', () => {
+  test('removes a step and inserts one in time order', () => {
     expect(times(without(coming, coming[1]!.key))).toEqual([70_000, 200_000])
     expect(times(withAdded(coming, cut(0, { type: 'pause', params: { nodes: ['any'] } }), 80_000.2))).toEqual([
       70_000, 80_001, 90_000, 200_000,
     ])
   })
-  test("however long the round, what is shown of its plan can be changed and sent: it fits into one plan, a monkey's too", () => {
+  test('the visible steps always fit in one valid plan, even for a long round or random faults', () => {
     for (const mission of Object.values(scenarios)) {
       const nodes = mission.nodes.max
       for (const steps of [
@@ -76,17 +76,17 @@ describe('what is to come is changed', () => {
       }
     }
   })
-  test('as a plan it is sound, begins now, and does the same at the same times', () => {
+  test('converts to a valid plan with the same steps at the same absolute times', () => {
     const rest = restOf('Rest', coming, [], 50_000)
     expect(readPlan(rest, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: rest })
     expect(rest.steps.map(({ atMs }) => atMs)).toEqual([20_000, 40_000, 150_000])
     expect(rest.steps[2]).toEqual({ do: 'halt', atMs: 150_000 })
     expect(rest.steps[0]).toMatchObject({ type: 'partition', params: { side: ['leader'] }, durationMs: 20_000 })
-    // What is due already comes at once.
+    // An overdue step runs at once.
     expect(restOf('Rest', coming, [], 75_000).steps[0]!.atMs).toBe(0)
   })
 
-  test('who waits for another keeps waiting for it; where that has begun, the wait becomes the time at which it ends', () => {
+  test('preserves an `after` condition, or converts it to a time if its target has started', () => {
     const waiting = [
       begun(
         [
@@ -114,7 +114,7 @@ describe('what is to come is changed', () => {
     const [freed, waits, second] = rest.steps as [PlannedFault, PlannedFault, PlannedFault]
     expect([freed.when, freed.atMs]).toEqual([undefined, 15_000])
     expect(waits.when).toEqual({ kind: 'after', fault: second.id, ms: 3_000 })
-    // The same name in another plan is another fault.
+    // The same id in another plan is a different fault.
     const other = restOf(
       'Rest',
       comingOf([begun([cut(50_000, { id: 'first' })], 'p4'), ...waiting], [], 5_000, endMs),
@@ -154,23 +154,22 @@ describe('what is to come is changed', () => {
     endMs,
   )
 
-  test('a step that waits for a condition is not lost past its time, until it begins; others are over at their time', () => {
+  test('retains a conditional step past its time until it starts, and drops other past steps', () => {
     expect(times(waits)).toEqual([30_000, 70_000, 90_000])
     expect(times(stillToCome(waits, [], 80_000, 40_000))).toEqual([30_000, 90_000])
     expect(times(stillToCome(waits, [began('w', 45_000)], 80_000, 40_000))).toEqual([90_000])
-    // Also where it began in the plan that took the place of its own; one that began before counts for an earlier step
-    // of that name.
+    // A start in a replacement plan also counts. An earlier start belongs to an earlier step with that id.
     expect(times(stillToCome(waits, [began('p12.w', 45_000)], 50_000, 40_000))).toEqual([70_000, 90_000])
     expect(times(stillToCome(waits, [began('p12.w', 35_000), began('p12.cow', 45_000)], 50_000, 40_000))).toEqual([
       30_000, 70_000, 90_000,
     ])
   })
-  test('what began while a change rested is not sent to begin once more; what is due and has not begun is', () => {
+  test('drops steps that started during an edit, but not overdue ones that have not started', () => {
     const plain = waits[1]!
     expect(times(notBegun(waits, [began('plan1', 70_000)], 69_900))).toEqual([30_000, 90_000])
     expect(times(notBegun([{ ...plain, atMs: 69_950 }], [], 69_900))).toEqual([69_950])
   })
-  test('names stay from plan to plan, and are never those that a halt has by its place', () => {
+  test('preserves ids across plans and avoids the positional ids of halts', () => {
     const rest = restOf('Rest', waits, [], 40_000)
     const again = comingOf([{ name: 'p5', fromMs: 40_000, steps: rest.steps, seed: null }], [], 50_000, endMs)
     expect(again.map(({ id }) => id).slice(0, 2)).toEqual(['w', 'plan1'])
@@ -190,8 +189,8 @@ describe('what is to come is changed', () => {
   })
 })
 
-describe('a plan in a link', () => {
-  test('is the same plan when it is opened', async () => {
+describe('plan in a URL', () => {
+  test('round-trips', async () => {
     for (const one of [
       plan([cut(1_000), { do: 'halt', atMs: 90_000 }]),
       plan([], 'Ñandú "1" & <b>'),
@@ -202,7 +201,7 @@ describe('a plan in a link', () => {
       expect(await planInFragment(fragment ?? '')).toEqual({ ok: true, plan: one })
     }
   })
-  test('one that is too long is none', async () => {
+  test('is null if the plan is too long', async () => {
     const long = plan(
       Array.from({ length: 40 }, (_, n) =>
         cut(n, {
@@ -212,7 +211,7 @@ describe('a plan in a link', () => {
     )
     expect(await planFragment(long)).toBeNull()
   })
-  test('what carries no plan is no plan, what carries a broken one is refused in words, and nothing throws', async () => {
+  test('returns null without a plan and an error for a corrupt one, and never throws', async () => {
     for (const none of ['', '#', '#ABC234', '#ABC234.secret', 'plan=x']) expect(await planInFragment(none)).toBeNull()
     const whole = (await planFragment(plan([cut(1_000)]))) ?? ''
     for (const broken of [
@@ -230,7 +229,7 @@ describe('a plan in a link', () => {
       error: { code: 'other-format', found: { code: 'value', text: '"netsplit-plan/9"' } },
     })
   })
-  test('a small link that would swell to anything is left alone', async () => {
+  test('rejects a decompression bomb', async () => {
     const bomb = await planFragment({ ...plan([]), title: ' '.repeat(60_000) })
     expect(bomb).not.toBeNull()
     expect(await planInFragment(bomb ?? '')).toMatchObject({ ok: false })
@@ -248,7 +247,7 @@ describe('a plan in a link', () => {
   })
 })
 
-test('a halt that waits is to come for as long as an earlier fault acts, and keeps its condition in a changed plan', () => {
+test('a conditional halt stays pending while an earlier fault is active, and retains its condition', () => {
   const halt: PlanStep = { do: 'halt', atMs: 30_000, when: { kind: 'reached', milestone: 'mended' } }
   const acting = { id: 'cut', startedMs: 0, endedMs: null } as FaultSeen
   const comingWith = (fault: FaultSeen) => comingOf([begun([halt])], [fault], 50_000, endMs)

@@ -29,19 +29,16 @@ const beginnings = (facts: readonly Fact[]) =>
     .filter((fact): fact is FactOf<'fault-started'> => fact.kind === 'fault-started')
     .map(({ atMs, type, params, endsAtMs }) => ({ atMs, type, params, endsAtMs }))
 
-describe('a script of a round', () => {
-  test.each([4, 10, 34])(
-    'saved, read and run again does the same faults to the same nodes for as long: seed %i',
-    seed => {
-      const { facts, seen } = played('monkey', seed)
-      const saved = scriptOf('Monday', 'election', seen.faults, [], endMs, endMs)
-      const read = readPlan(encodePlan(saved), { mission: election, nodes: 5 })
-      expect(read).toEqual({ ok: true, plan: saved })
-      expect(beginnings(facts).length).toBeGreaterThan(5)
-      expect(beginnings(played(saved, seed + 1).facts)).toEqual(beginnings(facts))
-    },
-  )
-  test('what was undone by hand lasts as long as it did; what was not stays until healed', () => {
+describe('exportPlan', () => {
+  test.each([4, 10, 34])('reproduces the same faults, nodes and durations after saving and loading: seed %i', seed => {
+    const { facts, seen } = played('monkey', seed)
+    const saved = scriptOf('Monday', 'election', seen.faults, [], endMs, endMs)
+    const read = readPlan(encodePlan(saved), { mission: election, nodes: 5 })
+    expect(read).toEqual({ ok: true, plan: saved })
+    expect(beginnings(facts).length).toBeGreaterThan(5)
+    expect(beginnings(played(saved, seed + 1).facts)).toEqual(beginnings(facts))
+  })
+  test('exports the actual duration of a healed fault, and none for an open-ended one', () => {
     const base = { before: [], because: [] }
     const start = (n: number, fault: string): Fact => ({
       ...base,
@@ -67,7 +64,7 @@ describe('a script of a round', () => {
       { do: 'fault', id: 's2', atMs: 2_000, type: 'ring', params: {}, durationMs: null },
     ])
   })
-  test('holds what plans have in store: times from the start of the round, names anew, conditions after them', () => {
+  test('includes upcoming steps with absolute times, new ids and updated conditions', () => {
     const crash = (id: string, atMs: number, when?: Extract<PlanStep, { do: 'fault' }>['when']): PlanStep => ({
       do: 'fault',
       id,
@@ -122,7 +119,7 @@ describe('a script of a round', () => {
     ])
     expect(readPlan(encodePlan(saved), { mission: election, nodes: 5 }).ok).toBe(true)
   })
-  test("the mission's own plan is to come until it has begun, step by step", () => {
+  test("lists the mission's steps as upcoming until each has started", () => {
     const { seen } = played('default')
     const begun = [{ name: '', steps: election.chaos, seed: null, fromMs: 0 }]
     const left = [0, 100_000, 200_000, endMs].map(
@@ -138,7 +135,7 @@ describe('a script of a round', () => {
     expect(left).toEqual(left.toSorted((a, b) => b - a))
     expect(left[3]).toBe(0)
   })
-  test('a plan that is begun twice is to come twice: the steps of one are not those of the other', () => {
+  test('tracks two starts of the same plan separately', () => {
     const steps: PlanStep[] = [{ do: 'fault', id: 'a', atMs: 10_000, type: 'ring', params: {}, durationMs: 1_000 }]
     const seen = above(ids, election)
     const begun = [
@@ -163,7 +160,7 @@ describe('a script of a round', () => {
     ])
     expect(toCome(begun, seen.faults, 11_000, endMs).map(({ atMs }) => atMs)).toEqual([15_000])
   })
-  test('its length and the name of its file', () => {
+  test("computes a plan's duration and file name", () => {
     expect(
       lengthMs({
         steps: [

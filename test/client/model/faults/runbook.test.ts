@@ -20,9 +20,9 @@ const ran = (type: string, startedMs: number, endedMs: number | null, id = 'plan
   endedMs,
 })
 
-describe('the runbook beside a plan', () => {
+describe('runbook status', () => {
   test.each(Object.entries(scenarios))(
-    "%s: what an entry asks for and the mission's own plan does is not left to the instructor",
+    "%s: matches every fault entry to a step of the mission's plan",
     (_, mission) => {
       const own = mission.lesson.runbook.filter(({ does }) => does !== undefined)
       expect(own.length).toBeGreaterThan(0)
@@ -32,7 +32,7 @@ describe('the runbook beside a plan', () => {
         )
         expect(already(mission.lesson.runbook, entry, [], [], entry.atMs)).toBeNull()
       }
-      // A plan that begins a fault at the very second of an entry which asks for nothing would have it done twice.
+      // A plan step at the exact time of an entry without a fault would make the instructor inject it a second time.
       const same = mission.lesson.runbook.filter(
         ({ atMs, does }) => atMs > 0 && does === undefined && mission.chaos.some(step => step.atMs === atMs),
       )
@@ -40,7 +40,7 @@ describe('the runbook beside a plan', () => {
     },
   )
 
-  test("it comes, it acts now, it was done; by hand it is done at once; halted, it is the instructor's again", () => {
+  test('goes from upcoming to active to done, is done at once if manual, and is null without a plan', () => {
     const plan = planned(heartbeat.chaos)
     expect(already(runbook, crash, [], plan, 60_000)).toEqual({ how: 'comes', atMs: crash.atMs })
     expect(already(runbook, crash, [ran('crash', 70_000, null)], [], 71_000)).toEqual({ how: 'now', atMs: 70_000 })
@@ -54,7 +54,7 @@ describe('the runbook beside a plan', () => {
     expect(already(runbook, crash, [], [], 75_000)).toBeNull()
   })
 
-  test('another fault, and the same one at another time, count for nothing', () => {
+  test('ignores faults of another type or at another time', () => {
     expect(
       already(
         runbook,
@@ -70,12 +70,12 @@ describe('the runbook beside a plan', () => {
     expect(already(runbook, entryAt(0), [ran('latency', 0, null)], planned(heartbeat.chaos), 0)).toBeNull()
   })
 
-  test('a plan that waits for a leader keeps the runbook waiting, and what it says comes as late as the fault', () => {
+  test('delays entries while the plan waits for a leader', () => {
     const { lesson, chaos } = scenarios['election'] as Scenario
     const times = (...given: [Parameters<typeof already>[2], Parameters<typeof already>[3], number]) =>
       dueIn(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
     expect(times([], planned(chaos), 0)).toEqual([0, 40_000, 80_000, 100_000, 146_000, 195_000, 230_000])
-    // Nobody leads at 1:30: neither the cut nor its end is talked about.
+    // There is still no leader at 1:30, so neither the partition nor its end is scheduled.
     expect(times([], planned(chaos), 90_000).slice(0, 3)).toEqual([0, null, null])
     expect(already(lesson.runbook, lesson.runbook[1]!, [], planned(chaos), 90_000)).toMatchObject({
       how: 'waits',
@@ -88,7 +88,7 @@ describe('the runbook beside a plan', () => {
     expect(already(lesson.runbook, lesson.runbook[1]!, late, planned(chaos.slice(1)), 93_000)?.how).toBe('now')
   })
 
-  test('in a round of three minutes nothing is asked for after its end', () => {
+  test('schedules nothing after the end of a three-minute round', () => {
     for (const { lesson, chaos } of Object.values(scenarios)) {
       const due = dueIn(lesson.runbook, 180_000, [], planned(chaos), 0)
       expect(due.length).toBeGreaterThan(1)
@@ -96,7 +96,7 @@ describe('the runbook beside a plan', () => {
     }
   })
 
-  test('what comes next is one whole sentence', () => {
+  test('extracts the first whole sentence', () => {
     for (const { lesson } of Object.values(scenarios))
       for (const { say } of lesson.runbook) {
         expect(say.startsWith(firstSentence(say))).toBe(true)
@@ -107,7 +107,7 @@ describe('the runbook beside a plan', () => {
   })
 })
 
-describe('the runbook beside a plan with drawn times and several faults of a sort', () => {
+describe('runbook with jittered times and repeated fault types', () => {
   const book: RunbookEntry[] = [
     { atMs: 40_000, say: 'Cut.', does: 'partition' },
     { atMs: 80_000, say: 'Heal.' },
@@ -119,28 +119,28 @@ describe('the runbook beside a plan with drawn times and several faults of a sor
   const cut = (atMs: number, id?: string) => ran('partition', atMs, atMs + 20_000, id)
   const timesOf = (due: readonly Due[]) => due.map(({ atMs }) => atMs)
 
-  test('an entry is about the first fault from its time on, not one just before it or a later one', () => {
+  test("matches the first fault from an entry's time on", () => {
     expect(already(book, book[0]!, [], cuts(15_000, 44_000, 70_000), 0)).toEqual({ how: 'comes', atMs: 44_000 })
     expect(already(book, book[0]!, [cut(15_000)], cuts(44_000), 20_000)).toEqual({ how: 'comes', atMs: 44_000 })
     expect(already(book, book[0]!, [cut(15_000), cut(44_000), cut(120_000)], [], 121_000)).toEqual({
       how: 'done',
       atMs: 44_000,
     })
-    // Where the plan has no other, the early one is meant.
+    // If the plan has no other, the early one matches.
     expect(already(book, book[0]!, [cut(15_000)], [], 20_000)).toEqual({ how: 'now', atMs: 15_000 })
   })
 
-  test('with the first cut taken off the plan, the second does not bring the first entry back', () => {
+  test('does not match the second partition to the first entry when the first is removed', () => {
     expect(timesOf(dueIn(book, 300_000, [cut(200_000)], [], 201_000))).toEqual([40_000, 80_000, 200_000, 235_000])
   })
 
-  test("a cut by hand before the plan's does not have the plan's healed too early", () => {
+  test("prefers the plan's partition to an earlier manual one", () => {
     const due = dueIn(book, 300_000, [cut(20_000, 'h3'), cut(50_000)], cuts(195_000), 51_000)
     expect(timesOf(due)).toEqual([50_000, 90_000, 195_000, 230_000])
   })
 
   test.each(Object.entries(scenarios))(
-    '%s: all through a round an entry is due at the time that its fault drew',
+    "%s: schedules each entry at its fault's jittered time throughout the round",
     (_, mission) => {
       const entries = mission.lesson.runbook
       for (let seed = 1; seed <= 20; seed++) {
@@ -160,13 +160,13 @@ describe('the runbook beside a plan with drawn times and several faults of a sor
     },
   )
 
-  test('a short round does not ask for a fault that the plan leaves out for lack of time', () => {
+  test('omits a fault that does not fit in a short round', () => {
     expect(timesOf(dueIn(book, 214_000, [], cuts(40_000), 0))).toEqual([40_000, 80_000])
     expect(timesOf(dueIn(book, 215_000, [], cuts(40_000, 205_000), 0))).toEqual([40_000, 80_000, 205_000])
   })
 })
 
-test('a legend has the families of its mission, and no others', () => {
+test("a legend lists only its mission's message families", () => {
   const families = Object.fromEntries(Object.entries(scenarios).map(([id, mission]) => [id, familiesOf(mission)]))
   expect(families).toMatchObject({
     heartbeat: ['beat'],
@@ -176,7 +176,7 @@ test('a legend has the families of its mission, and no others', () => {
   })
 })
 
-test('a key is its figure by place and by character, and no other key has one', () => {
+test('maps a key to its digit by position or character', () => {
   expect(figureOf({ code: 'Digit2', key: 'é' })).toBe(2)
   expect(figureOf({ code: 'Numpad7', key: '7' })).toBe(7)
   expect(figureOf({ code: '', key: '9' })).toBe(9)
@@ -189,7 +189,7 @@ test('a key is its figure by place and by character, and no other key has one', 
     expect(figureOf({ code, key })).toBeNull()
 })
 
-test('a fault that nobody causes leaves the runbook, with what is said right after it', () => {
+test('drops entries for uncaused faults together with the notes that follow them', () => {
   const entries: RunbookEntry[] = [
     { atMs: 0, say: 'calm' },
     { atMs: 1, say: 'crash', does: 'crash' },

@@ -5,7 +5,7 @@ import type { Post } from '#client/model/marks/outbox.ts'
 import { nextWaiting, pilesOf } from '#client/model/marks/piles.ts'
 import type { HandedPiece, Marked } from '#shared/wire/work.ts'
 
-/** `markedOf`: the hand-in that has a mark; the latest is the second. */
+/** `gradedVersion` is the version that has a grade. The latest version is 2. */
 const piece = (student: string, firstAtMs: number, markedOf: number | null = null, occasion = 'r1'): HandedPiece => ({
   student,
   item: { kind: 'sheet', name: 'explain', occasion },
@@ -13,19 +13,19 @@ const piece = (student: string, firstAtMs: number, markedOf: number | null = nul
   mark: markedOf === null ? null : { level: 'minimum', line: '', of: markedOf, atMs: 1 },
 })
 
-test('a pile is one sheet at one occasion, in the order of first hand-ins', () => {
+test('groups submissions by worksheet and occasion, in order of first submission', () => {
   const round: HandedPiece = { ...piece('ada', 0), item: { kind: 'round', name: 'explain', occasion: 'h1' } }
   const piles = pilesOf([piece('cy', 3, null, 'r2'), piece('ada', 2), round, piece('ben', 1)])
   expect(piles.map(({ pieces }) => pieces.map(({ student }) => student))).toEqual([['ben', 'ada'], ['cy']])
 })
 
-test('the next sheet is the next that waits, a changed one too, round the end, and never the same', () => {
+test('finds the next ungraded or resubmitted work, wrapping around but skipping the current one', () => {
   const pieces = [piece('ada', 1, 1), piece('ben', 2, 2), piece('cy', 3)]
   expect([null, 'ada', 'cy'].map(after => nextWaiting(pieces, after)?.student)).toEqual(['ada', 'cy', 'ada'])
   expect(nextWaiting(pieces.slice(1), 'cy')).toBeNull()
 })
 
-test('a correction shows at once and waits for what it corrects; a mark that is not kept is told', async () => {
+test('shows a grade at once, sends corrections in order, and reports a failed save', async () => {
   const outbox = new Outbox()
   const ada = piece('ada', 1)
   const answers: ((told: Asked<Marked>) => void)[] = []

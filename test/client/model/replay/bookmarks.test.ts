@@ -21,8 +21,6 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
-/** Bookmarks, questions, and how much happened when. */
-
 const prediction = (atMs: number, seat: number, n: number, answer: string, confidence: number): Input => ({
   kind: 'prediction',
   atMs,
@@ -47,8 +45,8 @@ function storage(refuses = false): Keeping & { held: Map<string, string> } {
   }
 }
 
-describe('moments of a round', () => {
-  test('what a class was asked stands with its answers, the last of each student, and nobody is named', () => {
+describe('bookmarks and questions', () => {
+  test("lists questions anonymously, with each student's last answer", () => {
     const recording = recordingOf([
       prediction(9_000, 0, 1, 'D leads', 90),
       prediction(9_000, 1, 1, 'nobody', 40),
@@ -62,12 +60,12 @@ describe('moments of a round', () => {
       { n: 2, atMs: 30_000, question: 'Question 2?', answers: [{ answer: 'yes', count: 1, surePercent: 100 }] },
     ])
     expect(recordedBookmarks(recording)).toEqual([{ atMs: 12_000, text: 'Here', own: false }])
-    // They are no part of what happened.
+    // Questions and bookmarks do not affect the digest.
     expect(replay(recording).digest).toBe(replay(recordingOf([])).digest)
     expect([askedIn(recordingOf([])), recordedBookmarks(recordingOf([]))]).toEqual([[], []])
   })
 
-  test('a mark is set, and taken away by a second press nearby; there is room for a hundred', () => {
+  test('toggles a bookmark at a nearby time and enforces the limit', () => {
     const once = toggledBookmark([], 5_000)
     expect(once).toEqual([{ atMs: 5_000, text: '', own: true }])
     expect(toggledBookmark(once ?? [], 5_400)).toEqual([])
@@ -83,7 +81,7 @@ describe('moments of a round', () => {
     ]).toEqual([90, 5, null, null])
   })
 
-  test("marks are kept by the round's digest; a browser that keeps nothing says so, and nonsense is no mark", () => {
+  test('stores bookmarks by digest, reports storage failures and ignores invalid data', () => {
     const kept = storage()
     const marks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), own: true }]
     expect(keepBookmarks('d1', marks, kept)).toBe(true)
@@ -101,7 +99,7 @@ describe('moments of a round', () => {
     }
   })
 
-  test('own marks are written into the file that is saved, and read from it again; the digests stay, and without marks so does every byte', () => {
+  test('embeds local bookmarks in a recording without changing its digests', () => {
     const recording = recordingOf([{ kind: 'bookmark', atMs: 12_000, text: '' }, prediction(30_000, 2, 1, 'yes', 100)])
     const text = encodeRecording(recording)
     const { endMs, digest } = replay(recording)
@@ -123,13 +121,13 @@ describe('moments of a round', () => {
     ])
     expect(allBookmarks(recordedBookmarks(read.recording), [])).toEqual(own.map(mark => ({ ...mark, own: false })))
     expect(withBookmarks(text, recording, [])).toBe(text)
-    // Saved once more from the browser that has them still: nothing stands there twice.
+    // Saving again from the same browser adds no duplicates.
     const again = encodeRecording(read.recording)
     expect(withBookmarks(again, read.recording, own)).toBe(again)
     expect(allBookmarks(recordedBookmarks(read.recording), own)).toEqual(own)
   })
 
-  test('a damaged recording is saved with its damage, and the marks before it', () => {
+  test('embeds bookmarks before the damage in a damaged recording', () => {
     const recording = recordingOf(Array.from({ length: 14 }, (_, n) => prediction(n * 4_000, 0, n + 1, 'yes', 50)))
     const lines = encodeRecording(recording).split('\n')
     const text = [...lines.slice(0, 12), 'x', ...lines.slice(13)].join('\n')
@@ -149,7 +147,7 @@ describe('moments of a round', () => {
     ])
   })
 
-  test('a note on a mark of the recording is an own mark in its place; taken away, the recorded one is back', () => {
+  test('shadows a recorded bookmark with a local one when its text is edited', () => {
     const recorded: Bookmark = { atMs: 5_000, text: '', own: false }
     const own = notedBookmark([], recorded, 'Who leads?') ?? []
     expect(allBookmarks([recorded], own)).toEqual([{ atMs: 5_000, text: 'Who leads?', own: true }])
@@ -164,7 +162,7 @@ describe('moments of a round', () => {
     ).toBeNull()
   })
 
-  test('every fact of a stretch is in one bar, and the parts of a long round follow each other without a gap', () => {
+  test('counts each fact in one histogram bar and splits a long round into contiguous parts', () => {
     const { facts, endMs } = replay(recordingOf([]))
     for (const columns of [1, 7, 200])
       expect(activityOf(facts, 0, endMs, columns).reduce((sum, one) => sum + one, 0)).toBe(facts.length)

@@ -11,11 +11,10 @@ import type { FactNo } from '#shared/sim/model/types.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 import { pastOf } from '../../../shared/sim/past.ts'
 
-/** "Could C have known?", for whatever the cursor is on. */
 describe.each([
   ['election', 'eager', 7],
   ['quorum-store', 'no-overlap', 5],
-] as const)('the news in a round of %s', (mission, rules, seed) => {
+] as const)('traceAwareness in a round of %s', (mission, rules, seed) => {
   const round = runThrough(
     roundSteps(
       replay(recordRound(scenarios[mission]!, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' })),
@@ -30,13 +29,13 @@ describe.each([
   const knowledge = new Knowledge(facts, nodes)
   const about = (node: string, fact: FactNo) => newsOf(knowledge, facts, nodes, node, fact)!
 
-  test('of a breach a node could know once it could know every fact that shows it, and else it is said of how many it could: by reachability', () => {
+  test("a node can know of a violation exactly when its whole witness is in the node's causal past", () => {
     const kinds = round.breaches.slice(0, 4).flatMap(({ n, steps }) =>
       nodes.map(node => {
         const witness = steps.map(({ fact }) => fact.n)
         const known = new Set<FactNo>()
         const news = about(node, n)
-        // Along a node's life its past only grows.
+        // A node's causal past only grows.
         const first = facts.find(fact => {
           if (fact.node !== node || fact.n < (witness[0] ?? 0)) return false
           const past = pastOf(facts, fact.n)
@@ -57,7 +56,7 @@ describe.each([
     expect(kinds).toContain('all')
   }, 60_000)
 
-  test('what happened at the node is its own; what happened outside all of them nobody could know; the rest came by a way, or never', () => {
+  test("classifies other facts as the node's own, reaching it, not reaching it, or reaching no node", () => {
     const seen = new Map<string, number>()
     for (const fact of facts.filter(({ n, kind }) => n % 7 === 0 && kind !== 'breached'))
       for (const node of nodes) {
@@ -73,7 +72,7 @@ describe.each([
     expect(newsOf(knowledge, facts, nodes, 'A', -1)).toBeNull()
   })
 
-  test('on the diagram the way lies from fact to fact without a gap, from left to right, on either axis', () => {
+  test('draws the causal path as contiguous left-to-right hops on both axes', () => {
     let changes = 0
     for (const axis of ['true', 'logical'] as const) {
       const chart = chartOf(round, axis)

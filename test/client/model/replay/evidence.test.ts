@@ -54,34 +54,34 @@ const say = (facts: string, clusters: Cockpit['clusters']): string | null =>
     ({ value }) => String(value),
   )
 
-test('every question of the debrief is answered by the facts of the round', () => {
+test('has evidence for every debrief question', () => {
   const clusters = clustersOf(['good', 'eager'])
   const { questions } = election.lesson
   expect(questions.filter(({ facts }) => say(facts, clusters)?.endsWith('.') !== true)).toEqual([])
 })
 
-test('a claim says where it broke and how often, or that it held', () => {
+test('reports where and how often an invariant was violated, or that it held', () => {
   expect(say('quorum-to-lead', clustersOf(['good', 'eager']))).toMatch(
     /^quorum-to-lead broke (once|\d times) in Cluster 1\.$/,
   )
   expect(say('quorum-to-lead', clustersOf(['good']))).toBe('quorum-to-lead held in every cluster.')
 })
 
-test('a claim held only where something tried it', () => {
+test('counts an invariant as held only where it was exercised', () => {
   expect(say('quorum-to-lead', clustersOf(['good', 'asleep', 'good']))).toBe(
     'quorum-to-lead held in 2 of 3 clusters. In the others nothing tried it.',
   )
   expect(say('quorum-to-lead', clustersOf(['asleep']))).toBe('Nothing tried quorum-to-lead.')
 })
 
-test('a figure says its value, the worst cluster first, and no more names than fit', () => {
+test("lists a metric's values, highest first, for a limited number of clusters", () => {
   const clusters = clustersOf(['good', 'in-step', 'good', 'good', 'good'])
   expect(say('leaderless', clusters)).toMatch(
     new RegExp(`^Without a leader: 100 in Cluster 1(, \\d+ in Cluster \\d){${NAMED_MOST - 1}}, 2 more\\.$`),
   )
 })
 
-test('what is neither claim nor figure, and a round that nobody has seen, say nothing', () => {
+test('returns null for an unknown id or no clusters', () => {
   expect(say('weather', clustersOf(['good']))).toBeNull()
   expect(say('leaderless', [])).toBeNull()
 })

@@ -14,7 +14,6 @@ import { draws } from '../../../draws.ts'
 import { pastOf } from '../../../shared/sim/past.ts'
 import { engineMissions } from '../../../missions.ts'
 
-/** Beside a node's own screen the truth is greyed out beyond that node's horizon. */
 const roundOf = (id: string, seed: number): Round =>
   runThrough(
     roundSteps(
@@ -31,7 +30,7 @@ const roundOf = (id: string, seed: number): Round =>
     ),
   )
 
-/** All that a node had in its causal past when facts up to `until` had happened: the cause graph, walked. */
+/** Returns a node's causal past as of fact `until`, by searching the causal graph. */
 function knownTo({ replayed: { facts } }: Round, node: string, until: FactNo): Set<FactNo> {
   const last = facts.slice(0, until + 1).findLast(fact => fact.node === node)
   return last === undefined ? new Set() : pastOf(facts, last.n)
@@ -40,7 +39,7 @@ function knownTo({ replayed: { facts } }: Round, node: string, until: FactNo): S
 const MOMENTS = draws({ test: 15, soak: 200 })
 
 test.each(Object.keys(engineMissions))(
-  `%s: lit is what the node's causal past shows, found by walking it, at ${MOMENTS} moments`,
+  `%s: greys out exactly what lies outside the node's causal past, at ${MOMENTS} moments`,
   id => {
     const round = roundOf(id, 7)
     const {

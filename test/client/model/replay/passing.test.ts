@@ -23,34 +23,31 @@ const replayed = replay(
 )
 const { facts } = replayed
 
-describe('what a node sees of packets', () => {
+describe('packetsVisibleTo', () => {
   const seen = above(replayed.recording.header.nodes, election)
   seen.add(facts)
 
-  test.each(['A', 'B', 'C', 'D', 'E'])(
-    "%s sees its own leave and others' arrive, and nothing that it cannot know",
-    node => {
-      const sent = facts.filter(fact => fact.kind === 'sent' && fact.node === node)
-      const came = facts.filter(fact => fact.kind === 'delivered' && fact.node === node)
-      let leaving = 0
-      let arriving = 0
-      for (let atMs = 500; atMs < 120_000; atMs += 500) {
-        for (const packet of passing(seen, node, atMs)) {
-          expect([packet.from, packet.to], 'only its own links').toContain(node)
-          const leaves = packet.from === node
-          expect(packet.fate, 'its true fate stays hidden').toBe(leaves ? 'fades' : 'arrives')
-          expect(leaves && packet.endShare !== undefined).toBe(false)
-          expect(leaves || packet.arriveMs <= atMs, 'nothing is seen before it is there').toBe(true)
-          if (leaves) leaving++
-          else arriving++
-        }
+  test.each(['A', 'B', 'C', 'D', 'E'])('%s sees its own sends and arrivals, and nothing that it cannot know', node => {
+    const sent = facts.filter(fact => fact.kind === 'sent' && fact.node === node)
+    const came = facts.filter(fact => fact.kind === 'delivered' && fact.node === node)
+    let leaving = 0
+    let arriving = 0
+    for (let atMs = 500; atMs < 120_000; atMs += 500) {
+      for (const packet of passing(seen, node, atMs)) {
+        expect([packet.from, packet.to], 'only its own links').toContain(node)
+        const leaves = packet.from === node
+        expect(packet.fate, 'its true fate stays hidden').toBe(leaves ? 'fades' : 'arrives')
+        expect(leaves && packet.endShare !== undefined).toBe(false)
+        expect(leaves || packet.arriveMs <= atMs, 'nothing is seen before it is there').toBe(true)
+        if (leaves) leaving++
+        else arriving++
       }
-      expect(sent.length === 0).toBe(leaving === 0)
-      expect(came.length === 0).toBe(arriving === 0)
-    },
-  )
+    }
+    expect(sent.length === 0).toBe(leaving === 0)
+    expect(came.length === 0).toBe(arriving === 0)
+  })
 
-  test('a lost, a doubled and a delivered message leave alike, once each', () => {
+  test('shows lost, duplicated and delivered messages leaving identically, once each', () => {
     const look = {
       from: 'A',
       to: 'B',
@@ -73,7 +70,7 @@ describe('what a node sees of packets', () => {
   })
 })
 
-describe("the stage through a node's eyes", () => {
+describe("stage from a node's viewpoint", () => {
   const made = cockpit(election, 'L2')
   made.snapshot(
     {
@@ -109,12 +106,12 @@ describe("the stage through a node's eyes", () => {
     ...over,
   })
 
-  test("the own clock shows what its student's screen shows, runs on, and stands while the node does", () => {
+  test("shows the node's local clock, which stops while the node is paused", () => {
     expect(clockOf(cluster, eyes, known(), 61_000)).toBe(clockAt(trueClock(1_500), 61_000))
     expect(clockOf(cluster, eyes, known({ frozen: true }), 61_000)).toBe(55_000)
   })
 
-  test("no cut, no true state and no other's clock is in the picture", () => {
+  test("hides partitions, true states and other nodes' clocks", () => {
     const scene = seenScene(cluster, eyes, known(), election, 60_000, () => false)
     expect(scene.viewport).toBe('student')
     expect(scene.cuts).toEqual([])
@@ -123,7 +120,7 @@ describe("the stage through a node's eyes", () => {
     expect(scene.nodes.find(({ own }) => own)?.id).toBe(known().self.id)
   })
 
-  test('what was said of another node is not shown for this one', () => {
+  test('ignores a snapshot of another node', () => {
     hearLooked({ cluster: 0, seat: 1, snapshot: known() })
     expect(knownTo(eyes)).toBeNull()
     hearLooked({ cluster: 0, seat: 0, snapshot: known() })
@@ -132,8 +129,8 @@ describe("the stage through a node's eyes", () => {
   })
 })
 
-describe('where on the stage', () => {
-  test('every fact of a round has a place among its nodes and links', () => {
+describe('stage locations', () => {
+  test("locates every fact on the cluster's nodes and links", () => {
     for (const fact of facts) {
       const { nodes, links } = placeOf(fact)
       for (const id of [...nodes, ...links.flat()]) expect(ids).toContain(id)
@@ -147,7 +144,7 @@ describe('where on the stage', () => {
     expect(new Set(facts.map(({ kind }) => kind)).size).toBeGreaterThan(12)
   })
 
-  test('a node at either end of a touched link is touched, and no other', () => {
+  test('counts the nodes at both ends of an affected link, and no others', () => {
     expect([...touchedBy(registry['partition']!, { side: ['A'] }, ids)].toSorted()).toEqual(ids)
     expect([...touchedBy(registry['crash']!, { nodes: ['B', 'D'] }, ids)].toSorted()).toEqual(['B', 'D'])
     expect(

@@ -12,8 +12,6 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { inSpanish } from '../../../shared/missions/in-spanish.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
-/** What a student foresees of their own crash: into the recording, and out of it again. */
-
 const election = scenarios['election']!
 const crash: Input = {
   kind: 'fault',
@@ -40,24 +38,24 @@ function found(more: readonly Input[], scenario: Scenario = election) {
   return { all: foreseenIn({ replayed, scenario, cursor: cursorOf(replayed) }), asked: askedIn(replayed.recording) }
 }
 
-describe('what was foreseen of a crash', () => {
-  test('the last answer counts, is judged by what the node knew, and is no question to the class', () => {
+describe('crashPredictions', () => {
+  test("grades the last answer against the node's state, and is not listed as a class question", () => {
     const { all, asked } = found([crash, said(22_000, 'Term', 50), said(23_000, 'Timeout', 95)])
     expect(all).toEqual([{ atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', right: true, surePercent: 95 }])
     expect(asked).toEqual([])
     expect(found([crash, said(22_000, 'Term', 50)]).all).toMatchObject([{ answer: 'Term', right: false }])
   })
 
-  test('a replay in Spanish has it in Spanish; what nobody asked stays as it was written, and is not judged', () => {
+  test('translates the answer, and leaves an unknown answer as it is and ungraded', () => {
     expect(found([crash, said(22_000, 'Term', 50)], inSpanish['election']).all).toMatchObject([
       { answer: 'Mandato', right: false },
     ])
     expect(found([crash, said(22_000, 'Lease', 50)]).all).toMatchObject([{ answer: 'Lease', right: null }])
-    // Before any crash there was nothing to ask.
+    // There is no question before a crash.
     expect(found([said(10_000, 'Term', 50)]).all).toMatchObject([{ asks: null, answer: 'Term', right: null }])
   })
 
-  test('whoever practises alone has it in the recording too, while the node is down and not otherwise', async () => {
+  test('solo practice records a prediction only while the node is down', async () => {
     const settings = settingsFor(election, 7, 3, 60_000, 'L2', ['student', 'bot', 'bot'])
     const link = localLink(
       { scenario: election, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },

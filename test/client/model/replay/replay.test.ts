@@ -44,15 +44,15 @@ function roundOf(plan: Partial<RoundPlan> = {}): Round {
 const round = roundOf()
 const { facts } = round.replayed
 
-describe('the cursor on the facts', () => {
-  test('the fact at a time is the last one until then, as a look at every fact says', () => {
+describe('fact navigation', () => {
+  test('finds the last fact at or before a time', () => {
     for (let ms = 0; ms <= 300_000; ms += 1_337)
       expect(factIndexAt(facts, ms)).toBe(facts.findLastIndex(fact => fact.atMs <= ms))
     expect(factIndexAt(facts, -1)).toBe(-1)
     expect(factIndexAt([], 5)).toBe(-1)
   })
 
-  test('a step goes to the next fact of the node, or of all; null beyond the ends', () => {
+  test('steps to the adjacent fact, optionally of one node, and returns null at the ends', () => {
     expect(factBeside(facts, -1, 1, null)).toBe(0)
     expect(factBeside(facts, 0, -1, null)).toBeNull()
     expect(factBeside(facts, facts.length - 1, 1, null)).toBeNull()
@@ -62,7 +62,7 @@ describe('the cursor on the facts', () => {
     expect(facts.slice(101, next ?? 0).some(fact => fact.node === 'C')).toBe(false)
   })
 
-  test('the list round the cursor holds it, in order, and only what the node lived through', () => {
+  test('lists the facts around the cursor in order, optionally of one node', () => {
     expect(factsAround(facts, 50, 3, 5, null)).toEqual([47, 48, 49, 50, 51, 52, 53, 54, 55])
     expect(factsAround(facts, -1, 3, 2, null)).toEqual([0, 1])
     expect(factsAround(facts, facts.length - 1, 1, 5, null)).toEqual([facts.length - 2, facts.length - 1])
@@ -72,7 +72,7 @@ describe('the cursor on the facts', () => {
     expect([...own].sort((a, b) => a - b)).toEqual(own)
   })
 
-  test('a key a step: from the breach to the first fact that shows it, through all of them in order, to the breach again; back from there to the first and no farther', () => {
+  test('steps through a witness, wrapping forwards and stopping backwards', () => {
     expect(round.breaches.length).toBeGreaterThan(0)
     for (const breach of round.breaches) {
       const stops = [...breach.steps.map(({ fact }) => fact.n), breach.n]
@@ -88,7 +88,7 @@ describe('the cursor on the facts', () => {
     }
   })
 
-  test('the next breach comes round to the first again', () => {
+  test('wraps from the last violation to the first', () => {
     const breaches = [{ n: 10 }, { n: 20 }] as Round['breaches'][number][]
     expect(nextBreach({ breaches }, -1)).toBe(0)
     expect(nextBreach({ breaches }, 10)).toBe(1)
@@ -97,8 +97,8 @@ describe('the cursor on the facts', () => {
   })
 })
 
-describe('a round made ready', () => {
-  test('every breach has its sentence, its rule, and its witness in words and in order', () => {
+describe('buildReplayRound', () => {
+  test('gives every violation a description, a prevention rule and an ordered witness', () => {
     expect(round.breaches.length).toBeGreaterThan(0)
     for (const breach of round.breaches) {
       expect(breach.sentence).toMatch(/^[A-E] .*\.$/)
@@ -110,7 +110,7 @@ describe('a round made ready', () => {
     }
   })
 
-  test('however many faults overlap, the scrubber has few rows and shows every moment that was broken', () => {
+  test('fits overlapping faults into few rows that still cover every faulty moment', () => {
     for (let seed = 1; seed <= draws({ test: 6, soak: 30 }); seed++) {
       const { bands, above } = roundOf({ seed, durationMs: 600_000 })
       expect(Math.max(0, ...bandRows(bands))).toBeLessThan(BAND_ROWS_MAX)
@@ -120,7 +120,7 @@ describe('a round made ready', () => {
     }
   })
 
-  test('a message has two ends, wherever it was seen', () => {
+  test('finds both ends of a message from its send or its delivery', () => {
     const of = (kind: Fact['kind']): Fact =>
       facts.find(fact => fact.kind === kind) ??
       (() => {
@@ -142,8 +142,8 @@ describe('a round made ready', () => {
   })
 })
 
-describe('the player', () => {
-  test('plays at its speed, stands still when paused, and stops at the end', () => {
+describe('PlaybackClock', () => {
+  test('plays at the set speed, holds while paused and stops at the end', () => {
     const play = player(10_000)
     play.play(1_000)
     expect(play.at(3_000)).toBe(2_000)
@@ -155,14 +155,14 @@ describe('the player', () => {
     expect(play.at(99_000)).toBe(10_000)
   })
 
-  test('playing at the end begins anew', () => {
+  test('restarts when played from the end', () => {
     const play = player(10_000)
     play.seek(10_000, 0)
     play.play(500)
     expect(play.at(500)).toBe(0)
   })
 
-  test('a jump is kept within the round, while it plays too', () => {
+  test('clamps a seek to the round, also during playback', () => {
     const play = player(10_000)
     play.seek(-5, 0)
     expect(play.at(0)).toBe(0)
@@ -173,14 +173,14 @@ describe('the player', () => {
     expect(play.at(1_002)).toBe(3_000)
   })
 
-  test('a wall clock that steps back does not take the round back', () => {
+  test('does not go back when the wall clock does', () => {
     const play = player(10_000)
     play.play(5_000)
     expect(play.at(4_000)).toBe(0)
   })
 })
 
-describe('what the viewer is told', () => {
+describe('replay warnings', () => {
   const sound = {
     digest: 'ab'.repeat(8),
     digestOk: true,
@@ -193,21 +193,21 @@ describe('what the viewer is told', () => {
     fromCache: false,
     recording: round.replayed.recording,
   } as const
-  test('a sound recording needs no warning', () => {
+  test('are empty for an intact recording', () => {
     expect(warnings(sound)).toEqual([])
     expect(digestWords(sound)).toBe(
       `replayed to the same digest ${'ab'.repeat(8)}, ${facts.length.toLocaleString('en')} facts`,
     )
   })
 
-  test('a full replay says that it is full, and not that it is damaged', () => {
+  test('report a replay at the fact limit as full, not as damaged', () => {
     const all = Array.from({ length: REPLAY_FACTS_MAX }, () => facts[0]!)
     expect(warnings({ ...sound, facts: all, damage: 'It has more facts.', closed: false })).toEqual([
       expect.stringContaining('This replay is full'),
     ])
   })
 
-  test('divergence, damage, another version and an open end are each said', () => {
+  test('report divergence, damage, a version mismatch and a missing end', () => {
     expect(warnings({ ...sound, divergedAtFact: 4_000 })).toEqual([
       'This replay differs from the recording at fact 4,000 or soon after. Do not trust what follows.',
     ])
@@ -225,7 +225,7 @@ describe('what the viewer is told', () => {
     expect(warnings({ ...older, fromCache: true })).toEqual([
       `This round was recorded by another version of Netsplit ${versions}, and comes out differently here. It is shown from the facts that were kept with it.`,
     ])
-    // Every digest agrees, to the end: this is what happened, whoever plays it.
+    // All digests match to the end, so the version does not matter.
     expect(warnings(older)).toEqual([])
     expect(warnings({ ...older, closed: false })).toHaveLength(2)
     expect(warnings({ ...sound, closed: false })[0]).toContain('not brought to its end')

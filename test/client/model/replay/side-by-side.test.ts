@@ -14,8 +14,6 @@ import { scenarios } from '#shared/missions/index.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
-/** Two clusters side by side. */
-
 const election = scenarios['election']!
 const roundOf = (recording: Recording, cluster: string): Round =>
   runThrough(roundSteps(replay({ ...recording, header: { ...recording.header, cluster } })))
@@ -26,16 +24,15 @@ const beside = (other: Round) => {
   return found.beside
 }
 
-describe('another cluster beside the round', () => {
-  test('with the same luck both are the same until students decide otherwise: the first fact and the first decision that differ', () => {
+describe('comparing two clusters', () => {
+  test('finds the first differing fact and decision under the same seed', () => {
     const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
     const { firstDifference, decision, title, fork } = beside(other)
     expect([title, fork]).toEqual(['Otter, with the same luck', null])
     const ours = heron.replayed.facts
     const theirs = other.replayed.facts
     const first = firstDifference?.own ?? -1
-    // Nobody changes the world or a seat in these: all facts until then are the same, but for who decided, and at that
-    // place they are not.
+    // These rounds have no changes of seats or settings, so their facts can be compared index by index.
     const happened = (fact: object | undefined): string => JSON.stringify({ ...fact, rule: null, arrivals: [] })
     expect(first).toBe(ours.findIndex((fact, n) => happened(fact) !== happened(theirs[n])))
     expect(firstDifference).toEqual({ own: first, its: first, atMs: Math.min(ours[first]!.atMs, theirs[first]!.atMs) })
@@ -44,12 +41,12 @@ describe('another cluster beside the round', () => {
     )
     const at = acts[0]!.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(acts[1]![n]))
     expect(decision?.atMs).toBe(Math.min(acts[0]![at]?.atMs ?? Infinity, acts[1]![at]?.atMs ?? Infinity))
-    // What differs first follows from a decision.
+    // The first difference results from a decision.
     expect(decision?.atMs).toBeLessThanOrEqual(firstDifference!.atMs)
     expect(decision?.node).toBe('A')
   })
 
-  test('the same round is the same; other luck is said; another mission or size is refused in a sentence', () => {
+  test('finds no difference in the same round, notes another seed, and rejects another mission or size', () => {
     expect(beside(roundOf(heron.replayed.recording, 'Otter'))).toMatchObject({ firstDifference: null, decision: null })
     expect(beside(roundOf(play(election, { seed: 6, level: 'L1', who: 'good' }).recording, 'Otter')).title).toBe(
       'Otter, with other luck',
@@ -64,13 +61,13 @@ describe('another cluster beside the round', () => {
     })
   })
 
-  test('the main figures of both stand side by side as their own reports have them, and each claim once, with its first breach', () => {
+  test("matches each round's own report, and lists each invariant's first violation", () => {
     const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
     const rows = runThrough(figuresBeside(heron, other))
     const rowOf = (key: string) => rows.find(row => row.key === key)?.values
     const [ours, theirs] = [heron, other].map(round => reportOf(round.replayed, election)) as [Report, Report]
     expect(rowOf('broke')).toEqual([String(ours.breaches.length), String(theirs.breaches.length)])
-    // So few answers have no hundredth: the slowest is called that.
+    // There are too few responses for a p99, so the slowest is shown instead.
     expect(ours.figures.customers!.answered).toBeLessThan(100)
     expect(rowOf('p99')).toBeUndefined()
     expect(rowOf('slowest')).toEqual(
@@ -89,7 +86,7 @@ describe('another cluster beside the round', () => {
     expect(other.breaches.length).toBeGreaterThan(first.length)
   })
 
-  test('clusters have their own names; where they have one, it is said which is which', () => {
+  test("uses the clusters' names, and qualifies equal ones", () => {
     const other = (cluster: string): Round => roundOf(heron.replayed.recording, cluster)
     expect(namesOf(heron, other('Otter'))).toEqual(['Heron', 'Otter'])
     expect(new Set(namesOf(heron, other('Heron'))).size).toBe(2)

@@ -1,3 +1,5 @@
+// Checks that the screen reconstructed from a recording equals the one that the student had during the round.
+
 import { describe, expect, test } from 'vitest'
 import { makeStudent } from '#client/model/student/student.ts'
 import type { Student } from '#client/model/student/known.ts'
@@ -19,8 +21,6 @@ import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 import { draws } from '../../../draws.ts'
 import { engineMissions } from '../../../missions.ts'
-
-/** The screen at a time, found again in a recording, is the one that the student had who was there from the start. */
 
 interface Watched {
   page: TimedPage
@@ -61,15 +61,14 @@ function pageOf(scenario: Scenario): Watched {
 const unkeyed = <T extends { key: unknown }>(one: T): T => ({ ...one, key: null })
 
 /**
- * All that a student's page shows by what it was told. Packets that nobody sees any more are left out, and so are keys,
- * which only count.
+ * Returns the comparable state of a student's page, without expired packets and without keys, which are only counters.
  */
 function shown({ student }: Watched): unknown {
   const seat = student.seat.value
   const crash = student.crash.value
   const here = new Set(seat?.self.inbox.map(({ n }) => n))
   return {
-    // Of its clock what the page shows, not what it was last told.
+    // Compare the displayed clock below, not the last one received.
     self: crash === null ? { ...seat?.self, clockMs: 0 } : null,
     level: seat?.level,
     clockMs: crash === null ? student.clockMs() : null,
@@ -81,9 +80,7 @@ function shown({ student }: Watched): unknown {
   }
 }
 
-/**
- * What the student's page showed at each of some times, in any order, as the room told it while the round was played.
- */
+/** Plays the round live and returns the student's screen at each of the times, which may be in any order. */
 function live(
   recording: Recording,
   scenario: Scenario,
@@ -124,7 +121,7 @@ function live(
   return atMs.map(ms => found.get(ms))
 }
 
-/** The same, found again. */
+/** Returns the screens reconstructed from the replay. */
 function again(
   replayed: Replayed,
   scenario: Scenario,
@@ -161,10 +158,10 @@ const DOWN: readonly Input[] = [
     durationMs: 30_000,
   },
 ]
-/** Beyond this many the page forgets, which a second one that joins in the middle cannot know of. */
+/** Random seek times per round. */
 const TIMES = draws({ test: 4, soak: 24 })
 
-/** Times over the round, in an order that jumps back and forth; after some the next moments, as while it plays. */
+/** Returns random times, each followed by two slightly later ones to mimic playback. */
 function timesOf(seed: number, endMs: SimMs): SimMs[] {
   let state = seed
   const draw = (): number => {
@@ -178,14 +175,14 @@ function timesOf(seed: number, endMs: SimMs): SimMs[] {
   ])
 }
 
-describe("a student's screen in the replay", () => {
+describe('replayed student screen', () => {
   for (const [id, scenario] of Object.entries(engineMissions)) {
     for (const [seed, level] of [
       [3, 'L1'],
       [8, 'L2'],
       [21, 'L3'],
     ] as const satisfies readonly (readonly [number, Level])[]) {
-      test(`${id}, seed ${seed}, ${level}: at any time it is the one that the student had, through pauses, crashes and bent clocks`, () => {
+      test(`${id}, seed ${seed}, ${level}: equals the live screen through pauses, crashes and clock skew`, () => {
         const { recording } = play(scenario, { seed, level, who: 'good', minutes: 3, chaos: seed !== 8, more: DOWN })
         const replayed = replay(recording)
         const atMs = timesOf(seed, replayed.endMs)
@@ -196,11 +193,11 @@ describe("a student's screen in the replay", () => {
     }
   }
 
-  test('the comparison finds a packet too many, a clock that is off, and an answer that was forgotten', () => {
+  test('the comparison detects injected bugs', () => {
     const scenario = scenarios['logical-clocks']!
     const { recording } = play(scenario, { seed: 8, level: 'L2', who: 'good', minutes: 3, more: DOWN })
     const replayed = replay(recording)
-    // Backwards, so that each is found anew, and often enough to meet every answer.
+    // Seek backwards so that each screen is rebuilt, and often enough to cover every answer.
     const atMs = [...Array.from({ length: 17 }, (_, n) => 170_000 - 10_000 * n), ...timesOf(8, replayed.endMs), 42_000]
     const was = live(recording, scenario, 0, atMs, replayed.facts)
     expect(again(replayed, scenario, 0, atMs)).toEqual(was)

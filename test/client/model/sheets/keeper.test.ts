@@ -11,7 +11,7 @@ import type { Item, Write } from '#shared/wire/work.ts'
 const item: Item = { kind: 'sheet', name: 'explain', occasion: 'r1' }
 const saying = (text: string): SheetWork => ({ ...beginWork('explain'), answers: { product: '', text } })
 
-/** The server's own steps behind `fetch`. `deaf`: nothing arrives. `mute`: it arrives, and the answer is lost. */
+/** A fake server that uses the real write logic. `deaf`: requests are lost. `mute`: responses are lost. */
 let server: { piece: ReturnType<typeof pieceOf>; line: 'up' | 'deaf' | 'mute'; writes: number }
 
 function answer(_path: string, { body }: { body: string }): Promise<Response> {
@@ -33,7 +33,7 @@ function answer(_path: string, { body }: { body: string }): Promise<Response> {
   )
 }
 
-/** The storage of one browser. */
+/** Simulates one browser's storage. */
 function browser(keeps = true): DraftSlot {
   let kept = 'null'
   return {
@@ -70,14 +70,14 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-/** Lets time pass, and waits for what began in it. */
+/** Advances time and waits for the requests that this starts. */
 async function pass(keeper: SheetKeeper, ms: number): Promise<void> {
   vi.advanceTimersByTime(ms)
   await keeper.refresh()
 }
 
-describe('a sheet that is typed in', () => {
-  test('is in the browser at once, on the server in one write, and then there alone', async () => {
+describe('SheetSync', () => {
+  test('stores edits locally at once, saves them in one write, then deletes the draft', async () => {
     const slot = browser()
     const keeper = open(slot)
     expect(keeper.kept.value).toBe('untouched')
@@ -87,13 +87,13 @@ describe('a sheet that is typed in', () => {
     expect([keeper.kept.value, slot.read(), onServer(), server.writes]).toEqual(['server', null, saying('abc'), 1])
   })
 
-  test('keeps what was given, on another laptop too, whatever has been played since', async () => {
+  test("retains a sheet's original data on another device, whatever was played since", async () => {
     await type(open(), 'begun')
     const later = { ...beginWork('explain'), given: { kind: 'shards', nodes: 3, ranges: 10, unserved: [] } }
     expect(open(browser(), later).work.value).toEqual(saying('begun'))
   })
 
-  test('says where it is while the line is down, and arrives by itself afterwards', async () => {
+  test('reports local storage while offline, and saves after reconnecting', async () => {
     const [keeper, forgetful] = [open(), open(browser(false))]
     server.line = 'deaf'
     await type(forgetful, 'lost')
@@ -105,7 +105,7 @@ describe('a sheet that is typed in', () => {
     expect([keeper.kept.value, onServer()]).toEqual(['server', saying('offline')])
   })
 
-  test('is not called saved while a later keystroke is not', async () => {
+  test('does not report saved while a later edit is unsaved', async () => {
     const keeper = open()
     vi.stubGlobal('fetch', (path: string, sent: { body: string }) => {
       keeper.change(saying('ab'))
@@ -118,7 +118,7 @@ describe('a sheet that is typed in', () => {
   test.each([
     ['own', 'old laptop'],
     ['rival', 'new laptop'],
-  ] as const)('an older draft overwrites nothing until the student has chosen: %s', async (which, text) => {
+  ] as const)('a stale draft overwrites nothing until the student chooses: %s', async (which, text) => {
     const slot = browser()
     server.line = 'deaf'
     await type(open(slot), 'old laptop')
@@ -141,7 +141,7 @@ describe('a sheet that is typed in', () => {
     ])
   })
 
-  test('of two open pages, one that was typed in is asked, and one that was not follows', async () => {
+  test('reports a conflict in an edited page and updates an idle one', async () => {
     const [first, second, idle] = [open(), open(), open()]
     await type(first, 'first')
     await type(second, 'second')
@@ -149,7 +149,7 @@ describe('a sheet that is typed in', () => {
     expect([second.rival.value, idle.work.value, onServer()]).toEqual(['first', 'first', 'first'].map(saying))
   })
 
-  test("an own write whose answer was lost is not taken for another laptop's after a reload", async () => {
+  test('does not treat its own unacknowledged write as a conflict after a reload', async () => {
     const slot = browser()
     const keeper = open(slot)
     server.line = 'mute'
@@ -162,7 +162,7 @@ describe('a sheet that is typed in', () => {
     expect([reloaded.rival.value, onServer()]).toEqual([null, saying('ab')])
   })
 
-  test('is handed in with its last keystroke, and again after a change', async () => {
+  test('submits the latest edit, and can resubmit after a change', async () => {
     const keeper = open()
     keeper.change(saying('one'))
     await keeper.hand()
@@ -173,7 +173,7 @@ describe('a sheet that is typed in', () => {
     expect([keeper.head.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(saying('two'))])
   })
 
-  test('without a class stays in the browser; what somebody else wrote there counts as nothing', () => {
+  test('stores work in the browser without a class, and ignores an invalid draft', () => {
     const slot = browser()
     const alone = () => new SheetKeeper(beginWork('explain'), slot, null)
     alone().change(saying('mine'))
@@ -183,7 +183,7 @@ describe('a sheet that is typed in', () => {
   })
 })
 
-test('an address without a round means the sheet that was begun, until it is handed in and can be filled anew', () => {
+test("defaults to the started sheet's round until it is submitted and a newer round applies", () => {
   const begun = ownHead(pieceOf('ana', item, null))
   const handed = { ...begun, handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null } } as const
   const meant = (pieces: (typeof begun)[], scenario: string) =>

@@ -13,15 +13,15 @@ const piece = (name: string, occasion: string, more: Partial<OwnHead> = {}): Own
   ...more,
 })
 
-describe("a student's own work", () => {
-  test('the sheet of a round is to do until it is handed in for this round', () => {
+describe("a student's work", () => {
+  test("lists a round's worksheet until it is submitted for that round", () => {
     const toDo = (one: OwnHead) => sheetToDo({ round: 2, pieces: [one] }, 'heartbeat')
     expect(toDo(piece('detector', 'r1'))).toBe('detector')
     expect(toDo(piece('detector', 'r2', { handed: null }))).toBe('detector')
     expect(toDo(piece('detector', 'r2'))).toBeNull()
   })
 
-  test('marks come latest first, and none of a sheet that there is not', () => {
+  test('lists grades newest first and skips unknown worksheets', () => {
     const pieces = [
       piece('stamps', 'r1', { mark: mark(1) }),
       piece('detector', 'r1'),
@@ -31,7 +31,7 @@ describe("a student's own work", () => {
     expect(markedSheets({ pieces }).map(({ sheet }) => sheet)).toEqual(['explain', 'stamps'])
   })
 
-  test('corrections are for what was marked: not before, and not after a change', () => {
+  test('treats a grade as current only until the work changes', () => {
     const marked = { mark: mark(1) }
     const heads = [marked, {}, { ...marked, hasDraft: true }, { ...marked, handed: { ...handed, n: 2 } }]
     expect(heads.map(more => isMarkedAsItStands(piece('stamps', 'r1', more)))).toEqual([true, false, false, false])

@@ -25,13 +25,13 @@ import { hintsOf } from '#client/model/student/hint.ts'
 const mission = scenarios['election'] as Scenario
 const none: Picked = { letter: null, request: null, taken: null, last: null }
 
-/** A round with a student at A and bots elsewhere. */
+/** Starts a round with a student at A and bots elsewhere. */
 function round(n: number, level: Level, sink: (fact: Fact) => void = () => {}): Simulation {
   const settings = settingsFor(mission, n, 5, 180_000, level, ['student', 'bot', 'bot', 'bot', 'bot'])
   return start({ scenario: mission, faults, sink }, n, settings)
 }
 
-/** A's own state with some letters, as a hand would write it. */
+/** Builds node A's state with the given inbox. */
 function selfWith(
   letters: { from: string; kind: 'ask-vote' | 'beat' | 'vote'; term: number; atMs: number; handled?: boolean }[],
   clockMs = 60_000,
@@ -77,9 +77,9 @@ const allChoices = (desk: Desk): Choice[] => [
   ...desk.dock,
 ]
 
-describe('what the screen offers', () => {
+describe('buildActionPanel', () => {
   test.each<Level>(['L0', 'L1', 'L2'])(
-    'at %s a whole round played by its keys: six at most, each with a number of its own, each a thing the room accepts',
+    'at %s, offers at most six uniquely numbered, valid buttons throughout a round',
     level => {
       let pressed = 0
       let full = 0
@@ -115,7 +115,7 @@ describe('what the screen offers', () => {
             ),
           ).toMatchObject({ ok: true })
           pressed++
-          // As the room does it: a recording names letters and requests by identity.
+          // As on the server: recordings refer to messages and requests by their global ids.
           const letterId = letterIdOf(node, Number(letter))
           const requestId = node.requestIds[Number(request)]
           sim.submit({
@@ -137,7 +137,7 @@ describe('what the screen offers', () => {
     },
   )
 
-  test('what is hot stays hot when something newer arrives: a key must not change under a finger', () => {
+  test('does not change the active card when a newer message arrives', () => {
     const before = deskOf(mission, selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 58_000 }]), 'L2', none, null)
     expect(hotLetter(before)).toBe(1)
     const after = deskOf(
@@ -154,7 +154,7 @@ describe('what the screen offers', () => {
     expect(after.cards.map(card => card.state)).toEqual(['hot', 'new'])
   })
 
-  test('a question that the same peer repeats is one card, and says how often', () => {
+  test('collapses a repeated message into one card with a count', () => {
     const desk = deskOf(
       mission,
       selfWith([1, 2, 3].map(n => ({ from: 'B', kind: 'ask-vote' as const, term: 2, atMs: 50_000 + n * 1_000 }))),
@@ -165,7 +165,7 @@ describe('what the screen offers', () => {
     expect(desk.cards.map(card => [card.letter.n, card.times])).toEqual([[3, 3]])
   })
 
-  test('asked again after an answer, the question waits again: the answer may be lost', () => {
+  test('makes a message pending again when it is resent after an answer', () => {
     const desk = deskOf(
       mission,
       selfWith([
@@ -179,14 +179,14 @@ describe('what the screen offers', () => {
     expect(hotLetter(desk)).toBe(2)
   })
 
-  test('what was let pass for long asks no more, and can still be taken', () => {
+  test('deactivates a long-ignored message but lets it be selected', () => {
     const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 30_000 }])
     const desk = deskOf(mission, self, 'L2', none, null)
     expect([hotLetter(desk), desk.cards[0]?.choices.length]).toEqual([null, 2])
     expect(hotLetter(deskOf(mission, self, 'L2', { letter: 1, request: null, taken: 1, last: 'letter' }, null))).toBe(1)
   })
 
-  test('a late letter is not pushed at anybody; taking part in a term that is over is warned of, except by hand', () => {
+  test('does not activate a stale message, and warns about its old term except at L0', () => {
     const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }], 60_000, 5)
     expect(deskOf(mission, self, 'L2', none, null).cards[0]?.state).toBe('old')
     const taken: Picked = { letter: 1, request: null, taken: 1, last: 'letter' }
@@ -194,7 +194,7 @@ describe('what the screen offers', () => {
     expect(deskOf(mission, self, 'L0', taken, null).cards[0]?.choices[0]?.warning).toBeNull()
   })
 
-  test('chores have a key only where they do not run by themselves', () => {
+  test('offers routines only where they are not automated', () => {
     const self = selfWith([{ from: 'B', kind: 'beat', term: 1, atMs: 59_000 }])
     const labels = (level: Level): string[] =>
       deskOf(mission, self, level, none, null).cards.flatMap(card => card.choices.map(choice => choice.label))
@@ -202,7 +202,7 @@ describe('what the screen offers', () => {
     expect(labels('L1')).not.toContain('Acknowledge')
   })
 
-  test('a heartbeat that a chore has acknowledged still lets its higher term be adopted', () => {
+  test('offers to adopt the higher term of an automatically acknowledged heartbeat', () => {
     const labels = (term: number): string[] =>
       deskOf(
         mission,
@@ -214,7 +214,7 @@ describe('what the screen offers', () => {
     expect([labels(2), labels(3)]).toEqual([['Adopt term'], []])
   })
 
-  test('too many keys for one screen: the column that was touched last keeps its own, the other waits for its turn', () => {
+  test('activates only the last touched column when not all buttons fit', () => {
     const candidate = withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 3, atMs: 59_000 }]), 2)
     Object.assign(candidate.memory, { role: 'candidate', votes: ['A'] })
     const left = deskOf(mission, candidate, 'L0', none, null)
@@ -223,7 +223,7 @@ describe('what the screen offers', () => {
     expect([hotLetter(right), right.tickets.find(ticket => ticket.hot)?.request.n]).toEqual([null, 1])
   })
 
-  test('with enough votes Lead is yellow and keeps its number; standing anew is warned of', () => {
+  test('highlights Lead with enough votes, without renumbering, and warns against a new election', () => {
     const self = selfWith([{ from: 'B', kind: 'vote', term: 1, atMs: 59_000 }])
     Object.assign(self.memory, { role: 'candidate', votes: ['A', 'C', 'D'] })
     const counting = deskOf(mission, self, 'L1', none, null)
@@ -234,7 +234,7 @@ describe('what the screen offers', () => {
     expect(counted.dock.find(({ id }) => id === 'stand')?.warning).toContain('enough votes')
   })
 
-  test('a leader without a lease is warned before it stamps, and the hint tells of the lease', () => {
+  test('warns a leader without a lease before it serves, and hints at the lease', () => {
     const self = withRequests(selfWith([]), 1)
     const desk = (): Desk => deskOf(mission, self, 'L2', none, null)
     Object.assign(self.memory, { role: 'leader', ledAtMs: 50_000 })
@@ -244,13 +244,13 @@ describe('what the screen offers', () => {
     expect(desk().tickets[0]?.choices[0]?.warning).toBeNull()
   })
 
-  test('customers stand in the order of their deadlines', () => {
+  test('orders requests by deadline', () => {
     const desk = deskOf(mission, withRequests(selfWith([]), 3), 'L2', none, null)
     expect(desk.tickets.map(ticket => ticket.request.n)).toEqual([3, 2, 1])
     expect(desk.tickets.map(ticket => ticket.hot)).toEqual([true, false, false])
   })
 
-  test('a redirection goes to the peer that was last heard to lead, or to the one picked, or asks to whom', () => {
+  test('redirects to the selected peer or the last heard leader, or asks for a target', () => {
     const self = withRequests(selfWith([]), 1)
     const redirect = (target: string | null): Choice | undefined =>
       deskOf(mission, self, 'L2', none, target).tickets[0]?.choices.find(choice => choice.action.kind === 'redirect')
@@ -263,7 +263,7 @@ describe('what the screen offers', () => {
     expect(usualPeer(mission.view(self), 'nobody')).toBe('C')
   })
 
-  test('the line that says what to do counts down for the eye and not for the ear', () => {
+  test('shows a countdown in the status line but omits it from the spoken text', () => {
     const desk = deskOf(
       mission,
       withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }]), 1),
@@ -282,7 +282,7 @@ describe('what the screen offers', () => {
   })
 })
 
-describe('hands', () => {
+describe('InputController', () => {
   function setUp(live = true) {
     const state = { nowMs: 1_000, live }
     const acts: unknown[] = []
@@ -320,7 +320,7 @@ describe('hands', () => {
   })
   const deskWith = (...dock: Choice[]): Desk => ({ ...deskOf(mission, selfWith([]), 'L2', none, null), dock })
 
-  test('one press is one action, however often it is repeated before the answer', async () => {
+  test('sends one action for repeated presses until the server responds', async () => {
     const { hands, acts, answers } = setUp()
     hands.press(choice())
     hands.press(choice())
@@ -332,7 +332,7 @@ describe('hands', () => {
     expect(acts.length).toBe(2)
   })
 
-  test('a warned key needs a second press: no double click, and none long after', () => {
+  test('requires a second press within the confirmation window for a warned button', () => {
     const { hands, state, acts } = setUp()
     const warned = choice({ warning: 'You voted already. Press again to vote twice.' })
     hands.press(warned)
@@ -347,7 +347,7 @@ describe('hands', () => {
     expect(acts.length).toBe(1)
   })
 
-  test('a number that has just come to mean something else is not pressed by a late finger', () => {
+  test('ignores a number key whose meaning has just changed', () => {
     const { hands, state, acts, said } = setUp()
     hands.see(deskWith(choice()))
     state.nowMs += 5_000
@@ -362,7 +362,7 @@ describe('hands', () => {
     expect(acts).toEqual([{ kind: 'grant', letter: 4 }])
   })
 
-  test('nothing is done on a screen whose network is gone, and what physics refuses is said and not sent', () => {
+  test('shows a warning and sends nothing when offline or when the action is refused', () => {
     const { hands, state, acts, said } = setUp(false)
     hands.press(choice())
     state.live = true
@@ -372,7 +372,7 @@ describe('hands', () => {
     expect(said).toEqual(['Your network is gone.', 'You are not standing.'])
   })
 
-  test('a refusal of the room is said', async () => {
+  test("shows the server's refusal", async () => {
     const { hands, answers, said } = setUp()
     hands.press(choice())
     answers[0]?.({ ok: false, reason: 'That message is gone.' })
@@ -381,7 +381,7 @@ describe('hands', () => {
     expect(said).toEqual(['That message is gone.'])
   })
 
-  test('what was asked of a node is under way until the node did it, refused it, or has nothing left to do', async () => {
+  test('tracks actions until the node performs them, refuses them or has none left', async () => {
     const { hands, answers } = setUp()
     const grant = choice({ id: 'grant 4', action: { kind: 'grant', letter: 4 } })
     const deny = choice({ id: 'deny 5', action: { kind: 'deny', letter: 5 } })
@@ -394,7 +394,7 @@ describe('hands', () => {
     expect([pending(), hands.sending.value.size]).toEqual([['stand', 'grant 4', 'deny 5'], 0])
     hands.did({ kind: 'grant', letter: 3 })
     expect(pending()).toEqual(['stand', 'grant 4', 'deny 5'])
-    // The node works in order: what came before and left no trace is gone.
+    // The node works in order, so earlier actions without an outcome were dropped.
     hands.did({ kind: 'grant', letter: 4 })
     expect(pending()).toEqual(['deny 5'])
     hands.did('refused')
@@ -408,7 +408,7 @@ describe('hands', () => {
     expect(pending()).toEqual([])
   })
 
-  test('a key that asks for more opens a form, and does nothing before it is filled in', () => {
+  test('opens a form for missing fields and acts only when it is submitted', () => {
     const { hands, acts } = setUp()
     const asks = choice({
       id: 'set-timeout',
@@ -428,8 +428,8 @@ describe('hands', () => {
   })
 })
 
-describe("a node's own clock on its screen", () => {
-  test('runs at the speed of the room, stands when told to, and never runs backwards', () => {
+describe('NodeClock', () => {
+  test("runs at the round's speed, can stop, and never runs backwards", () => {
     const clock = nodeClock()
     clock.pace(2, 0)
     clock.tell(10_000, 0)
@@ -437,7 +437,7 @@ describe("a node's own clock on its screen", () => {
     clock.pace(0, 500)
     expect(clock.at(9_000)).toBe(11_000)
     clock.pace(1, 9_000)
-    // A step that was long on its way shows an earlier time.
+    // A delayed step reports an earlier time.
     clock.tell(10_900, 9_050)
     expect(clock.at(9_060)).toBe(11_000)
     expect(clock.at(9_500)).toBe(11_350)
@@ -447,7 +447,7 @@ describe("a node's own clock on its screen", () => {
   })
 })
 
-describe('the picture', () => {
+describe('buildStudentScene', () => {
   const now = {
     clockMs: 60_000,
     shownMs: 5,
@@ -468,7 +468,7 @@ describe('the picture', () => {
   })
   const scene = (rest: Partial<typeof now> = {}) => sceneOf('A', self.peers, mission.view(self), { ...now, ...rest })
 
-  test('shows of peers what the node believes, and how old that is', () => {
+  test("shows the node's belief about each peer and its age", () => {
     const nodes = Object.fromEntries(scene().nodes.map(node => [node.id, node]))
     expect(nodes['B']).toMatchObject({
       state: 'ok',
@@ -483,7 +483,7 @@ describe('the picture', () => {
     expect(nodes['D']).toMatchObject({ state: 'silent', freshness: 0, ring: null })
   })
 
-  test('whoever has crashed sees nothing and remembers nobody', () => {
+  test('shows nothing about peers after a crash', () => {
     const dark = scene({ crashed: true })
     expect(dark.dark).toBe(true)
     expect(dark.nodes.filter(node => !node.own).map(node => [node.state, node.lines])).toEqual(
@@ -492,22 +492,22 @@ describe('the picture', () => {
   })
 })
 
-describe('the question for whoever has crashed', () => {
-  test('asks for the one value with another fate', () => {
+describe('crash prediction question', () => {
+  test('asks for the one value whose durability differs', () => {
     const plate = mission.view(selfWith([])).plate
     expect(predictionOf(plate)).toEqual({ asks: 'gone', options: ['Term', 'Voted for', 'Timeout'], answer: 'Timeout' })
   })
-  test('asks nothing when all share one fate', () => {
+  test('is null when all values have the same durability', () => {
     expect(predictionOf([{ label: 'Term', value: '1', where: 'disk' }])).toBeNull()
   })
 })
 
-describe('words that explain themselves', () => {
+describe('glossary terms', () => {
   const glossary = { term: 'T', vote: 'V', 'split vote': 'S' }
   const found = (text: string): string[] =>
     glossedParts(text, glossary).flatMap(part => (part.meaning === null ? [] : [`${part.text}=${part.meaning}`]))
 
-  test('whole words, plurals, any case, and the longest first', () => {
+  test('matches whole words and plurals in any case, longest first', () => {
     expect(found('One vote a term. Terms end; a split vote decides nothing. Determined voters.')).toEqual([
       'vote=V',
       'term=T',
@@ -516,14 +516,14 @@ describe('words that explain themselves', () => {
     ])
   })
 
-  test('a term in another language may begin or end with any of its letters', () => {
+  test('matches terms that begin or end with non-ASCII letters', () => {
     const spanish = { réplica: 'R', quórum: 'Q', vector: 'V' }
     expect(
       glossedParts('Réplicas y vectores: un quórum, y ninguna subréplica.', spanish).flatMap(({ term }) => term ?? []),
     ).toEqual(['réplica', 'vector', 'quórum'])
   })
 
-  test('nothing of the text is lost, and markup stays text', () => {
+  test('preserves the whole text and does not interpret markup', () => {
     for (const text of ['', 'vote', 'a <b>vote</b> & "term"', 'no such words (+?)'])
       expect(
         glossedParts(text, glossary)

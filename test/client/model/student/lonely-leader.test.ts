@@ -9,7 +9,7 @@ import type { StageNode } from '#client/stage/scene.ts'
 
 const mission = scenarios['election'] as Scenario
 
-test('the light shrinks round a leader that is cut off, and its ring burns down with its lease', () => {
+test("a partitioned leader's peers fade and its lease ring runs down", () => {
   const plan = { seed: 5, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' } as const
   const sim = start({ scenario: mission, faults, sink: () => undefined }, plan.seed, botSettings(mission, plan))
   const seen = (seat: number): StageNode[] => {
@@ -33,7 +33,7 @@ test('the light shrinks round a leader that is cut off, and its ring burns down 
   expect([light(seen(leader)) > 2, ring(seen(leader)) > 0]).toEqual([true, true])
   const params = { side: [sim.ids[leader] as string] }
   sim.submit({ kind: 'fault', atMs: 100_000, id: 'cut', type: 'partition', params, durationMs: 60_000 })
-  // What was under way has arrived or is lost.
+  // By now, messages that were in flight have arrived or been lost.
   sim.runUntil(108_000)
   const before = seen(leader)
   const after: StageNode[][] = []

@@ -20,7 +20,7 @@ const ROUND_MS = 120_000
 const DRAWN_EVERY_MS = 240
 const PRESSES = draws({ test: 250, soak: 10_000 })
 
-/** A student at A among bots. `sent`: what their page has sent; `show` draws the screen of a moment. */
+/** Seats a student at A among bots. `sent` collects their actions, and `render` builds the panel at a time. */
 function seated(scenario: Scenario, level: Level, seed: number) {
   const settings = settingsFor(scenario, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
   const sim = start({ scenario, faults, sink: () => {} }, seed, settings)
@@ -50,13 +50,13 @@ const does = (key: Choice, action: Action): boolean =>
   Object.entries(action).every(([name, value]) => key.action[name] === value)
 
 describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
-  test(`of ${PRESSES} presses just after a change none does what its key did not say, and no verb moves`, async () => {
+  test(`${PRESSES} presses just after a change do only what their button showed, and no shortcut moves`, async () => {
     const wrong: string[] = []
     let presses = 0
     let done = 0
     for (let seed = 1; presses < PRESSES; seed++) {
       const { hands, sent, show } = seated(scenario, (['L0', 'L1', 'L2'] as const)[seed % 3]!, seed)
-      /** The keys of the last half second: the finger may have set out for any of them. */
+      /** The buttons of the last half second. The student may have been aiming at any of them. */
       let screens: (Choice | null)[][] = []
       for (let atMs = 0; atMs < ROUND_MS; atMs += DRAWN_EVERY_MS) {
         const desk = show(atMs)
@@ -82,7 +82,7 @@ describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
       }
     }
     expect(wrong.slice(0, 3)).toEqual([])
-    // Keys that never act would pass all of the above.
+    // Buttons that never act would pass the checks above.
     expect(done).toBeGreaterThan(PRESSES / 50)
   })
 })
@@ -90,7 +90,7 @@ describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
 const heartbeat = scenarios['heartbeat']!
 const keyOf = (desk: Desk, verb: string): Choice => desk.dock.find(key => key.id === verb)!
 
-test('a warning about B does not count for C', () => {
+test('confirming a warning about B does not apply to C', () => {
   const { hands, sent, show } = seated(heartbeat, 'L2', 1)
   hands.aim('B')
   hands.press(keyOf(show(10_000), 'suspect'))
@@ -101,7 +101,7 @@ test('a warning about B does not count for C', () => {
   expect(sent).toEqual([{ kind: 'suspect', peer: 'C' }])
 })
 
-test("a press for the node does not answer the instructor's question, and a late answer does not act", () => {
+test("a number key does not carry over between an action and the instructor's question", () => {
   const { hands, sent, show } = seated(heartbeat, 'L0', 1)
   const beat = keyOf(show(1_000), 'beat').number!
   show(2_000, 'question')
@@ -112,7 +112,7 @@ test("a press for the node does not answer the instructor's question, and a late
   expect(sent).toEqual([])
 })
 
-test('at L0 a heartbeat that is due is named until it is sent', () => {
+test('at L0 the status line names a due heartbeat until it is sent', () => {
   const { hands, show } = seated(heartbeat, 'L0', 1)
   const due = show(1_000)
   expect(nowLine(due, 0)).toMatchObject({ seen: [`It is time: ${keyOf(due, 'beat').label}.`], verbs: ['beat'] })
@@ -120,7 +120,7 @@ test('at L0 a heartbeat that is due is named until it is sent', () => {
   expect([2_000, 13_000].map(atMs => nowLine(show(atMs), 0).verbs)).toEqual([[], ['beat']])
 })
 
-test('Suspect is yellow only for the peer that the sentence names; a double click suspects one', async () => {
+test('highlights Suspect only for the named peer, and a double click suspects one peer', async () => {
   const { sim, hands, sent, show } = seated(heartbeat, 'L2', 1)
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['B', 'C'] }, durationMs: 30_000 })
   hands.press(keyOf(show(25_000), 'suspect'))
@@ -132,7 +132,7 @@ test('Suspect is yellow only for the peer that the sentence names; a double clic
   expect(nowLine(show(26_000), 0).verbs).toEqual([])
 })
 
-test('who hammers on a key through a pause and its end acts once', async () => {
+test('pressing a key repeatedly during and just after a pause acts once', async () => {
   const { sim, hands, sent, show } = seated(scenarios['election']!, 'L2', 1)
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'pause', params: { nodes: ['A'] }, durationMs: 3_000 })
   for (let atMs = 1_000; atMs < 3_000 + STEADY_MS; atMs += 100) {
@@ -145,9 +145,9 @@ test('who hammers on a key through a pause and its end acts once', async () => {
 test.each([
   ['KeyX', 'ч', 'x'],
   ['KeyZ', 'ζ', 'z'],
-  // A German keyboard has its Y where others have Z.
+  // A German keyboard has Y where others have Z.
   ['KeyZ', 'y', 'y'],
   ['KeyM', '?', '?'],
-])('the key at %s that writes %s is %s', (code, key, latin) =>
+])('maps the key at %s that types %s to %s', (code, key, latin) =>
   expect(latinKey({ code, key, shiftKey: false })).toBe(latin),
 )

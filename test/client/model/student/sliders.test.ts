@@ -16,7 +16,7 @@ import { engineMissions } from '../../../missions.ts'
 const none: Picked = { letter: null, request: null, taken: null, last: null }
 const named = (id: string): Scenario => scenarios[id] as Scenario
 
-/** What A's screen offers at some time of a round, with bots at the other nodes. */
+/** Returns A's action panel at a time in a round with bots at the other nodes. */
 function deskAt(
   id: string,
   atMs: number,
@@ -36,8 +36,8 @@ function deskAt(
   return deskOf(scenario, self, level, none, target)
 }
 
-describe('numbers at L3', () => {
-  test.each(Object.keys(engineMissions))('%s offers no key in a whole round, and at most six numbers', id => {
+describe('sliders at L3', () => {
+  test.each(Object.keys(engineMissions))('%s offers no buttons and at most six sliders throughout a round', id => {
     for (let atMs = 5_000; atMs < 120_000; atMs += 5_000) {
       const desk = deskAt(id, atMs, 'L3', 'B')
       expect([
@@ -51,7 +51,7 @@ describe('numbers at L3', () => {
     }
   })
 
-  test('each begins at what the number is, and ends where physics ends', () => {
+  test('start at the current value and end at the highest allowed one', () => {
     expect(
       deskAt('quorum-store', 5_000).dials.map(({ id, label, least, most, now }) => [id, label, least, most, now]),
     ).toEqual([
@@ -68,14 +68,14 @@ describe('numbers at L3', () => {
     ])
   })
 
-  test.each(['follower', 'candidate', 'leader'])('a %s has the slider of the timeout', role => {
+  test.each(['follower', 'candidate', 'leader'])('a %s has a timeout slider', role => {
     const { dials } = deskAt('election', 1_000, 'L3', null, self => {
       Object.assign(self.memory, { role })
     })
     expect(dials.map(({ id }) => id)).toEqual(['set-timeout timeoutMs'])
   })
 
-  test('a number for one peer is there once that peer is picked', () => {
+  test('include a per-peer slider once the peer is selected', () => {
     expect(deskAt('heartbeat', 5_000).dials.map(({ id }) => id)).toEqual([
       'set-all timeoutMs',
       'set-interval intervalMs',
@@ -89,11 +89,11 @@ describe('numbers at L3', () => {
     expect(picked[0]?.action).toMatchObject({ kind: 'set-timeout', peer: 'C' })
   })
 
-  test('at no other level is there a slider', () => {
+  test('are absent at other levels', () => {
     for (const level of ['L0', 'L1', 'L2'] as const) expect(deskAt('heartbeat', 5_000, level).dials).toEqual([])
   })
 
-  test('which missions have something to set', () => {
+  test('report what each mission can tune, and format values with units', () => {
     expect(Object.fromEntries(Object.keys(scenarios).map(id => [id, settable(named(id))]))).toMatchObject({
       heartbeat: 'peers too',
       'quorum-store': 'numbers',
@@ -105,7 +105,7 @@ describe('numbers at L3', () => {
   })
 })
 
-describe('the hand on a slider', () => {
+describe('SliderController', () => {
   beforeEach(() => {
     vi.useFakeTimers()
   })
@@ -144,7 +144,7 @@ describe('the hand on a slider', () => {
     await Promise.resolve()
   }
 
-  test('that was moved during a pause is there after a reload, and the next one does not undo it', () => {
+  test('restores a value queued during a pause after a reload, and includes it in the next send', () => {
     const { acts, hands, dials, read, write } = setUp()
     hands.did({ waiting: [{ ...read.action, [read.name]: 5 }] })
     expect(dials.at(read)).toBe(5)
@@ -153,7 +153,7 @@ describe('the hand on a slider', () => {
     expect(acts).toMatchObject([{ [read.name]: 5, [write.name]: 1 }])
   })
 
-  test('is sent when it rests, not on the way; what it is doing is told until the node has done it, then the number is followed', async () => {
+  test('debounces a value, tracks it until the node applies it, then follows the node', async () => {
     const { acts, answers, hands, dials, read } = setUp()
     dials.move(read, 4)
     vi.advanceTimersByTime(REST_MS - 1)
@@ -171,7 +171,7 @@ describe('the hand on a slider', () => {
     expect([dials.at({ ...read, now: 2 }), dials.state(read)]).toEqual([2, 'still'])
   })
 
-  test('numbers of one action that are moved together are sent together; one that has gone is not sent again with the next', async () => {
+  test("sends one action's values together and does not resend applied ones", async () => {
     const { acts, answers, hands, dials, read, write } = setUp()
     dials.move(read, 1)
     dials.move(write, 5)
@@ -185,7 +185,7 @@ describe('the hand on a slider', () => {
     expect(acts[1]).toEqual({ kind: 'set-quorum', read: 2, write: 4 })
   })
 
-  test('a slider that is moved on while the first value is under way stays where the hand has it', async () => {
+  test('holds a newer position while an earlier value is in progress', async () => {
     const { acts, answers, hands, dials, read } = setUp()
     dials.move(read, 4)
     vi.advanceTimersByTime(REST_MS)
@@ -198,7 +198,7 @@ describe('the hand on a slider', () => {
     expect(acts).toHaveLength(2)
   })
 
-  test('what the room refuses is said, and the slider goes back', async () => {
+  test("shows the server's refusal and resets the slider", async () => {
     const { said, answers, dials, read } = setUp()
     dials.move(read, 1)
     vi.advanceTimersByTime(REST_MS)
@@ -207,7 +207,7 @@ describe('the hand on a slider', () => {
     expect([said, dials.at(read), dials.state(read)]).toEqual([['The round is over.'], 3, 'still'])
   })
 
-  test('a number that a rule sets too is handed back by what the mission says, one action for each that was taken', () => {
+  test('returns control to the rule with one action per overridden value', () => {
     const { acts, dials } = setUp()
     const one = deskAt('heartbeat', 60_000, 'L3', null, self => {
       Object.assign(self.disk, { waitsMs: { C: 30_000, E: 20_000 } })
@@ -222,7 +222,7 @@ describe('the hand on a slider', () => {
     expect([dials.at(one), dials.state(one), dials.before.value]).toEqual([30_000, 'still', { 'read-time': 5_400 }])
   })
 
-  test('without a network nothing moves, and it is said why; nor is anything sent if it goes while the hand rests', () => {
+  test('warns and sends nothing when offline, also if the connection drops during the debounce', () => {
     const { acts, said, dials, read, state } = setUp()
     dials.move(read, 1)
     state.live = false
@@ -232,8 +232,8 @@ describe('the hand on a slider', () => {
   })
 })
 
-describe('a question with few answers', () => {
-  /** A at some time at which a customer asks which of two operations came first. */
+describe('choice field with few options', () => {
+  /** Returns A's state when a client asks which of two operations came first. */
   function asked(): Self {
     const scenario = named('logical-clocks')
     const sim = start(
@@ -251,7 +251,7 @@ describe('a question with few answers', () => {
   const ticketOf = (self: Self) =>
     deskOf(named('logical-clocks'), self, 'L2', none, null).tickets.find(({ choices }) => choices.length === 3)
 
-  test('each answer is a key with a number: one press answers', () => {
+  test('gets one numbered button per option', () => {
     const self = asked()
     const ticket = ticketOf(self)
     const [first = '', second = ''] = /(\w+) or (\w+) first/.exec(ticket?.command ?? '')?.slice(1) ?? []
@@ -268,14 +268,14 @@ describe('a question with few answers', () => {
       [`${second} first`, `${first} after ${second}`, 0, true, 'after'],
       ['Neither', 'they are concurrent', 0, true, 'concurrent'],
     ])
-    // Both events, each with its stamp on a line of its own.
+    // Each event is on its own line with its timestamp.
     expect(ticket?.hold.split('\n').map(line => line.slice(0, line.indexOf(',')))).toEqual([first, second])
     expect(ticket?.hold).toMatch(/: \d+ \[[\d ]+\]\n.*: \d+ \[[\d ]+\]$/)
     const hot = deskOf(named('logical-clocks'), self, 'L2', { ...none, request: ticket?.request.n ?? null }, null)
     expect([4, 5, 6].map(number => keyAt(hot, number)?.action['relation'])).toEqual(['before', 'after', 'concurrent'])
   })
 
-  test('when the question has come to be about other events its keys are others: a finger on its way is warned', () => {
+  test('gets new button ids when the question is about other events', () => {
     const self = asked()
     const later = structuredClone(self)
     const { log } = later.disk as { log: { name: string; node: string; stamp: number[] }[] }

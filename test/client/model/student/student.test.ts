@@ -59,8 +59,8 @@ function step(clockMs: number, seen: Seen[] = [], change: (self: Self) => void =
   student.hear.step({ patch: compare(before, after), seen, clockMs })
 }
 
-describe("what a student's page makes of what it hears", () => {
-  test('a step changes what is shown, and not the object that is being drawn', () => {
+describe('StudentModel', () => {
+  test('applies a step without mutating the previous state', () => {
     student.hear.self(snapshot())
     const drawn = student.seat.value
     step(21_000, [], after => {
@@ -71,7 +71,7 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.clockMs()).toBe(21_000)
   })
 
-  test('a step that does not fit, or comes before anything else, asks for everything again and changes nothing', () => {
+  test('requests a resync and changes nothing if a step is premature or does not apply', () => {
     student.hear.step({ patch: [], seen: [], clockMs: 5 })
     student.hear.self(snapshot())
     const before = student.seat.value
@@ -80,7 +80,7 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.seat.value).toBe(before)
   })
 
-  test('recent figures stand still with the screen; those for the end do not, as a round may end meanwhile', () => {
+  test('freezes recent metrics during a pause but still updates the totals', () => {
     const known = () => [student.figures.value, student.recentFigures.value]
     student.hear.self(snapshot())
     student.hear.figures({ values: { leaderless: 40 }, recent: { leaderless: 10 } })
@@ -92,7 +92,7 @@ describe("what a student's page makes of what it hears", () => {
     expect(known()).toEqual([null, null])
   })
 
-  test('what came of the own clicks is told: done, refused, or nothing left to do; rules and history say nothing', () => {
+  test("reports the outcomes of the student's live actions, but not of rules or history", () => {
     const act = (rule: string | null): Seen => ({
       kind: 'acted',
       atMs: 20_000,
@@ -107,7 +107,7 @@ describe("what a student's page makes of what it hears", () => {
     expect(did.at(-1)).toBe('nothing left')
   })
 
-  test('frozen, everything on the screen stands, and goes on when the node wakes', () => {
+  test('freezes the screen while the node is paused and continues on resume', () => {
     student.hear.self(snapshot())
     nowMs += 500
     expect(student.clockMs()).toBe(20_500)
@@ -121,13 +121,13 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.clockMs()).toBe(50_600)
   })
 
-  test('a page that comes back while its node stands still finds it standing', () => {
+  test('restores a paused node from a snapshot', () => {
     student.hear.self(snapshot({ frozen: true }))
     nowMs += 10_000
     expect(student.clockMs()).toBe(20_000)
   })
 
-  test('a page that was cut off while the server stood still has its clock from the server again', () => {
+  test('resets the clock from a snapshot, even backwards', () => {
     student.hear.self(snapshot())
     nowMs += 40_000
     expect(student.clockMs()).toBe(60_000)
@@ -135,7 +135,7 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.clockMs()).toBe(21_000)
   })
 
-  test('the clock stands while the room does and while the node is down', () => {
+  test('stops the clock while the round is paused or the node is down', () => {
     student.hear.self(snapshot())
     student.pace(0)
     nowMs += 1_000
@@ -152,7 +152,7 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.said.value?.text).toContain('You restarted.')
   })
 
-  test('a message leaves and fades whatever becomes of it; one that arrives comes the last bit of its way', () => {
+  test('animates only the departure of sent messages and the arrival of delivered ones', () => {
     student.hear.self(snapshot())
     step(20_100, [
       { kind: 'sent', atMs: 20_100, to: 'B', body: { kind: 'beat' } },
@@ -166,7 +166,7 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.flights()).toEqual([])
   })
 
-  test('what is remembered has an end', () => {
+  test('bounds its outcomes, packets and answer labels', () => {
     student.hear.self(snapshot())
     for (let n = 1; n <= 200; n++) {
       step(20_000 + n, [
@@ -182,7 +182,7 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.answered.get(200)).toBe('Deny')
   })
 
-  test('how customers fared is told with their own words, and survives a reload', () => {
+  test('restores request outcomes from a snapshot', () => {
     const seen: Seen[] = [
       { kind: 'requested', atMs: 11_000, request: 1, operation: { kind: 'stamp', parcel: 1_001 } as { kind: string } },
       { kind: 'redirected', atMs: 12_000, request: 1, to: 'C' },
@@ -192,11 +192,11 @@ describe("what a student's page makes of what it hears", () => {
     expect(student.outcomes.value.map(one => [one.how, one.command, one.text])).toEqual([
       ['redirected', 'stamp parcel 1001', 'sent on to C'],
     ])
-    // What happened before the page came is history: nobody is told of it as if it were now.
+    // Facts in a snapshot are history and produce no notices.
     expect(student.said.value).toBeNull()
   })
 
-  test('a new round begins with an earlier clock, and the old recording is gone from the screen', () => {
+  test('resets the clock and the recording for a new round', () => {
     student.hear.self(snapshot({ self: self(290_000) }))
     expect(student.clockMs()).toBe(290_000)
     student.hear.recordings({ round: 1, scenario: 'election', recordings: [{ cluster: 0, name: 'Heron', id: 'r1' }] })
@@ -205,7 +205,7 @@ describe("what a student's page makes of what it hears", () => {
     expect([student.clockMs(), student.recording.value]).toEqual([9_000, null])
   })
 
-  test('the token is handed over to be kept', () => {
+  test('passes on the seat token', () => {
     student.hear.welcome({ token: 'secret', student: 's1', nextSeq: 1 })
     expect([tokens, student.studentId.value]).toEqual([['secret'], 's1'])
   })

@@ -24,8 +24,6 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
-/** What-ifs that are put together by hand, and kept as files. */
-
 const election = scenarios['election']!
 const replayed = replay(play(election, { seed: 5, level: 'L1', who: 'good' }).recording)
 const round: Round = runThrough(roundSteps(replayed))
@@ -35,8 +33,8 @@ const selfAt = (ms: number, seat: number) => cursor.at(ms).selves[seat] ?? null
 const pause = (node: string, durationMs: number) =>
   addedFault(round, { type: 'pause', fault: faults['pause']!, params: { nodes: [node] }, durationMs }, FROM_MS)
 
-describe('a what-if that is put together', () => {
-  test('a fault that is added begins at the fork, wherever that is, and is there in the new history', () => {
+describe('composed what-if', () => {
+  test('starts an added fault at the fork time', () => {
     const added = pause('B', 20_000)
     for (const atMs of [FROM_MS, 30_000, 250_000]) {
       const branch = runThrough(branchSteps(round, added, atMs))!
@@ -50,7 +48,7 @@ describe('a what-if that is put together', () => {
     )
   })
 
-  test('two changes are one alternative, and what is about the same seat takes the place of what was there', () => {
+  test('combines changes, and a later change replaces an earlier one for the same seat', () => {
     const parts = [pause('C', 10_000), otherPlayer(round, 'D', null), otherPlayer(round, 'D', 'eager')].reduce(
       withPart,
       [],
@@ -70,18 +68,18 @@ describe('a what-if that is put together', () => {
         entry => entry.t === 'input' && entry.input.kind === 'seat' && entry.input.belief === 'eager',
       ),
     ).toBe(true)
-    // Of two faults each keeps its own name.
+    // Two added faults with the same id conflict.
     expect(withPart([pause('C', 10_000)], { ...pause('C', 30_000) })).toHaveLength(1)
   })
 
-  test('what cannot be is refused in a sentence', () => {
+  test('rejects invalid changes with an explanation', () => {
     expect(refusalOf(round, pause('B', 20_000), FROM_MS)).toBeNull()
     expect(refusalOf(round, pause('Z', 20_000), FROM_MS)).toMatch(/./)
     expect(refusalOf(round, otherPlayer(round, 'A', 'flat-earth'), FROM_MS)).toMatch(/flat-earth/)
     expect(refusalOf(round, pause('B', 20_000), 200_000)).toMatch(/before the fork/)
   })
 
-  test('decisions are those that students took from then on, in order, each with what else could have been', () => {
+  test('lists later student decisions in order, each with valid alternatives', () => {
     const taken = inputsOf(replayed.recording).flatMap((input, no) =>
       input.kind === 'act' && input.atMs >= FROM_MS ? [no] : [],
     )
@@ -93,7 +91,7 @@ describe('a what-if that is put together', () => {
     }
   })
 
-  test('a saved history says what it is, replays to its digest, and can be forked again', () => {
+  test('a saved fork has a label, replays to its digest and can be forked again', () => {
     const branch = runThrough(branchSteps(round, pause('B', 20_000), FROM_MS))!
     const text = encodeRecording(savedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
     const read = readRecording(text)
@@ -105,7 +103,7 @@ describe('a what-if that is put together', () => {
     expect(
       second.round.replayed.facts.some(fact => fact.kind === 'paused' && fact.node === 'B' && fact.atMs === FROM_MS),
     ).toBe(true)
-    // A digest that does not fit is found.
+    // A wrong digest is detected.
     const forged = replay({
       ...read.recording,
       entries: read.recording.entries.map(entry =>
@@ -123,13 +121,13 @@ describe('a what-if that is put together', () => {
     )
   })
 
-  test('any of the recorded faults is taken away, several together too, and what else was put together stays', () => {
+  test('removes any subset of the recorded faults and leaves other changes alone', () => {
     const recorded = faultsFrom(round, FROM_MS)
     const inputs = inputsOf(replayed.recording)
     const seat = otherPlayer(round, 'D', null)
     const [first, second] = recorded
     expect(recorded.length).toBeGreaterThan(2)
-    // All but those that were over by then.
+    // All faults except those that had already ended.
     const over = new Set(
       round.above.faults.flatMap(({ id, endedMs }) => (endedMs !== null && endedMs <= FROM_MS ? [id] : [])),
     )
@@ -154,7 +152,7 @@ describe('a what-if that is put together', () => {
   })
 })
 
-/** A student at A who does nothing but this. */
+/** Plays a round in which the student at A performs only this action. */
 function decided(mission: string, action: RecordedAction, level: Level = 'L3') {
   const scenario = scenarios[mission]!
   const atMs = 90_000
@@ -168,7 +166,7 @@ function decided(mission: string, action: RecordedAction, level: Level = 'L3') {
   return { own, decision: decision!, open: decision!.open[0]!, atMs }
 }
 
-describe('the same decision with other values', () => {
+describe("changing a decision's values", () => {
   test.each([
     [
       'heartbeat',
@@ -189,7 +187,7 @@ describe('the same decision with other values', () => {
       { timeoutMs: 40_000 },
       'A: Change timeout (40 s), not Change timeout (20 s)',
     ],
-  ])('%s: %j can be %j, and the node then has it', (mission, action, values, label) => {
+  ])('%s: %j can be changed to %j, and the node performs it', (mission, action, values, label) => {
     const { own, decision, open, atMs } = decided(mission, action)
     const { kind, ...recorded } = action
     const other = decidedAs(decision, open, values)
@@ -202,12 +200,12 @@ describe('the same decision with other values', () => {
         fact => fact.kind === 'acted' && fact.node === 'A' && fact.atMs === atMs && fact.rule === null,
       ),
     ).toMatchObject([{ action: { kind, ...values } }])
-    // Of one decision there is one other in a what-if.
+    // A what-if has at most one replacement per decision.
     expect(withPart([other], decidedAs(decision, open, open.values))).toHaveLength(1)
     expect(decidedAs(decision, open, open.values).key).not.toBe(other.key)
   })
 
-  test('values are refused in the words that the student would have read, and what was done is no other decision', () => {
+  test("refuses invalid values with the student's error text, and refuses the recorded values", () => {
     const { own, decision } = decided('quorum-store', { kind: 'set-quorum', read: 3, write: 3 })
     const refusalOf = refuserAt(own, decision.input)
     expect(refusalOf({ kind: 'set-quorum', read: 3, write: 3 })).toBe('That is what was done.')
@@ -216,7 +214,7 @@ describe('the same decision with other values', () => {
     expect(refusalOf({ kind: 'no-such' })).toBe('There is no such action.')
   })
 
-  test('each decision finds the cluster as it was then: what was done would not have been refused, also in the millisecond in which its message came', () => {
+  test('validates against the state at the decision, even in the millisecond its message arrived', () => {
     const acts = inputsOf(replayed.recording).flatMap((input, no) => (input.kind === 'act' ? [{ input, no }] : []))
     const refused = new Set(replayed.facts.flatMap(fact => (fact.kind === 'refused' ? [fact.atMs] : [])))
     const checked = acts.filter(({ input }) => !refused.has(input.atMs)).slice(0, 60)
@@ -228,7 +226,7 @@ describe('the same decision with other values', () => {
       ])
   })
 
-  test('another action about the same request that asks for a value is there too, such as to whom a customer is sent on', () => {
+  test('offers other actions on the same request that need a value, such as a redirect', () => {
     const asked = replay(play(election, { seed: 5, level: 'L1', who: 'idle' }).recording).facts.find(
       fact => fact.kind === 'requested' && fact.node === 'A',
     )!

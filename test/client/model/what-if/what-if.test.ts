@@ -27,11 +27,11 @@ import { runThrough } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
-/** A student at A who votes twice, and breaks `one-vote` by it. */
+/** The student at A votes twice, which violates `one-vote`. */
 const replayed = replay(play(election, { seed: 1, level: 'L1', who: 'double-voter' }).recording)
 
 const round: Round = runThrough(roundSteps(replayed))
-/** A student at A who lets all pass but one request for a vote, which is granted after half a second. */
+/** Returns a round in which the student at A only grants one vote request, half a second after it arrives. */
 function grantingOne(): { round: Round; no: number; atMs: number } {
   const idle = { seed: 5, level: 'L1', who: 'idle' } as const
   const asked = replay(play(election, idle).recording).facts.find(
@@ -61,10 +61,10 @@ const cursor = cursorOf(replayed)
 const at = (ms: number, picked: string | null = null) =>
   alternativesAt(round, ms, picked, (atMs, seat) => cursor.at(atMs).selves[seat] ?? null)
 
-/** A worker that answers when it is told to; what it was asked is on record. */
+/** A worker that records its requests and responds on demand. */
 class FakeHand implements Hand {
   readonly asked: Extract<ToWorker, { kind: 'run' }>[] = []
-  /** The futures that it played. */
+  /** The futures that it has simulated. */
   readonly played: number[] = []
   rounds = 0
   ended = false
@@ -97,7 +97,7 @@ const settle = (): Promise<void> =>
     setTimeout(done, 0)
   })
 
-test('the shares at a time are those that the futures themselves have', async () => {
+test('the results at a fork time equal those of running the futures directly', async () => {
   const atMs = 200_000
   const futures = futuresOf(originOf(election, replayed, atMs), { atMs, changes: [] })
   const hands = [new FakeHand(futures), new FakeHand(futures)]
@@ -114,7 +114,7 @@ test('the shares at a time are those that the futures themselves have', async ()
   expect(percentOf(expected, 'one-vote')).toBe(expected.claims['one-vote'])
 })
 
-test("a rough answer to what is chosen goes first, then the curve's shape from coarse to fine, then the rest at the cursor; a cursor that moved on is forgotten", async () => {
+test('runs the chosen estimate, then the curve, then the rest, and drops outdated cursor times', async () => {
   const hand = new FakeHand()
   const whatIf = new WhatIf(round, new Crew(replayed, [hand]))
   const alternatives = at(200_000)
@@ -130,7 +130,7 @@ test("a rough answer to what is chosen goes first, then the curve's shape from c
     hand.answer()
     await settle()
   }
-  // One part of the curve was under way before anybody looked.
+  // One batch of the curve was already running before the evaluation.
   expect(seen.slice(1, 1 + first)).toEqual(Array.from({ length: first }, () => '200000 0'))
   expect(seen.slice(1 + first, 5 + first)).toEqual(
     [32, 16, 48, 8].map(k => `${Math.round((round.endMs * k) / CURVE_TIMES)} 0`),
@@ -147,7 +147,7 @@ test("a rough answer to what is chosen goes first, then the curve's shape from c
   expect(whatIf.shares.value.size).toBe(0)
 })
 
-test('the curve can be stopped, and says how far it is; a worker that fails says why; the end ends all hands', async () => {
+test('reports progress, can be stopped, reports worker errors and terminates its workers', async () => {
   const hand = new FakeHand(() => ['one-vote'])
   const whatIf = new WhatIf(round, new Crew(replayed, [hand]))
   const [asPlayed] = at(0)
@@ -174,12 +174,12 @@ test('the curve can be stopped, and says how far it is; a worker that fails says
   expect(hand.ended).toBe(true)
 })
 
-test('coarse to fine is each time once, and halves the gaps', () => {
+test('coarseToFine lists each index once, halving the gaps', () => {
   expect(coarseToFine(8)).toEqual([0, 4, 2, 6, 1, 5, 3, 7])
   expect(coarseToFine(CURVE_TIMES).toSorted((a, b) => a - b)).toEqual(Array.from({ length: CURVE_TIMES }, (_, n) => n))
 })
 
-test('what to weigh at a time: as played, faults that act or come, the next decision not taken or taken otherwise, good rules; each can be forked', () => {
+test('suggests valid alternatives for faults, the next decision and correct play', () => {
   const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
   const one = grantingOne()
   const its = cursorOf(one.round.replayed)
@@ -213,7 +213,7 @@ test('what to weigh at a time: as played, faults that act or come, the next deci
   ).toBeNull()
 })
 
-test('another history beside the round: one past, the first difference, what has no place, and no double vote where it is not cast', () => {
+test('a fork without the second vote has no violation and reports the dropped decision', () => {
   const breach = round.breaches.find(({ claim }) => claim === 'one-vote')!
   const second = breach.steps.at(-1)!.fact
   const no = inputsOf(replayed.recording).findLastIndex(
@@ -226,7 +226,7 @@ test('another history beside the round: one past, the first difference, what has
   expect(branch.round.breaches.some(({ n }) => n === breach.n)).toBe(false)
   expect(branch.fork?.dropped[0]).toMatchObject({ node: 'A', atMs, did: 'Grant', cause: 'withdrawn' })
   expect(branch.fork?.taken).toEqual(['A'])
-  // The vote that is not cast is what differs, not that the seat changed hands.
+  // The first difference is the missing vote, not the change of player.
   expect(replayed.facts[branch.firstDifference!.own!]).toMatchObject({
     kind: 'acted',
     node: 'A',
@@ -249,7 +249,7 @@ test('another history beside the round: one past, the first difference, what has
   })
 })
 
-test('the first difference is what first happens otherwise, whatever was changed: before it all that happened is the same, and it is no change itself', () => {
+test('the first difference is the first differing effect, never the change itself', () => {
   const changes = new Set([
     'seat-changed',
     'level-changed',
@@ -259,7 +259,7 @@ test('the first difference is what first happens otherwise, whatever was changed
     'fault-refused',
   ])
   const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
-  /** All that happened, in words that hold no number of a fact, no plan of the network and nobody's rule. */
+  /** Normalises facts by removing their numbers, planned arrivals and rules. */
   const happened = (facts: readonly Fact[]) =>
     facts
       .filter(({ kind }) => !changes.has(kind))
@@ -290,11 +290,11 @@ test('the first difference is what first happens otherwise, whatever was changed
       if (changes.has(branch.round.replayed.facts[raw]?.kind ?? '') || changes.has(replayed.facts[raw]?.kind ?? ''))
         changesFirst++
     }
-  // In most of them the very first fact that is not the same is the change.
+  // In most alternatives, the first raw difference is the change itself.
   expect(changesFirst).toBeGreaterThan(2)
 })
 
-test('after a stop the curve goes on where it was: no future is counted twice or left out, however the hands took turns', async () => {
+test('resumes a stopped curve without repeating or skipping futures, in any worker order', async () => {
   const broken = (n: number): string[] => [...(n % 3 === 0 ? ['one-vote'] : []), ...(n % 7 === 0 ? ['one-leader'] : [])]
   const hands = [new FakeHand(broken), new FakeHand(broken), new FakeHand(broken)]
   const whatIf = new WhatIf(round, new Crew(replayed, hands))
@@ -312,7 +312,7 @@ test('after a stop the curve goes on where it was: no future is counted twice or
     const shares = JSON.stringify(whatIf.curve.value)
     const done = whatIf.done.value
     await some(6)
-    // What was under way is thrown away; the same choice drawn again leaves it stopped.
+    // Running batches are discarded, and requesting the same curve leaves it stopped.
     whatIf.draw(asPlayed!)
     expect([JSON.stringify(whatIf.curve.value), whatIf.done.value, whatIf.stopped.value]).toEqual([shares, done, true])
     whatIf.goOn()
@@ -323,13 +323,13 @@ test('after a stop the curve goes on where it was: no future is counted twice or
   expect(whatIf.done.value).toBeNull()
   expect(whatIf.curve.value).toHaveLength(CURVE_TIMES)
   for (const { shares } of whatIf.curve.value) expect(shares).toEqual(all)
-  // Another choice begins by itself, stopped or not.
+  // Another alternative starts even if the previous curve was stopped.
   whatIf.stop()
   whatIf.draw({ ...asPlayed!, key: 'another' })
   expect([whatIf.done.value, whatIf.stopped.value]).toEqual([0, false])
 }, 20_000)
 
-test('each claim that some future breaks can be asked about, with a share of its own', () => {
+test('computes a violation percentage for each violated invariant', () => {
   const shares = [['one-vote'], ['one-vote', 'one-leader'], []].reduce(counted, NO_SHARES)
   const others = [['parcels-once']].reduce(counted, NO_SHARES)
   expect([...claimsIn([shares, others, NO_SHARES])]).toEqual(['one-vote', 'one-leader', 'parcels-once'])
@@ -338,7 +338,7 @@ test('each claim that some future breaks can be asked about, with a share of its
   ])
 })
 
-test('what differs is said from the futures: the claim whose share changes most, and when two of one luck part', () => {
+test('finds the invariants whose rates differ, and when two alternatives diverge under one seed', () => {
   const asPlayed = { of: 100, any: 53, claims: { 'one-vote': 50, 'steps-down': 8 } }
   const other = { of: 100, any: 96, claims: { 'one-vote': 55, 'steps-down': 90 } }
   expect(claimsDiffer(asPlayed, other)).toEqual([{ claim: 'steps-down', asPlayed: 8, other: 90 }])

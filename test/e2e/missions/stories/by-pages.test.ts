@@ -6,9 +6,9 @@ import { needs } from '../../../needs.ts'
 import { site } from '../../browser.ts'
 import { beginMission, endMission } from './mission-class.ts'
 
-/** A round of each mission beside the election, by pages alone, with an instructor and two students. */
-describe.skipIf(needs('chromium'))('a class plays other missions', () => {
-  /** The luck of each mission's round: one in which customers soon come to A or B with what the test is about. */
+/** Plays missions other than `election` entirely through the UI, with an instructor and two students. */
+describe.skipIf(needs('chromium'))('missions played through the UI', () => {
+  /** For each mission, a seed with which A or B soon gets the client request that the test needs. */
   const luck: { readonly [mission: string]: number } = { heartbeat: 2, 'quorum-store': 168, 'logical-clocks': 5 }
   let seed = 0
   const at = site('missions', () => ({ newSeed: () => seed }))
@@ -19,7 +19,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
   }
   const end = (host: Page, student: Page): Promise<Page> => endMission(at, host, student)
 
-  test('heartbeat: who suspects too soon is warned, and does it; the judge says so; a heartbeat takes it back', async () => {
+  test('heartbeat: warns about a premature suspicion, reports the violation and allows trusting again', async () => {
     const {
       host,
       students: [ada, bo],
@@ -29,9 +29,9 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
     await expect.poll(() => ada.locator('.waits li').count()).toBe(4)
     expect(await ada.getByText('Customers ask you').count()).toBe(0)
     await ada.locator('.slip', { hasText: 'beats' }).first().waitFor()
-    // She picks C: left to itself the key aims at another peer with each heartbeat, and warns anew.
+    // Select C explicitly. Otherwise the button retargets with each heartbeat and warns again.
     await ada.locator('[data-node="C"]').press('Enter')
-    // Whom it aims at is in the key: a heartbeat of theirs has to be there first.
+    // The warning needs a heartbeat from the target to have arrived.
     const suspect = ada.locator('.dock-keys button', { hasText: 'Suspect' })
     await ada.locator('.stage-label', { hasText: 'heard' }).nth(3).waitFor({ state: 'attached' })
     await expect
@@ -55,7 +55,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
       )
       .toBeGreaterThan(0)
     await host.locator('.lamp-broken', { hasText: 'suspicion-earned' }).waitFor()
-    // She may have suspected others that she had not heard at all, which nobody warns of.
+    // She may also have suspected peers that she had never heard from, which gives no warning.
     await expect
       .poll(
         async () => {
@@ -71,7 +71,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
       )
       .toContain('nobody')
     const replay = await end(host, ada)
-    // Nobody asks this cluster for anything: what the round came to is in the mission's own figures.
+    // This mission has no clients, so the debrief shows its own metrics.
     await ada.locator('.debrief .policy-figures tr', { hasText: 'False alarms a minute' }).waitFor()
     await replay
       .getByText(/suspected .* after it had heard its heartbeat/)
@@ -79,10 +79,10 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
       .waitFor()
   })
 
-  test('quorum-store: a request is asked for, stored or read, and answered, by its own keys', async () => {
+  test('quorum-store: queries the replicas, then reads or writes and replies to the client', async () => {
     const { host, students } = await begin('quorum-store', 'L2')
     await host.getByRole('radio', { name: '2x' }).click()
-    // Whichever of the two is asked first; customers may ask the bots for a while.
+    // Use whichever student gets a request first; clients may go to the bots for a while.
     const asked = await Promise.any(
       students.map(async page => {
         await page
@@ -111,7 +111,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
     expect(await replay.locator('body').innerText()).not.toContain('undefined')
   })
   test(
-    'logical-clocks: operations are stamped, a question is answered by one press, and the judge tells right from wrong',
+    'logical-clocks: timestamps operations and checks a right and a wrong answer about their order',
     { timeout: 240_000 },
     async () => {
       const {
@@ -124,8 +124,8 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
       const row = (page: Page) => hot(page).locator('.key-in-row')
       await host.getByRole('radio', { name: '4x' }).click()
       /**
-       * Stamps what is placed with each of them, until the customer of one of them asks which of two operations came
-       * first.
+       * Timestamps both students' operations until a client asks one of them which of two came first. Returns that
+       * student's page.
        */
       const untilAsked = async (): Promise<Page> => {
         for (const untilMs = Date.now() + 70_000; Date.now() < untilMs;) {
@@ -147,9 +147,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
       }
       const below = (one: readonly number[], other: readonly number[]): boolean =>
         one.every((value, at) => value <= (other[at] ?? 0))
-      /**
-       * Answers the question that is hot by the figure on one of its keys, and returns what was said to the customer.
-       */
+      /** Answers the active question by its digit shortcut, and returns the reply sent to the client. */
       const answer = async (page: Page, right: boolean): Promise<string> => {
         const told = (await page.locator('.ticket-hot .ticket-hold').innerText())
           .split('\n')
@@ -171,7 +169,7 @@ describe.skipIf(needs('chromium'))('a class plays other missions', () => {
 
       let asked = await untilAsked()
       await slow()
-      // A number that has just come is not pressed by a finger on its way to another.
+      // A button ignores presses just after it appears.
       await asked.waitForTimeout(STEADY_MS)
       expect(await answer(asked, true)).toMatch(/is (before|after)|are concurrent/)
       await host.waitForTimeout(500)

@@ -9,10 +9,10 @@ import type { TestPage } from '../../../server/harness/classroom.ts'
 import { barriers } from '../../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../../browser.ts'
 
-/** The first customer of A wants more than A holds, and that of B asks for the balance. */
+/** With this seed, A's first client wants to withdraw more than A holds, and B's asks for the balance. */
 const SEED = 39
 
-/** Steps the paused world until a customer of the bank waits at each of some nodes. */
+/** Steps the paused simulation until each of `nodes` has received a bank request. */
 async function stepUntilAsked(host: TestPage, nodes: readonly string[]): Promise<void> {
   const isAsked = (node: string): boolean =>
     factsOf(host, 0).some(
@@ -31,7 +31,7 @@ async function press(page: Page, label: RegExp): Promise<void> {
 describe.skipIf(needs('chromium'))('cap', () => {
   const at = site('cap', () => ({ newSeed: () => SEED }))
 
-  test('two students in a cut read the prices of their class on the keys, and pay them in the end', async () => {
+  test("shows the class's costs on the buttons during a partition and charges them in the debrief", async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const ann = await at.visit(`/play?code=${code}#name=Ann`)
@@ -54,7 +54,7 @@ describe.skipIf(needs('chromium'))('cap', () => {
     await fitsAt(ann, [low, laptop])
     expect(await barriers(ann)).toEqual([])
 
-    // No key acts in a pause. At this pace a customer waits for more than a minute.
+    // Actions are disabled while paused. At this speed a client waits for more than a minute.
     await done(host.command({ kind: 'speed', speed: 0.25 }))
     await done(host.command({ kind: 'resume' }))
     await press(ann, /Refuse.*costs 7/)
@@ -70,7 +70,7 @@ describe.skipIf(needs('chromium'))('cap', () => {
     expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isSure: false }])
     for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
     await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
-    // The reveal outlives a reload, also when the next mission is chosen already.
+    // The debrief survives a reload, even after the next mission has been selected.
     await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
     await ann.reload()
     await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()

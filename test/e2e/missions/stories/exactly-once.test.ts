@@ -8,7 +8,7 @@ import { site } from '../../browser.ts'
 describe.skipIf(needs('chromium'))('exactly-once in a class', () => {
   const at = site('exactly-once', () => ({ newSeed: () => 1 }))
 
-  test('a till hears nothing and makes up a key, the bank books it, and then they change roles', async () => {
+  test('charges twice when a till retries with a new idempotency key, and swaps roles in the next round', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
@@ -26,7 +26,7 @@ describe.skipIf(needs('chromium'))('exactly-once in a class', () => {
     await command({ kind: 'fault', cluster: 0, type: 'one-way', params: { from: ['A'], to: ['B'] }, durationMs: null })
     for (const page of [bank, till]) await page.locator('.dock').waitFor()
 
-    /** Lets the world run until a page shows something. Then it crawls, since a world that stands takes no key. */
+    /** Runs fast until the page shows `pattern`, then slows down. It does not pause, because that disables actions. */
     async function runTo(page: Page, shown: RegExp): Promise<void> {
       await command({ kind: 'speed', speed: 4 })
       await page.getByText(shown).first().waitFor()

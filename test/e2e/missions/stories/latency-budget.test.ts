@@ -8,10 +8,10 @@ import { classOf, done, factsOf, until } from '../../../server/harness/classroom
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { site } from '../../browser.ts'
 
-describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
+describe.skipIf(needs('chromium'))('latency-budget in a class', () => {
   const at = site('latency-budget', () => ({ newSeed: () => 1 }))
 
-  /** Ada and Bo in a round in which nothing breaks. The world stands still. */
+  /** Starts a paused round without faults, with Ada and Bo. */
   async function begin(level: Level): Promise<{ host: TestPage; ada: Page; bo: Page }> {
     const { opened, host } = await classOf(at.served.url, 0)
     const join = async (name: string): Promise<Page> => {
@@ -30,7 +30,7 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
     return { host, ada, bo }
   }
 
-  /** Keys count only while the world runs: it does for as long as they take, at a quarter of its speed. */
+  /** Runs at quarter speed during `pressKeys`, because actions are disabled while paused. */
   async function slowly(host: TestPage, pages: readonly Page[], keys: () => Promise<void>): Promise<void> {
     await pages[0]?.waitForTimeout(STEADY_MS)
     await done(host.command({ kind: 'speed', speed: 0.25 }))
@@ -40,7 +40,7 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
     await done(host.command({ kind: 'pause' }))
   }
 
-  test('at L2 both students ask the other peer and answer whole, by their keys, and the fog lifts', async () => {
+  test('at L2, both students hedge, reply with a full page and see the debrief', async () => {
     const { host, ada, bo } = await begin('L2')
     const count = (holds: (fact: Fact) => boolean): number => factsOf(host, 0).filter(holds).length
     const byHand = (kind: string): number =>
@@ -52,7 +52,7 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
         await until(kind, () => byHand(kind) === 2)
       })
     await done(host.command({ kind: 'stand-in', afterS: 0 }))
-    // Message by message, until each has a first customer.
+    // Step until each student has a client request.
     while (!['A', 'B'].every(id => count(({ kind, node }) => kind === 'requested' && node === id) > 0)) {
       const known = factsOf(host, 0).length
       await done(host.command({ kind: 'step', cluster: 0 }))
@@ -67,14 +67,14 @@ describe.skipIf(needs('chromium'))('a class plays latency-budget', () => {
     for (const page of [ada, bo]) await ticket(page, 'All three parts are here').waitFor()
     await done(host.command({ kind: 'pause' }))
     await bothPress('1', 'whole')
-    // A bet may have taken the room of the last answers.
+    // A bet may be hiding the latest outcomes.
     for (const page of [ada, bo])
       await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor({ state: 'attached' })
     await done(host.command({ kind: 'end' }))
     for (const page of [ada, bo]) await page.locator('.reveal-story').waitFor()
   })
 
-  test('at L3 both see the histogram of their cluster, which begins anew when one moves a slider', async () => {
+  test("at L3, both students see the cluster's histogram, which resets when one moves a slider", async () => {
     const { host, ada, bo } = await begin('L3')
     const summary = (page: Page) => page.locator('.drawing svg').getAttribute('aria-label')
     const answers = (): number => factsOf(host, 0).filter(({ kind }) => kind === 'replied').length

@@ -3,15 +3,15 @@ import { STEADY_MS } from '#client/model/student/selection.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import type { site } from '../../browser.ts'
 
-/** Presses a key once it has stood long enough to be taken. */
+/** Presses a key after the delay during which a new button ignores presses. */
 export async function press(page: Page, key: string): Promise<void> {
   await page.waitForTimeout(STEADY_MS)
   await page.keyboard.press(key)
 }
 
 /**
- * A class of two in `lease`, up to where A, the lock, has granted it to B. The file is a bot. So is D, the other
- * worker, who is cut off.
+ * Plays `lease` with two students until A, the lock service, has granted the lease to B. Bots play the file server and
+ * D, the other worker, which is partitioned away.
  */
 export async function grantedInClass(at: ReturnType<typeof site>) {
   const { code, secret } = await openAt(at.served.url)
@@ -34,7 +34,7 @@ export async function grantedInClass(at: ReturnType<typeof site>) {
   await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['D'] }, durationMs: null })
   for (const page of [lock, worker]) await page.locator('.dock').waitFor()
 
-  /** Lets the world run until a page shows something. Then it crawls, since a world that stands takes no key. */
+  /** Runs fast until the page shows `pattern`, then slows down. It does not pause, because that disables actions. */
   async function runTo(page: Page, shown: RegExp): Promise<void> {
     await command({ kind: 'speed', speed: 4 })
     await page.getByText(shown).first().waitFor()

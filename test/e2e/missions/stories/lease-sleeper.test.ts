@@ -3,10 +3,10 @@ import { needs } from '../../../needs.ts'
 import { site } from '../../browser.ts'
 import { grantedInClass, press } from './lease-class.ts'
 
-describe.skipIf(needs('chromium'))('the holder that sleeps, in a class', () => {
+describe.skipIf(needs('chromium'))('a paused lease holder in a class', () => {
   const at = site('lease-sleeper', () => ({ newSeed: () => 1 }))
 
-  test('wakes after its lease and writes, and both are told so afterwards', async () => {
+  test('writes after its lease has expired, and both debriefs say so', async () => {
     const { lock, worker, command, runTo } = await grantedInClass(at)
     await runTo(worker, /Work done\./)
     await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 35_000 })

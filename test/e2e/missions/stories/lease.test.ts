@@ -6,12 +6,12 @@ import { grantedInClass, press } from './lease-class.ts'
 describe.skipIf(needs('chromium'))('lease in a class', () => {
   const at = site('lease', () => ({ newSeed: () => 22 }))
 
-  test('the lock grants twice, and the file stops the holder who is still sure of it', async () => {
+  test("rejects the old holder's fencing token after the lock is granted twice", async () => {
     const { lock, worker, command, runTo } = await grantedInClass(at)
     await command({ kind: 'halt', cluster: 0 })
     await runTo(lock, /D asks for the lock/)
     await press(lock, '1')
-    // After 4 s the grant has reached D, and its read the file.
+    // After 4 s the grant has reached D, and D's read has reached the file server.
     await runTo(lock, /lease of D ends in (3[0-5]|[12]?\d) s|D gives back token 2/)
     await worker.getByText('You believe: the lock is yours', { exact: true }).waitFor()
     await press(worker, '1')

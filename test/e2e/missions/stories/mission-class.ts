@@ -3,8 +3,8 @@ import type { Level } from '#shared/sim/model/types.ts'
 import type { Site } from '../../browser.ts'
 
 /**
- * Opens a class by pages alone, with two students, and starts a round of a mission that nobody breaks. `nodes` and
- * `minutes`: as usual where they are left out.
+ * Opens a class through the UI with two students and starts a round without faults. `nodes` and `minutes` default to
+ * the page's values.
  */
 export async function beginMission(
   at: Site,
@@ -43,7 +43,7 @@ export async function beginMission(
   return { host, students }
 }
 
-/** Ends the round, and opens its replay as the student would. */
+/** Ends the round and opens its replay from the student's link. */
 export async function endMission(at: Site, host: Page, student: Page): Promise<Page> {
   await host.getByRole('button', { name: 'End', exact: true }).click()
   await host.getByRole('button', { name: 'Really end' }).click()

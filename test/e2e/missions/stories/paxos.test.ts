@@ -8,7 +8,7 @@ import { site } from '../../browser.ts'
 describe.skipIf(needs('chromium'))('paxos in a class', () => {
   const at = site('paxos', () => ({ newSeed: () => 6 }))
 
-  test('a proposer passes over the reported gate, an acceptor rightly accepts, and the reveal says who erred', async () => {
+  test('blames the proposer who ignores an accepted value, although the acceptor accepts correctly', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
@@ -24,7 +24,7 @@ describe.skipIf(needs('chromium'))('paxos in a class', () => {
     await command({ kind: 'pause' })
     for (const page of [acceptor, proposer]) await page.locator('.dock').waitFor()
 
-    /** Lets the world run until a page shows something. Then it crawls, since a world that stands takes no key. */
+    /** Runs fast until the page shows `pattern`, then slows down. It does not pause, because that disables actions. */
     async function runTo(page: Page, shown: RegExp): Promise<void> {
       await command({ kind: 'speed', speed: 4 })
       await page.getByText(shown).first().waitFor()

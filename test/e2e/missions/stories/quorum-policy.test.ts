@@ -4,13 +4,13 @@ import { laptop, low, site } from '../../browser.ts'
 import { figure, fits, now, plate } from '../../student/sliders.ts'
 import { beginMission } from './mission-class.ts'
 
-describe.skipIf(needs('chromium'))('a class sets its quorums and watches', () => {
+describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
   const at = site('quorum-policy')
   const minutes = 10
-  /** How long the next customer may be in coming, who alone moves what a write takes. */
+  /** Longest wait for the next client request, which is what changes the write latency. */
   const CUSTOMER_MS = 60_000
 
-  test('quorum-store: W is moved by keyboard, the node has it, and the figures move', async () => {
+  test('quorum-store: changing W by keyboard updates the node and the metrics', async () => {
     const {
       host,
       students: [ada, bo],
@@ -27,13 +27,13 @@ describe.skipIf(needs('chromium'))('a class sets its quorums and watches', () =>
     await plate(ada, 'W, to write').getByText('5 of 5').waitFor()
     expect(await writes.inputValue()).toBe('5')
     expect(await writes.getAttribute('aria-valuetext')).toBe('5')
-    // W is the whole cluster's: it has moved for everybody.
+    // W applies to the whole cluster, so the other student sees it too.
     await expect.poll(() => bo.getByRole('slider', { name: 'W, copies to write' }).inputValue()).toBe('5')
-    // What a write took when the number was set stands beside what it takes now; both students see the same cluster.
+    // The previous write latency appears beside the current one. Both students see the same cluster.
     await figure(ada, 'A write takes')
       .getByText(/was \d/)
       .waitFor()
-    // One of them alone may round to the same for the rest of the round.
+    // Compare all metrics, since a single one may round to the same value for the rest of the round.
     const figures = (): Promise<string> => ada.locator('.policy-figures').innerText()
     const was = await figures()
     await expect.poll(figures, { timeout: CUSTOMER_MS }).not.toBe(was)
@@ -46,8 +46,8 @@ describe.skipIf(needs('chromium'))('a class sets its quorums and watches', () =>
       )
       .toBe(1)
     await fits(ada)
-    // What the quorums cost is a table in the cockpit's runbook, whole at every size. It comes after four minutes of
-    // the game, which nobody needs to watch.
+    // The runbook's table of quorum costs must fit at every size. It appears four simulated minutes in, so close the
+    // students' pages meanwhile.
     for (const page of [ada, bo]) await page.goto('about:blank')
     await host.locator('.runbook-table').waitFor({ timeout: 60_000 })
     expect(await host.locator('.runbook-table tbody tr').count()).toBe(5)

@@ -8,7 +8,7 @@ import { site } from '../../browser.ts'
 describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
   const at = site('replicated-log', () => ({ newSeed: () => 1 }))
 
-  test('one student is elected, the other takes its entry, and only then is there a majority', async () => {
+  test("commits the elected student's entry only after the other has replicated it", async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
@@ -21,11 +21,11 @@ describe.skipIf(needs('chromium'))('replicated-log in a class', () => {
     await command({ kind: 'brief' })
     await command({ kind: 'start', chaos: false })
     await command({ kind: 'pause' })
-    // Without the bot, nothing happens that the two have not done.
+    // Isolate the bot, so that only the two students act.
     await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['C'] }, durationMs: null })
     for (const page of [leader, follower]) await page.locator('.dock').waitFor()
 
-    /** Lets the world run until a page shows something, and presses a key there while the world crawls. */
+    /** Runs fast until the page shows `pattern`, then slows down and presses `key`. */
     async function pressAt(page: Page, shown: RegExp, key: string): Promise<void> {
       await command({ kind: 'speed', speed: 4 })
       await page.getByText(shown).first().waitFor()

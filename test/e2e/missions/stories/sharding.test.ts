@@ -5,10 +5,10 @@ import { needs } from '../../../needs.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import { fitsAt, low, site } from '../../browser.ts'
 
-describe.skipIf(needs('chromium'))('a class plays sharding', () => {
+describe.skipIf(needs('chromium'))('sharding in a class', () => {
   const at = site('sharding', () => ({ newSeed: () => 1 }))
 
-  /** Presses a number until something shows: a key that has just come to mean something else does nothing. */
+  /** Presses `digit` until `target` appears, because a button ignores presses just after its meaning changes. */
   async function pressFor(page: Page, number: string, shown: Locator): Promise<void> {
     const isShown = async (): Promise<boolean> => {
       if ((await shown.count()) === 0) await page.keyboard.press(number)
@@ -17,7 +17,7 @@ describe.skipIf(needs('chromium'))('a class plays sharding', () => {
     await expect.poll(isShown, { timeout: 60_000, interval: STEADY_MS }).toBe(true)
   }
 
-  test('B gives a range to A in two presses, A takes it over, and the end says what a copy would have changed', async () => {
+  test('moves a shard from B to A, and the debrief shows what replication would have changed', async () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const pages = [await at.visit(`/play?code=${code}#name=Ada`), await at.visit(`/play?code=${code}#name=Bo`)]

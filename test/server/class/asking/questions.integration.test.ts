@@ -17,7 +17,7 @@ const answer = async (page: TestPage, seq: number, question: number | null, opti
 }
 const lastQuestion = (page: TestPage) => page.all('question').at(-1)?.question
 
-describe('freeze and ask', () => {
+describe('class questions', () => {
   let served: Served
   beforeAll(async () => {
     served = await serve()
@@ -26,7 +26,7 @@ describe('freeze and ask', () => {
     await served.stop()
   })
 
-  test("the world stands still, answers count once each, and nobody sees the others' before it is closed", async () => {
+  test('pauses the round, counts each answer once and hides the tally until the vote closes', async () => {
     const { host, students } = await classOf(served.url, 3)
     const [ann, bob, cyd] = students as [TestPage, TestPage, TestPage]
     await startRound(host, 3)
@@ -55,7 +55,7 @@ describe('freeze and ask', () => {
       ],
     })
     expect(lastQuestion(ann)).toMatchObject({ own: { option: 1, confidence: 50 }, tally: null, answered: 1 })
-    // To whom nothing happened nothing is sent.
+    // An uninvolved student receives no frames.
     expect(framesOf(cyd.room.sessionId)).toHaveLength(before)
     await done(host.command({ kind: 'close-question' }))
     await until('the tally everywhere', () => students.every(one => lastQuestion(one)?.tally?.[1]?.count === 2))
@@ -68,7 +68,7 @@ describe('freeze and ask', () => {
     expect(host.lobby.paused).toBe(false)
   })
 
-  test('the recording holds who answered what', async () => {
+  test('stores each answer in the recording', async () => {
     const { opened, host, students } = await classOf(served.url, 1)
     await startRound(host, 3)
     await done(host.command({ kind: 'ask', text: 'What will B answer?', options: ['blue', 'nothing'] }))
@@ -87,7 +87,7 @@ describe('freeze and ask', () => {
     expect(lastQuestion(students[0]!)).toBeNull()
   })
 
-  test('after a round the class is asked too, with a seat or without, until the next briefing', async () => {
+  test('accepts answers after a round, with or without a seat, until the next briefing', async () => {
     const { host, students, opened } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await startRound(host, 3)
@@ -110,11 +110,11 @@ describe('freeze and ask', () => {
     await until('the question to be gone', () => [host, ...students].every(one => lastQuestion(one) === null))
   })
 
-  test('what a student foresees of their own crash is in the recording, under a number of its own; of another crash they are asked anew, and nobody hears of it', async () => {
+  test('records crash predictions under one question number per crash, without notifying others', async () => {
     const { host, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     await startRound(host, 3)
-    // A node that is up has nothing to foresee.
+    // A prediction is refused while the node is up.
     expect(await answer(ann, 1, null, 0)).toEqual({ ok: false, reason: 'This question is closed.' })
     const crash = async (): Promise<void> => {
       const before = ann.all('crashed').length
@@ -150,7 +150,7 @@ describe('freeze and ask', () => {
   })
 })
 
-describe('freeze and ask, killed', () => {
+describe('class questions after SIGKILL', () => {
   let folder: string
   let programs: Programs
   beforeEach(() => {
@@ -162,7 +162,7 @@ describe('freeze and ask, killed', () => {
     rmSync(folder, { recursive: true, force: true })
   })
 
-  test('question and answers are there after a kill, and may be changed', async () => {
+  test('restores the question and its answers, which can still be changed', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
@@ -184,7 +184,7 @@ describe('freeze and ask, killed', () => {
     expect(lastQuestion(host2)?.answered).toBe(1)
   })
 
-  test('so are those of a debrief', async () => {
+  test('restores a question and its answers from the debrief', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
     const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })

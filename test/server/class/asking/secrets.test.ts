@@ -23,7 +23,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-/** Another server on the same disk, with the instructor and one student back in the class. */
+/** Restarts the server on the same data directory, and rejoins with the instructor and one student. */
 async function restart({ code, secret }: OpenedClass, student: TestPage): Promise<[TestPage, TestPage]> {
   const { token } = await student.first('welcome')
   await served.stop()
@@ -45,7 +45,7 @@ const lastQuestion = (page: TestPage) => page.all('question').at(-1)?.question
 const counts = (tally: readonly { count: number }[] | null | undefined) => tally?.map(({ count }) => count)
 
 test.each(['lobby', 'round'])(
-  'in the %s neither votes nor the answer reach a student or the wall before their key, through a second vote and a restart',
+  'in the %s, hides votes and the right answer until disclosed, across a second vote and a restart',
   async phase => {
     const { opened, host, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
@@ -91,7 +91,7 @@ test.each(['lobby', 'round'])(
   },
 )
 
-test('each student counts once, over a restart too; nobody is told sums or answers early, and the disk has no token', async () => {
+test('counts each survey response once across a restart, discloses nothing early and stores no token', async () => {
   const { opened, host, students } = await classOf(served.url, 5)
   const [ann] = students as [TestPage]
   const { token } = await ann.first('welcome')
@@ -119,7 +119,7 @@ test('each student counts once, over a restart too; nobody is told sums or answe
   await done(hostAgain.command({ kind: 'survey', time: 'after', open: false }))
   await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')
 
-  // Every version of the record that the files still hold: receipts are there, and nothing that makes one.
+  // Search every version of the record in the files: receipts are stored, but not the token that derives them.
   const disk = readdirSync(folder, { withFileTypes: true })
     .filter(one => one.isFile())
     .map(({ name }) => readFileSync(join(folder, name), 'latin1'))

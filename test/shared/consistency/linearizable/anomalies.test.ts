@@ -15,18 +15,18 @@ import { draws } from '../../../draws.ts'
 const types = Object.keys(models)
 const COUNT = draws({ test: 1_500, soak: 100_000 })
 
-describe('where a shape is found, brute force finds no order', () => {
-  describe.each(orders)('that is %s', (_, before) => {
-    test.each(types)('in random scenes: %s', type => {
+describe('anomaly detectors match only histories for which brute force finds no order', () => {
+  describe.each(orders)('with %s', (_, before) => {
+    test.each(types)('in random histories: %s', type => {
       const compared = compareShapes(shapes, type, before, COUNT)
       expect(compared.fault).toBeNull()
-      // What one client does alone in its order refuses little.
+      // Program order constrains little, so some anomalies may never occur under it.
       const rare = before === inTime ? COUNT / 3_000 : 0
       expect([...compared.found].filter(([, many]) => many < rare)).toEqual([])
     })
   })
 
-  test.each(plantedAnomalies)('a planted fault is found: %s: %s', async (type, _, changes) => {
+  test.each(plantedAnomalies)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
     expect(
       await withPlanted(
         'linearizable/explain/anomalies.ts',
@@ -60,7 +60,7 @@ const add = (client: number, value: Json, span: Span): Operation => op(client, '
 const lock = (client: number, span: Span): Operation => op(client, 'acquire', client, span)
 const unlock = (client: number, span: Span): Operation => op(client, 'release', client, span)
 
-/** A break of each shape with its sentence, and scenes that only nearly are one. */
+/** A violation for each anomaly with its sentence, followed by similar histories that are valid. */
 const told: [
   type: string,
   shape: string,
@@ -439,7 +439,7 @@ const told: [
   ],
 ]
 
-describe('a break is told in a sentence', () => {
+describe('violation explanations', () => {
   test.each(told)('%s: %s', (type, shape, from, operations, sentence, ...nearly) => {
     const scene = { operations, from, before: inTime }
     expect(hasOrder(models[type]!.make(from[0]!), operations, from, inTime)).toBe(false)
@@ -451,16 +451,16 @@ describe('a break is told in a sentence', () => {
     }
   })
 
-  test('each shape has its example', () => {
+  test('every anomaly has an example', () => {
     const shown = new Set(told.map(([type, shape]) => `${type} ${shape}`))
     const all = types.flatMap(type => Object.keys(shapes[type]!).map(shape => `${type} ${shape}`))
-    // A compare-and-set register tells as a register does; so does a key-value store that nobody appends to.
+    // Compare-and-set registers, and key-value stores without appends, share the register's explanations.
     const plainer = (name: string): string =>
       name.replace(/^(cas-register|kv)/, 'register').replace(/^(owned|unordered)-/, '')
     expect(all.filter(name => !shown.has(name) && !shown.has(plainer(name)))).toEqual([])
   })
 
-  test('with keys, times, and the names of the round', () => {
+  test('include keys, times and custom client names', () => {
     const at = (operation: Operation, ...atMs: readonly [number, number]): Operation => ({
       ...operation,
       key: 'x',
@@ -479,7 +479,7 @@ describe('a break is told in a sentence', () => {
     )
   })
 
-  test('no order: each operation with its answer, and what was there at the start', () => {
+  test('list the operations and initial states if no named anomaly matches', () => {
     const operations = [
       op(1, 'enqueue', 1, [0, 4]),
       op(2, 'enqueue', 2, [1, 5]),
@@ -499,7 +499,7 @@ describe('a break is told in a sentence', () => {
     )
   })
 
-  test('of several keys each is looked at alone', () => {
+  test('consider each key separately', () => {
     const x = { ...write(1, 1, [0, 1]), key: 'x' }
     const y = { ...read(2, 1, [2, 3]), key: 'y' }
     expect(explain('register', { operations: [x, y], from: [null], before: inTime })).toMatchObject({

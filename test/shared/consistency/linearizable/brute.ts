@@ -3,9 +3,9 @@ import type { Model } from '#shared/consistency/model.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 
 /**
- * Whether a history is linearizable, by trying every order: no memory, nothing left out, all partitions in one order.
- * An unanswered operation may come anywhere after its call, or nowhere. Each partition starts in one of the states
- * `from`. For histories of up to ten operations or so; to be checked against.
+ * Decides linearizability by trying every order of all partitions together, without memoisation or pruning. An
+ * indeterminate operation may take effect at any point after its call, or never. Each partition starts in one of the
+ * states in `from`. A test oracle, practical for up to about ten operations.
  */
 export function bruteLinearizable(
   model: Model,

@@ -12,13 +12,10 @@ import { randomHistory, sizesSmall, toys } from '../random.ts'
 /** Far more than small histories need. */
 const STEPS = 1_000_000
 
-/**
- * What is compared with brute force: the verdict for a whole history, whose object was in one of the states `from` at
- * the start.
- */
+/** A checker under test. Returns the verdict on a history whose object started in one of the states in `from`. */
 type Decide = (model: Model, operations: readonly Operation[], from: readonly Json[]) => 'fine' | 'violated' | 'unknown'
 
-/** What came of comparing. `seed`: the first history with another verdict than brute force, or null. */
+/** The result of a comparison. `seed` identifies the first history on which brute force disagreed, or is null. */
 export interface Compared {
   seed: number | null
   fine: number
@@ -26,8 +23,8 @@ export interface Compared {
 }
 
 /**
- * Compares verdicts over the random histories of some seeds; stops at the first disagreement.
- * `several`: for some histories the object may have been in several states at the start.
+ * Compares verdicts with brute force on random histories, and stops at the first disagreement. With
+ * `severalStartStates`, some histories have several possible initial states.
  */
 function compare(
   type: string,
@@ -52,7 +49,7 @@ function compare(
   return compared
 }
 
-/** Compares a search of one partition. */
+/** Compares a single-partition search with brute force. */
 export function compareSearch(
   search: typeof isLinearizable,
   type: string,
@@ -78,7 +75,7 @@ export function compareSearch(
   )
 }
 
-/** Compares a check of whole histories, with models of its own. */
+/** Compares a whole-history check, which creates its own models, with brute force. */
 export function compareCheck(
   check: typeof checkHistory,
   type: string,

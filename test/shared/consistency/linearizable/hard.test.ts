@@ -13,7 +13,7 @@ import type { Large } from '../large.ts'
 import { randomHistory, sizesMiddle } from '../random.ts'
 import { draws } from '../../../draws.ts'
 
-/** Operations by rows of [f, arg, result, call, ret]; without a return one was never answered. */
+/** Builds operations from rows of [f, arg, result, call, ret]. A row without a return is indeterminate. */
 const operationsOf = (
   ...rows: readonly (readonly [f: string, arg: Json, result: Json | undefined, call: number, ret: number | null])[]
 ): Operation[] =>
@@ -38,8 +38,8 @@ function search(type: string, operations: readonly Operation[], steps: number): 
 
 const upTo = (count: number): number[] => [...Array(count).keys()]
 
-describe('shapes that make a search slow are decided in few steps', () => {
-  test('300 unanswered writes, one of which explains each of 100 reads', () => {
+describe('decides hard histories in few steps', () => {
+  test('300 indeterminate writes and 100 reads of their values', () => {
     const writes = upTo(300).map(i => ['write', i, undefined, i, null] as const)
     const reads = upTo(100).map(i => ['read', null, 3 * i, 1000 + 2 * i, 1001 + 2 * i] as const)
     expect(search('register', operationsOf(...writes, ...reads), 40_000).outcome).toBe('fine')
@@ -47,7 +47,7 @@ describe('shapes that make a search slow are decided in few steps', () => {
     expect(search('register', operationsOf(...writes, ...reads, again), 40_000).outcome).toBe('violated')
   })
 
-  test('200 unanswered compare-and-sets over 5 values, and a read of a value that none sets', () => {
+  test('200 indeterminate compare-and-sets over 5 values, and a read of a value that none writes', () => {
     const sets = upTo(200).map(i => ['cas', [i % 5, Math.floor(i / 5) % 5], undefined, i, null] as const)
     const reads = upTo(40).map(i => ['read', null, i % 5, 1000 + 2 * i, 1001 + 2 * i] as const)
     expect(
@@ -62,13 +62,13 @@ describe('shapes that make a search slow are decided in few steps', () => {
     ).toBe('violated')
   })
 
-  test('600 increments, each within the one before', () => {
+  test('600 nested increments', () => {
     const nested = upTo(600).map(i => ['increment', null, undefined, i, 2000 - i] as const)
     expect(search('counter', operationsOf(...nested, ['read', null, 600, 3000, 3001]), 10_000).outcome).toBe('fine')
     expect(search('counter', operationsOf(...nested, ['read', null, 599, 3000, 3001]), 10_000).outcome).toBe('violated')
   })
 
-  test('20 writes at once, and two reads one after the other that both saw the last', () => {
+  test('20 concurrent writes, followed by two successive reads', () => {
     const writes = upTo(20).map(i => ['write', i, undefined, i, 100 + i] as const)
     expect(
       search('register', operationsOf(...writes, ['read', null, 7, 200, 201], ['read', null, 8, 202, 203]), 1_000_000)
@@ -129,7 +129,7 @@ describe('shapes that make a search slow are decided in few steps', () => {
         checkHistory({ model: { type: large.type, init }, operations }, 'linearizable', { steps }).verdict,
         `seed ${seed}`,
       ).toBe('fine')
-      // A read of what nobody ever wrote, at the end.
+      // Make the last read return a value that was never written.
       const read = operations.findLast(({ f, status }) => status === 'ok' && (f === 'read' || f === 'get'))
       if (read === undefined) continue
       const lie: Json = large.type === 'kv' ? `${String(read.result)}z` : -1000
@@ -143,7 +143,7 @@ describe('shapes that make a search slow are decided in few steps', () => {
   })
 })
 
-describe('what a model says of itself makes a search faster and changes no verdict', () => {
+describe("a model's optional pruning hints change no verdict", () => {
   const COUNT = draws({ test: 150, soak: 600 })
   test.each(Object.keys(models))(`%s: ${COUNT} histories too large for brute force`, type => {
     const count = { fine: 0, violated: 0, unknown: 0 }
@@ -174,9 +174,9 @@ describe('what a model says of itself makes a search faster and changes no verdi
   })
 })
 
-describe('a budget that is spent gives unknown, never another verdict', () => {
-  // A set takes no steps.
-  test.each(Object.keys(models).filter(type => type !== 'set'))('%s: with every number of steps up to enough', type => {
+describe('an exhausted budget gives unknown, never a wrong verdict', () => {
+  // The set checker consumes no steps.
+  test.each(Object.keys(models).filter(type => type !== 'set'))('%s: for every budget from 0 to 12 steps', type => {
     const COUNT = draws({ test: 50, soak: 200 })
     let unknowns = 0
     const wrong: string[] = []
@@ -194,7 +194,7 @@ describe('a budget that is spent gives unknown, never another verdict', () => {
     expect(unknowns).toBeGreaterThan(COUNT)
   })
 
-  test('the caller may stop it, at the next look', () => {
+  test('stops when the caller asks it to', () => {
     const { init, operations } = largeHistory(
       { type: 'kv', clients: 50, operations: 4000, keys: 1, values: 0, lostIn1000: 0 },
       1,
@@ -205,7 +205,7 @@ describe('a budget that is spent gives unknown, never another verdict', () => {
     ).toBe('unknown')
   })
 
-  test('and so does a search that is out of memory, long before its steps are', async () => {
+  test('stops at the memory limit, long before its steps run out', async () => {
     const operations = operationsOf(
       ...upTo(12).map(i => ['enqueue', i, undefined, i, 100 + i] as const),
       ...upTo(12).map(i => ['dequeue', null, i === 11 ? 99 : undefined, 200 + 2 * i, 201 + 2 * i] as const),
@@ -225,7 +225,7 @@ describe('a budget that is spent gives unknown, never another verdict', () => {
     expect(used).toBeLessThan(20_000)
   })
 
-  /** A register of 8,000 operations with one wrong answer, after most of them. */
+  /** Returns a register history of 8,000 operations with one stale read, 70% of the way through. */
   const stale = (): Parameters<typeof checkHistory>[0] => {
     const { init, operations } = largeHistory(
       { type: 'register', clients: 10, operations: 8000, keys: 0, values: 50, lostIn1000: 0 },
@@ -246,17 +246,17 @@ describe('a budget that is spent gives unknown, never another verdict', () => {
     expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBeLessThanOrEqual(6)
   })
 
-  test('a violation that is found is told at once when the caller wants no more, also if its witness is large', () => {
+  test('reports a violation with an unminimised witness if the caller stops the check', () => {
     const history = stale()
     let looks = 0
-    // The first questions are the witness's, each about more operations than the search looks at the clock for.
+    // The caller's stop takes effect during minimisation, after the violation has been found.
     const verdict = checkHistory(history, 'linearizable', { steps: 20_000, spent: () => ++looks > 12 })
     expect(verdict.verdict).toBe('violated')
     expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBeGreaterThan(1000)
     expect(looks).toBeLessThan(100)
   })
 
-  test('who makes a witness smaller stops when no more questions are answered', () => {
+  test('minimisation ends when the violation test reports that it has stopped', () => {
     const operations = operationsOf(...upTo(400).map(i => ['write', i, undefined, 2 * i, 2 * i + 1] as const))
     let asked = 0
     const left = relax(
@@ -287,7 +287,7 @@ describe('a budget that is spent gives unknown, never another verdict', () => {
     expect([verdict(hard), verdict([...hard, ...second])]).toEqual(['unknown', 'violated'])
   })
 
-  test('unknown names are said', () => {
+  test('reports an unknown model or check by name', () => {
     expect(
       checkHistory({ model: { type: 'constructor', init: null }, operations: [] }, 'linearizable', { steps: 9 }),
     ).toEqual({ verdict: 'unknown', why: 'There is no model called "constructor".' })

@@ -7,16 +7,16 @@ import { models } from '#shared/consistency/models/index.ts'
 import { randomHistory, sizesMiddle } from '../random.ts'
 import type { Random } from '../random.ts'
 
-/** What checks keep in order, and how a test calls it. */
+/** The orders that checks enforce, each with its name for test titles. */
 export const orders: readonly (readonly [string, Before])[] = [
   ['in real time', inTime],
   ['of each client', ofOneClient],
 ]
 
-/** Histories that showed a fault of a witness when few others did. */
+/** Seeds of histories that exposed rare witness bugs. */
 export const HARD: readonly number[] = [362, 624, 2202]
 
-/** One partition of a random history. */
+/** Returns up to eight operations of one partition of a random history. */
 export function part(type: string, seed: number): { model: Model; operations: Operation[] } {
   const {
     model: { init },
@@ -29,7 +29,7 @@ export function part(type: string, seed: number): { model: Model; operations: Op
   }
 }
 
-/** Some answered operations of it, at random, relaxed by hand. */
+/** Drops failed operations and relaxes each other one with probability `tenths` / 10, independently of `relax`. */
 export const relaxed = (
   operations: readonly Operation[],
   random: Random,

@@ -3,7 +3,7 @@ import type { Change } from './planted.ts'
 const register = 'linearizable/explain/register.ts'
 const text = 'linearizable/explain/text.ts'
 const objects = 'linearizable/explain/objects.ts'
-/** Faults in copies of the sources: which object shows it, what is wrong, and the change. */
+/** Mutations of the anomaly detectors: the model that exposes each, a description, and the source edits. */
 export const plantedAnomalies: [string, string, Change[]][] = [
   [
     'register',

@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url'
 import { top } from '../../../tools/top.ts'
 
 /**
- * A piece of text in a file of `shared/consistency`, which stands there once, however it is broken into lines, and what
- * stands there instead.
+ * A source edit in a file of `shared/consistency`. `from` must occur exactly once, ignoring whitespace, and is replaced
+ * by `to`.
  */
 export interface Change {
   file: string
@@ -16,13 +16,13 @@ export interface Change {
 
 const shared = join(top, 'shared')
 
-/** Finds a text whatever blanks and line breaks a formatter put into it. */
+/** Returns a pattern that matches `text` however it has been formatted. */
 const anyBlanks = (text: string): RegExp =>
   new RegExp([...text.replace(/\s/g, '')].map(letter => letter.replace(/\W/, '\\$&')).join('\\s*'), 'g')
 
 /**
- * Loads `file` of `shared/consistency` from a copy with changes, for a moment's use by `use`. Throws when what is to be
- * changed is not there exactly once, so that a test never goes on with a copy that is like the original.
+ * Imports `file` from a temporary, mutated copy of `shared/consistency` and passes the module to `use`. Throws unless
+ * each mutation matches exactly once, so that a test never runs against unchanged code.
  */
 export async function withPlanted<M, T>(file: string, changes: readonly Change[], use: (module: M) => T): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-planted-'))

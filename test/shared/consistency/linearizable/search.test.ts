@@ -13,10 +13,13 @@ interface Search {
 }
 const types = Object.keys(models)
 const COUNT = draws({ test: 1_000, soak: 300_000 })
-/** The first two show rare faults of a queue: a dequeue without an answer, and what waited at the start. */
+/** The two extra seeds expose rare queue bugs: a dequeue without a result, and items in the initial state. */
 const SEEDS = seedsTo(COUNT, [3658, 754])
 
-/** The first history on which a search disagrees with brute force. Each fault shows with few models: all take turns. */
+/**
+ * Returns the first history on which a search disagrees with brute force. Alternates between the models, because each
+ * bug shows with only a few.
+ */
 function firstWrong(search: typeof isLinearizable, count: number): string | null {
   for (const seed of SEEDS.slice(0, count))
     for (const type of types)
@@ -24,13 +27,13 @@ function firstWrong(search: typeof isLinearizable, count: number): string | null
   return null
 }
 
-describe('a fault planted in a copy of the search is found by comparing it with brute force', () => {
+describe('comparison with brute force detects mutations of the search', () => {
   const search = 'linearizable/search.ts'
   const visited = 'linearizable/visited.ts'
   const problem = 'linearizable/problem.ts'
   const future = 'linearizable/future.ts'
   const reach = 'linearizable/reach.ts'
-  /** For copies that are right: each history is searched to its end. */
+  /** The number of seeds for harmless mutations, for which the comparison never stops early. */
   const FEW = draws({ test: 250, soak: 2_000 })
   const weakHash: Change[] = [
     { file: problem, from: 'finish(mix(0x3c6ef372, i))', to: '0' },
@@ -184,13 +187,13 @@ describe('a fault planted in a copy of the search is found by comparing it with 
     expect(compared.seed).not.toBeNull()
   })
 
-  test('a copy without a fault is not: also when all hashes are the same, no verdict changes', async () => {
+  test('hash collisions change no verdict', async () => {
     expect(
       await withPlanted('linearizable/search.ts', weakHash, (copy: Search) => firstWrong(copy.isLinearizable, FEW)),
     ).toBeNull()
   })
 
-  test('nor a copy that remembers few steps of a model', async () => {
+  test('a tiny transition cache changes no verdict', async () => {
     const forgetful: Change[] = [
       { file: 'linearizable/pairs.ts', from: 'SLOTS_MAX = 1 << 22', to: 'SLOTS_MAX = 1 << 4' },
     ]
@@ -200,7 +203,7 @@ describe('a fault planted in a copy of the search is found by comparing it with 
   })
 })
 
-describe('the verdict is that of brute force', () => {
+describe('the search agrees with brute force', () => {
   test.each(types)(`for ${COUNT} random histories of up to ten operations: %s`, type => {
     const compared = compareSearch(isLinearizable, type, SEEDS, sizesMiddle)
     expect(compared.seed, 'the seed of a history with another verdict').toBeNull()

@@ -21,13 +21,13 @@ import { draws, seedsTo } from '../../../draws.ts'
 
 const types = Object.keys(models)
 const COUNT = draws({ test: 500, soak: 100_000 })
-/** Histories whose witness is made by brute force, and long ones. */
+/** The numbers of histories whose witness is found by brute force, and of long histories. */
 const WITNESSES = draws({ test: 150, soak: 100_000 })
 const LONG = draws({ test: 60, soak: 1_000 })
 
-describe('what is left out of a witness explains nothing', () => {
-  describe.each(orders)('where the order is that %s', (_, before) => {
-    test.each(types)('without useless operations brute force comes to the same verdict: %s', type => {
+describe('operations dropped from a witness explain no response', () => {
+  describe.each(orders)('with %s', (_, before) => {
+    test.each(types)('dropping useless operations does not change the brute-force verdict: %s', type => {
       const compared = compareUseless(rulesFor, type, before, COUNT)
       expect(compared).toMatchObject({ seed: null })
       expect(Math.min(compared.spared, compared.violated)).toBeGreaterThan(COUNT / 30)
@@ -105,16 +105,16 @@ describe('what is left out of a witness explains nothing', () => {
       [{ file, from: `f === 'dequeue' && result === null`, to: `f === 'dequeue'` }],
     ],
   ]
-  test.each(faults)('a planted fault is found: %s: %s', async (type, _, changes) => {
+  test.each(faults)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
     expect(
       await withPlanted(file, changes, (copy: Useless) => compareUseless(copy.rulesFor, type, inTime, COUNT).seed),
     ).not.toBeNull()
   })
 })
 
-describe('the end of a history breaks only if the history does', () => {
+describe('a suffix is a violation only if the whole history is', () => {
   const cutting = types.filter(type => !['queue', 'unordered-queue', 'set'].includes(type))
-  test.each(cutting)('as brute force says: %s', type => {
+  test.each(cutting)('according to brute force: %s', type => {
     const compared = compareCuts(cutOff, type, COUNT)
     expect(compared).toMatchObject({ seed: null })
     expect(Math.min(compared.cuts, compared.fine)).toBeGreaterThan(COUNT / 30)
@@ -161,16 +161,16 @@ describe('the end of a history breaks only if the history does', () => {
       [{ file, from: '({ call }) => call < cut,', to: '() => false,' }],
     ],
   ]
-  test.each(faults)('a planted fault is found: %s: %s', async (type, _, changes) => {
+  test.each(faults)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
     expect(
       await withPlanted(file, changes, (copy: Cutting) => compareCuts(copy.cutOff, type, COUNT).seed),
     ).not.toBeNull()
   })
 })
 
-describe('a witness breaks alone, from all of its states, is made of the history, and its sentence needs all of its answers', () => {
-  describe.each(orders)('where the order is that %s', (name, before) => {
-    test.each(types)('of random histories: %s', type => {
+describe('a witness is a minimal part of the history and a violation on its own', () => {
+  describe.each(orders)('with %s', (name, before) => {
+    test.each(types)('in random histories: %s', type => {
       const shapes = new Map<string, number>()
       for (const seed of seedsTo(WITNESSES, [5616])) {
         const { model, operations } = part(type, seed)
@@ -184,7 +184,7 @@ describe('a witness breaks alone, from all of its states, is made of the history
     })
   })
 
-  // Of shapes that count, or that speak of the start, the sentence is about the end of the history that is shown.
+  // Anomalies that count operations or refer to the initial state hold only for the suffix in the witness.
   const ofAll = [
     'thin-air',
     'read-before-write',
@@ -210,15 +210,15 @@ describe('a witness breaks alone, from all of its states, is made of the history
     'append-order': 0,
     'texts-disagree': 0,
   }
-  test.each(types)('what its sentence says is true of the whole history, too: %s', type => {
+  test.each(types)('its anomaly also holds for the whole history: %s', type => {
     let told = 0
     for (const seed of seedsTo(COUNT, [9480, 13_241, 82_633])) {
       const { model, operations: all } = part(type, seed)
-      // A put of a text with which no answer begins is not shown, though a shape would have to look at it.
+      // A put that is no prefix of any result is omitted from the witness, but a detector would have to consider it.
       const operations = all.filter(({ f }) => f !== 'put')
       if (hasOrder(model, operations, [model.init], inTime)) continue
       const { shape } = makeOf(type, model, operations, inTime)
-      // Appends that explain nothing are not shown; then a text is told as a register.
+      // Useless appends are omitted from the witness, and the string is then explained as a register.
       if (!ofAll.includes(shape) || (type === 'kv' && !Object.hasOwn(ofText, shape))) continue
       told++
       const scene = {
@@ -231,7 +231,7 @@ describe('a witness breaks alone, from all of its states, is made of the history
     expect(told > 0).toBe(type !== 'counter')
   })
 
-  test.each([9480, 13_241, 82_633])('a compare-and-set finds nothing that was written after its answer: %i', seed => {
+  test.each([9480, 13_241, 82_633])('a compare-and-set cannot observe a value written after its response: %i', seed => {
     const { model, operations } = part('cas-register', seed)
     const witness = makeOf('cas-register', model, operations, inTime)
     expect(isTrue(witness, model.init, operations)).toBe(true)
@@ -259,14 +259,14 @@ describe('a witness breaks alone, from all of its states, is made of the history
     }
     return { told, cut, wrong }
   }
-  test.each(types)('what its sentence says in words is true of the whole history of up to 45 operations: %s', type => {
-    // To make a queue's witness smaller takes longest.
+  test.each(types)('its sentence is true of the whole history, for up to 45 operations: %s', type => {
+    // Queue witnesses are the slowest to minimise.
     const { told, wrong } = sentences(type, type.endsWith('queue') ? LONG / 4 : LONG)
     expect(wrong).toEqual([])
     expect(told).toBeGreaterThan(LONG / 20)
   })
 
-  test('also where only the end of a history is shown, and a false count is found', () => {
+  test('sentences about a suffix are true, and a wrong count is detected', () => {
     const { cut, wrong: none } = sentences('cas-register', draws({ test: 125, soak: 1_000 }))
     expect(none).toEqual([])
     expect(cut).toBeGreaterThan(0)
@@ -274,7 +274,7 @@ describe('a witness breaks alone, from all of its states, is made of the history
     expect(wrong.length).toBeGreaterThan(0)
   })
 
-  test('the first break is told as it was known then', () => {
+  test('the first violating prefix is the shortest one', () => {
     for (let seed = 1; seed <= WITNESSES; seed++) {
       const { model, operations } = part('register', seed)
       const breaks = (some: readonly Operation[]): boolean => !hasOrder(model, some, [model.init], inTime)
@@ -289,7 +289,7 @@ describe('a witness breaks alone, from all of its states, is made of the history
     }
   })
 
-  test('a witness with one operation too many, or one that is forgotten, is found', () => {
+  test('the witness validator detects an extra operation, a missing one and a wrong anomaly', () => {
     const { model } = part('register', 1)
     const write = (id: number, arg: number, call: number): Operation => ({
       id,
@@ -323,7 +323,7 @@ describe('a witness breaks alone, from all of its states, is made of the history
   })
 })
 
-test('where the search gives up on a long end of a history, a shorter one is looked at', () => {
+test('uses a shorter suffix if the search gives up on a long one', () => {
   for (let seed = 1; seed <= 4; seed++) {
     const { init, operations } = largeHistory(
       { type: 'counter', clients: 10, operations: 1000, keys: 0, values: 0, lostIn1000: 5 },
@@ -338,16 +338,16 @@ test('where the search gives up on a long end of a history, a shorter one is loo
       'linearizable',
       { steps: 1_000_000 },
     )
-    // What was under way at once may have happened before the read or not, and is shown.
+    // Operations concurrent with the read may or may not precede it, so they stay in the witness.
     expect(verdict.verdict === 'violated' ? verdict.witness.operations.length : verdict, `seed ${seed}`).toBeLessThan(
       20,
     )
   }
 })
 
-test('a sentence about hundreds of operations is told without trying each with each', () => {
+test('explains a violation of hundreds of operations with a bounded number of comparisons', () => {
   const model = models['counter']!.make(0)
-  // 600 additions one after the other, each read at once, and then far too little is read.
+  // Sequential increments, each followed by a read. The last read returns far too little.
   const operations = Array.from({ length: 1_201 }, (_, id): Operation => {
     const isRead = id % 2 === 1 || id === 1_200
     return {

@@ -17,7 +17,7 @@ import { hasOrder } from '../orders/orders.ts'
 import { HARD, part, relaxed } from './parts.ts'
 import { randomOf } from '../random.ts'
 
-/** What is compared with brute force, or a copy of it with a fault. */
+/** The module under test, either the original or a mutant. */
 export interface Useless {
   rulesFor: typeof rulesFor
 }
@@ -29,8 +29,8 @@ export interface Shapes {
 }
 
 /**
- * The first seed at which relaxing breaks what was fine, or leaving useless operations out changes a verdict of brute
- * force; and how often something was left out.
+ * Compares the relaxation rules with brute force. Returns the first seed for which relaxing makes a valid history
+ * invalid or dropping useless operations changes the verdict, and the number of operations dropped.
  */
 export function compareUseless(
   rules: Useless['rulesFor'],
@@ -59,8 +59,8 @@ export function compareUseless(
 }
 
 /**
- * The first seed at which a history that is fine breaks when cut off, or is cut off where it only breaks from some
- * states; and how many were cut off.
+ * Compares the suffix search with brute force. Returns the first seed for which a linearizable history yields a
+ * violating suffix, and the number of suffixes found.
  */
 export function compareCuts(
   cut: Cutting['cutOff'],
@@ -86,7 +86,7 @@ export function compareCuts(
   return { seed: null, cuts, fine }
 }
 
-/** States in which a random scene may begin, beside the first. */
+/** Additional initial states for random histories. */
 const further: { readonly [type: string]: readonly Json[] } = {
   register: [0, 1, 2],
   'cas-register': [0, 1, 2],
@@ -99,7 +99,7 @@ const further: { readonly [type: string]: readonly Json[] } = {
   set: [[], [0], [1, 2]],
 }
 
-/** Whether a shape is found where brute force finds an order; how often each was found. */
+/** Reports the first anomaly that is detected although brute force finds an order, and counts the matches of each. */
 export function compareShapes(
   all: Shapes['shapes'],
   type: string,
@@ -124,8 +124,8 @@ export function compareShapes(
 }
 
 /**
- * A history of up to 45 operations of one object with two answers exchanged, or one in the place of another; of a
- * mutex, with one turn struck out. It may be broken or not.
+ * Generates a history of up to 45 operations on one object, in which two results are swapped or one replaces another.
+ * For a mutex, one operation is marked as failed instead. The history may still be linearizable.
  */
 export function brokenHistory(type: string, seed: number): { init: Json; operations: readonly Operation[] } {
   const random = randomOf(seed)
@@ -147,7 +147,7 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
   const others = answers.filter(({ f }) => f === one?.f)
   const other = others[random(others.length)]
   const both = random(2) === 0
-  // Short ones, each another.
+  // Replace each generated string with one unique character.
   const short = (text: string): string =>
     text.replace(/x \d+ (\d+) y/g, (_, serial) => String.fromCharCode(0x4e00 + Number(serial)))
   const shortened = (operation: Operation): Operation =>
@@ -174,7 +174,7 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
   }
 }
 
-/** The witness that brute force leads to. */
+/** Finds a witness using brute force as the violation test. */
 export const makeOf = (type: string, model: Model, operations: readonly Operation[], before: Before): Witness =>
   witnessOf({
     type,
@@ -186,7 +186,7 @@ export const makeOf = (type: string, model: Model, operations: readonly Operatio
     breaks: (some, from) => !hasOrder(model, some, from, before),
   })
 
-/** What is wrong with a witness of a history that breaks, or null. */
+/** Returns what is wrong with the witness of a violating history, or null. */
 export function faultOf(
   witness: Witness,
   type: string,

@@ -18,8 +18,8 @@ const register = models['register']!
 const COUNT = draws({ test: 10_000, soak: 100_000 })
 
 /**
- * Up to six operations whose calls and returns lie anywhere, each write with a value of its own; answers are values
- * that were written, mostly, or the first one.
+ * Generates up to six operations with random intervals and distinct written values. Most reads return a written value
+ * or the initial one.
  */
 function uniqueHistory(random: Random): { init: Json; operations: Operation[] } {
   const count = 2 + random(5)
@@ -55,8 +55,8 @@ function uniqueHistory(random: Random): { init: Json; operations: Operation[] } 
 }
 
 /**
- * The first seed whose verdict is not that of brute force, or whose witness breaks nothing, and how often each verdict
- * came.
+ * Returns the first seed for which brute force disagrees with the verdict or the witness, and the count of each
+ * verdict.
  */
 function compareZones(
   decide: Zones['decideByZones'],
@@ -97,8 +97,8 @@ const op = (
   result: f === 'read' && status === 'ok' ? value : undefined,
 })
 
-describe('zones decide a register whose values are written once', () => {
-  test(`as brute force does, for ${COUNT} small random histories; every witness breaks alone`, () => {
+describe('the zone algorithm for registers with distinct values', () => {
+  test(`agrees with brute force on ${COUNT} small random histories, and each witness is a violation`, () => {
     const compared = compareZones(decideByZones, COUNT)
     expect(compared).toMatchObject({ seed: null })
     expect(Math.min(compared.fine, compared.violated)).toBeGreaterThan(COUNT / 5)
@@ -157,8 +157,8 @@ describe('zones decide a register whose values are written once', () => {
     ],
     ['a witness relaxes a write whose end it needs', [{ file: zones, from: ` && !ended.includes(at) ?`, to: ' ?' }]],
   ]
-  test.each(faults)('a planted fault is found: %s', async (_, changes) => {
-    // A crash is a verdict that brute force does not have, too.
+  test.each(faults)('the comparison detects a mutation: %s', async (_, changes) => {
+    // A mutant that throws also counts as disagreeing.
     const decided =
       (copy: Zones): Zones['decideByZones'] =>
       (operations, init) => {
@@ -171,7 +171,7 @@ describe('zones decide a register whose values are written once', () => {
     expect(await withPlanted(zones, changes, (copy: Zones) => compareZones(decided(copy), COUNT).seed)).not.toBeNull()
   })
 
-  test('they say when they do not apply', () => {
+  test('returns null if its precondition does not hold', () => {
     expect(decideByZones([op('write', 1, 0, 1), op('write', 1, 2, 3)], null)).toBeNull()
     expect(
       decideByZones([op('write', [1, { a: 2, b: 3 }], 0, 1), op('write', [1, { b: 3, a: 2 }], 2, 3)], null),
@@ -180,7 +180,7 @@ describe('zones decide a register whose values are written once', () => {
     expect(decideByZones([{ ...op('write', [0, 1], 0, 1), f: 'cas' }], 0)).toBeNull()
   })
 
-  test('values may be lists and objects, and 1 is not "1"', () => {
+  test('supports arrays and objects as values, and distinguishes 1 from "1"', () => {
     const one = op('write', [3, { a: 1, b: 2 }], 0, 1)
     expect(decideByZones([one, op('read', [3, { b: 2, a: 1 }], 2, 3)], null)).toEqual({ verdict: 'fine' })
     const read = op('read', [3, { b: 1, a: 1 }], 2, 3)
@@ -189,7 +189,7 @@ describe('zones decide a register whose values are written once', () => {
     expect(decideByZones([op('write', 1, 0, 1), text], null)).toEqual({ verdict: 'violated', operations: [text] })
   })
 
-  test('one stale read is found among 50,000 operations, with three of them as witness', () => {
+  test('finds one stale read among 50,000 operations, with a witness of three', () => {
     const operations = Array.from({ length: 25_000 }, (_, n) => [
       op('write', n + 1, 4 * n, 4 * n + 1),
       op('read', n + 1, 4 * n + 2, 4 * n + 3),

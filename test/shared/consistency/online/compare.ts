@@ -9,13 +9,13 @@ import type { Event } from './events.ts'
 import { randomHistory, sizesSmall } from '../random.ts'
 import type { Sizes } from '../random.ts'
 
-/** The check, or a copy of it with a planted fault. */
+/** The online checker, either the original or a mutant. */
 export type Online = Pick<typeof online, 'startOnline' | 'called' | 'answered' | 'verdictOf'>
 
 /**
- * Compares online verdicts with brute force over random histories, as `compare` does: the last verdict of every one,
- * and of each `every`-th the outcome of each event. An answer that broke its object counts as never given from then on,
- * and what amends it may happen. A copy that throws disagrees.
+ * Compares the online checker with brute force on random histories: the final verdict of each, and the outcome of every
+ * event for seeds divisible by `every`. After a violation, the offending response is discarded and the synthetic
+ * operation may take effect. A checker that throws counts as disagreeing.
  */
 export function compareOnline(
   type: string,
@@ -43,7 +43,7 @@ export function compareOnline(
   return compared
 }
 
-/** The last verdict, or null when the outcome of an event is another than that of brute force. */
+/** Returns the final verdict, or null if the outcome of an event differs from that of brute force. */
 function verdict(
   check: Online,
   model: Model,
@@ -51,7 +51,7 @@ function verdict(
   everyEvent: boolean,
 ): 'fine' | 'violated' | 'unknown' | null {
   const state = check.startOnline()
-  /** The operations as they count so far. */
+  /** The operations as known so far. */
   const known = new Map<number, Operation>()
   const unseen: Operation[] = []
   for (const event of events) {

@@ -6,14 +6,13 @@ import type { OnlineState } from '#shared/consistency/online/state.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { randomOf } from '../random.ts'
 
-/** One event of a history: an operation is called, or it is answered, or it is known that it never will be. */
+/** An event of a history: the call of an operation, its response, or the news that no response will arrive. */
 export type Event =
   | { kind: 'call'; operation: Operation }
   | { kind: 'end'; operation: Operation; status: Status; result: Json | undefined; ret: number }
 
 /**
- * The events of a history, in order. Of each operation without answer it becomes known at some moment after its call,
- * or never, by the seed.
+ * Returns the events of a history in order. An indeterminate operation ends at a random point after its call, or never.
  */
 export function eventsOf(operations: readonly Operation[], seed = 0): Event[] {
   const random = randomOf(seed)
@@ -27,7 +26,7 @@ export function eventsOf(operations: readonly Operation[], seed = 0): Event[] {
   return placed.sort((a, b) => a.at - b.at).map(({ event }) => event)
 }
 
-/** The operations of the history that these events make up: what is open may have happened or not. */
+/** Rebuilds the operations from events. Pending operations become indeterminate. */
 export function operationsOf(events: readonly Event[]): Operation[] {
   const operations = new Map<number, Operation>()
   for (const event of events) {
@@ -45,14 +44,13 @@ export function operationsOf(events: readonly Event[]): Operation[] {
   return [...operations.values()]
 }
 
-/** Plays one event. */
 export function play(state: OnlineState, model: Model, event: Event): Outcome {
   return event.kind === 'call'
     ? called(state, model, event.operation)
     : answered(state, model, event.operation.id, event.status, event.result, event.ret)
 }
 
-/** Plays all events; `after` is told the outcome of each. */
+/** Feeds all events to the checker, and calls `onOutcome` after each. */
 export function playAll(
   model: Model,
   events: readonly Event[],
@@ -67,8 +65,8 @@ export function playAll(
 }
 
 /**
- * So many clients, each with one operation at a time on any of some registers. `values`: how many there are; null: each
- * write has its own.
+ * A register workload in which each client runs one operation at a time. `values` is the number of distinct values, or
+ * null if every write has its own.
  */
 export interface Traffic {
   clients: number
@@ -80,8 +78,8 @@ export interface Traffic {
 }
 
 /**
- * Events on registers, as the customers of a round make them: an answer takes 2 to 6 s, a rest 0 to 2 s, and an answer
- * that is lost is given up after 30 s. Each operation takes effect at a moment between call and end.
+ * Generates register events like those of a round's clients: a response takes 2 to 6 s, a client pauses for 0 to 2 s,
+ * and a lost response times out after 30 s. Each operation takes effect between its call and its end.
  */
 export function traffic(
   seed: number,

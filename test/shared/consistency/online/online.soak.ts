@@ -8,42 +8,39 @@ import { compareOnline } from './compare.ts'
 import { eventsOf, playAll } from './events.ts'
 import { randomHistory, sizesMiddle } from '../random.ts'
 
-/** More than `npm test` looks at: longer histories take many times as long as short ones. */
+/** Numbers of histories. The longer ones are too slow for `npm test`. */
 const LONGER = 50_000
 const LONGEST = 100_000
 const types = Object.keys(models)
 
-test.each(types)('the online outcome of every event is that of brute force in longer histories: %s', type =>
+test.each(types)('the online outcome of every event agrees with brute force on longer histories: %s', type =>
   expect(compareOnline(type, online, seedsTo(LONGER), 1, sizesMiddle).seed).toBeNull(),
 )
 
-test.each(types)(
-  'where both know it, the online verdict on histories too long for brute force is that of the search: %s',
-  type => {
-    const disagree: number[] = []
-    let known = 0
-    for (let seed = 1; seed <= LONGEST; seed++) {
-      const {
-        model: { init },
-        operations,
-      } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 8, operationsMax: 24, keysMax: 2 })
-      const model = models[type]!.make(init)
-      const keys = new Set(operations.map(({ key }) => key))
-      const outcomes = new Set(
-        [...keys].map(key =>
-          isLinearizable(
-            model,
-            operations.filter(one => one.key === key),
-            new Meter({ steps: 100_000 }),
-          ),
+test.each(types)('the online and offline checkers agree on histories too long for brute force: %s', type => {
+  const disagree: number[] = []
+  let known = 0
+  for (let seed = 1; seed <= LONGEST; seed++) {
+    const {
+      model: { init },
+      operations,
+    } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 8, operationsMax: 24, keysMax: 2 })
+    const model = models[type]!.make(init)
+    const keys = new Set(operations.map(({ key }) => key))
+    const outcomes = new Set(
+      [...keys].map(key =>
+        isLinearizable(
+          model,
+          operations.filter(one => one.key === key),
+          new Meter({ steps: 100_000 }),
         ),
-      )
-      const verdict = online.verdictOf(playAll(model, eventsOf(operations, seed)))
-      if (verdict === 'unknown' || outcomes.has('unknown')) continue
-      known++
-      if (verdict !== (outcomes.has('violated') ? 'violated' : 'fine')) disagree.push(seed)
-    }
-    expect(disagree).toEqual([])
-    expect(known).toBeGreaterThan(0.9 * LONGEST)
-  },
-)
+      ),
+    )
+    const verdict = online.verdictOf(playAll(model, eventsOf(operations, seed)))
+    if (verdict === 'unknown' || outcomes.has('unknown')) continue
+    known++
+    if (verdict !== (outcomes.has('violated') ? 'violated' : 'fine')) disagree.push(seed)
+  }
+  expect(disagree).toEqual([])
+  expect(known).toBeGreaterThan(0.9 * LONGEST)
+})

@@ -7,21 +7,18 @@ import { withPlanted } from '../linearizable/planted.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 
 const COUNT = draws({ test: 2_500, soak: 300_000 })
-/** The first showed a fault when few others did. */
+/** The extra seeds exposed rare bugs. */
 const SEEDS = seedsTo(COUNT, [4106, 4800, 2488, 20019])
 
-describe('the online verdict is that of brute force', () => {
-  test.each(Object.keys(models))(
-    `of ${COUNT} histories, after the last event, and of many on every prefix: %s`,
-    type => {
-      const compared = compareOnline(type, online, SEEDS, draws({ test: 20, soak: 1 }))
-      expect(compared.seed).toBeNull()
-      expect(Math.min(compared.fine, compared.violated)).toBeGreaterThan(COUNT / 20)
-    },
-  )
+describe('the online checker agrees with brute force', () => {
+  test.each(Object.keys(models))(`on ${COUNT} histories, and on every prefix of some: %s`, type => {
+    const compared = compareOnline(type, online, SEEDS, draws({ test: 20, soak: 1 }))
+    expect(compared.seed).toBeNull()
+    expect(Math.min(compared.fine, compared.violated)).toBeGreaterThan(COUNT / 20)
+  })
 })
 
-describe('the same comparison finds a planted fault', () => {
+describe('the comparison detects mutations of the online checker', () => {
   test.each([
     ['domination reversed', 'frontier.ts', 'count <= (b.spent[no] ?? 0)', 'count >= (b.spent[no] ?? 0)', 'register'],
     [
@@ -82,7 +79,7 @@ describe('the same comparison finds a planted fault', () => {
         to: 'for (const { operation, still, overwrites, open } of object.waiting) {',
       })
     await withPlanted<typeof online, void>('online/index.ts', changes, copy => {
-      // With so little kept, the search through all that is kept hides no fault of the other one.
+      // Retain almost nothing, so that the offline search cannot mask a bug in the online one.
       expect(
         compareOnline(type, { ...copy, startOnline: () => copy.startOnline({ ...ONLINE_LIMITS, kept: 1 }) }, SEEDS, 1)
           .seed,

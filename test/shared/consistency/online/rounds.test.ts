@@ -31,7 +31,7 @@ describe('long histories', () => {
     ['some answers wrong', { ...usual, wrongPerMille: 2 }],
     ['few values, some answers wrong', { ...usual, values: 4, lostPerMille: 10, wrongPerMille: 5 }],
     ['three clients on one key', { ...usual, clients: 3, keys: 1, values: 4, lostPerMille: 10, wrongPerMille: 5 }],
-  ])('%s: the verdict is that of the whole history', (_what, sizes) => {
+  ])('%s: the online verdict matches the offline one', (_what, sizes) => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
       const events = traffic(seed, sizes)
       const all = operationsOf(events)
@@ -53,7 +53,7 @@ describe('long histories', () => {
 
 describe('rounds of a class in which a third of the requests expire', () => {
   test.each(['register', 'cas-register', 'kv', 'counter', 'mutex'])(
-    'are known to be fine, whatever takes effect minutes later: %s',
+    'are accepted even if operations take effect minutes later: %s',
     type => {
       const model = models[type]!.make(models[type]!.usualInit)
       const verdicts = Array.from({ length: ROUNDS }, (_, seed) =>
@@ -63,7 +63,7 @@ describe('rounds of a class in which a third of the requests expire', () => {
     },
   )
 
-  test.each(['register', 'kv'])('are known to be fine with two thirds lost, and with all on one key: %s', type => {
+  test.each(['register', 'kv'])('are accepted with 60 percent lost, and with a single key: %s', type => {
     const model = models[type]!.make(models[type]!.usualInit)
     const lost = { ...classRound, lostPercent: 60 }
     const hot: Round = { ...classRound, keys: 1, answerMs: [2_000, 12_000], deadlineMs: 20_000 }
@@ -76,8 +76,8 @@ describe('rounds of a class in which a third of the requests expire', () => {
   })
 })
 
-describe('state', () => {
-  test.each(types)('cloned at random moments, nothing changes: %s', type => {
+describe('checker state', () => {
+  test.each(types)('can be cloned at any point without changing the outcomes: %s', type => {
     for (let seed = 1; seed <= HISTORIES / 8; seed++) {
       const {
         model: { init },
@@ -113,7 +113,7 @@ describe('state', () => {
 })
 
 describe('evidence', () => {
-  test.each(types)('breaks alone, from the states before it, however little is kept: %s', type => {
+  test.each(types)('is almost always a violation on its own, even with minimal retention: %s', type => {
     let breaks = 0
     let moved = 0
     let blurred = 0
@@ -136,38 +136,35 @@ describe('evidence', () => {
     expect(blurred).toBeLessThanOrEqual(breaks / 20)
   })
 
-  test.each(types)(
-    'can be explained without the answer that broke it, however little is kept, so that it shows no break where there was none: %s',
-    type => {
-      const wrong: number[] = []
-      for (let seed = 1; seed <= HISTORIES; seed++) {
+  test.each(types)('is linearizable without the offending response, even with minimal retention: %s', type => {
+    const wrong: number[] = []
+    for (let seed = 1; seed <= HISTORIES; seed++) {
+      const {
+        model: { init },
+        operations,
+      } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
+      const model = models[type]!.make(init)
+      const broken = new Set<string>()
+      playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, kept: 2 }), outcome => {
+        if (outcome.verdict !== 'violated') return
         const {
-          model: { init },
-          operations,
-        } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
-        const model = models[type]!.make(init)
-        const broken = new Set<string>()
-        playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, kept: 2 }), outcome => {
-          if (outcome.verdict !== 'violated') return
-          const {
-            evidence: { partition, operations: all, from, answer },
-          } = outcome
-          // Later ones may rest on answers that were right only by what amends the first.
-          if (broken.has(partition)) return
-          broken.add(partition)
-          const before = [
-            ...all.filter(one => one.id !== answer.id),
-            ...(model.pure(answer) ? [] : [{ ...answer, status: 'info' as const, ret: null, result: undefined }]),
-          ]
-          if (!bruteLinearizable(model, before, from)) wrong.push(seed)
-        })
-      }
-      expect(wrong).toEqual([])
-    },
-  )
+          evidence: { partition, operations: all, from, answer },
+        } = outcome
+        // Later violations may depend on responses that only a synthetic operation explains.
+        if (broken.has(partition)) return
+        broken.add(partition)
+        const before = [
+          ...all.filter(one => one.id !== answer.id),
+          ...(model.pure(answer) ? [] : [{ ...answer, status: 'info' as const, ret: null, result: undefined }]),
+        ]
+        if (!bruteLinearizable(model, before, from)) wrong.push(seed)
+      })
+    }
+    expect(wrong).toEqual([])
+  })
 })
 
-describe('an answer that is right only if an earlier write was hidden', () => {
+describe('accepts a response that is correct only if an earlier write was hidden', () => {
   const cas = models['cas-register']!.make(null)
   const of = (id: number, f: string, arg: Json, call: number): Event => ({
     kind: 'call',
@@ -207,41 +204,38 @@ describe('an answer that is right only if an earlier write was hidden', () => {
   })
 })
 
-test.each(types)(
-  'what always sets, as long as nobody knows its answer, can happen in every state with any answer, and sets it: %s',
-  type => {
-    const wrong: string[] = []
-    for (let seed = 1; seed <= 300; seed++) {
-      const {
-        model: { init },
-        operations,
-      } = randomHistory(type, seed)
-      const model = models[type]!.make(init)
-      const states = operations.reduce<Json[]>(
-        (all, one) => [
-          ...all,
-          ...all.slice(-4).flatMap(state => {
-            const after = model.step(state, { ...one, status: 'info', result: undefined })
-            return after === undefined ? [] : [after]
-          }),
-        ],
-        [model.init],
+test.each(types)('an unconditional setter succeeds in every state and sets the declared state: %s', type => {
+  const wrong: string[] = []
+  for (let seed = 1; seed <= 300; seed++) {
+    const {
+      model: { init },
+      operations,
+    } = randomHistory(type, seed)
+    const model = models[type]!.make(init)
+    const states = operations.reduce<Json[]>(
+      (all, one) => [
+        ...all,
+        ...all.slice(-4).flatMap(state => {
+          const after = model.step(state, { ...one, status: 'info', result: undefined })
+          return after === undefined ? [] : [after]
+        }),
+      ],
+      [model.init],
+    )
+    for (const one of operations) {
+      const set = model.sets?.({ ...one, status: 'info', ret: null, result: undefined })
+      if (
+        set?.always === true &&
+        !states.every(state => {
+          const after = model.step(state, one)
+          return after !== undefined && model.equal(after, set.state)
+        })
       )
-      for (const one of operations) {
-        const set = model.sets?.({ ...one, status: 'info', ret: null, result: undefined })
-        if (
-          set?.always === true &&
-          !states.every(state => {
-            const after = model.step(state, one)
-            return after !== undefined && model.equal(after, set.state)
-          })
-        )
-          wrong.push(`seed ${seed}: ${model.describe(one)}`)
-      }
+        wrong.push(`seed ${seed}: ${model.describe(one)}`)
     }
-    expect(wrong).toEqual([])
-  },
-)
+  }
+  expect(wrong).toEqual([])
+})
 
 describe('limits', () => {
   const write = (id: number, call: number, model: Model, state = startOnline()) =>
@@ -257,7 +251,7 @@ describe('limits', () => {
       result: undefined,
     })
 
-  test('too many that wait: unknown, and for ever', () => {
+  test('the verdict becomes permanently unknown if too many operations wait', () => {
     const state = startOnline({ ...ONLINE_LIMITS, waiting: 3 })
     expect([0, 1, 2, 3, 4].map(id => write(id, id, register, state).verdict)).toEqual([
       'fine',
@@ -274,7 +268,7 @@ describe('limits', () => {
     ['configurations', { configurations: 1, waiting: 4 }],
     ['unanswered', { unanswered: 1 }],
     ['steps', { steps: 3 }],
-  ])('%s: never fine where the whole history is not, and never violated where it is not', (_what, limit) => {
+  ])('%s: exceeding the limit gives unknown, never a wrong verdict', (_what, limit) => {
     const count = { fine: 0, violated: 0, unknown: 0 }
     for (const type of types) {
       for (let seed = 1; seed <= HISTORIES / 4; seed++) {
@@ -295,7 +289,7 @@ describe('limits', () => {
     expect(Math.min(count.fine, count.violated, count.unknown)).toBeGreaterThan(HISTORIES / 80)
   })
 
-  test('names of partitions that mean something to the language are names', () => {
+  test('accepts partition names such as __proto__ and constructor', () => {
     const state = startOnline()
     for (const [id, key] of ['__proto__', 'constructor', ''].entries()) {
       called(state, register, {

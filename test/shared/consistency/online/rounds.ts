@@ -4,7 +4,7 @@ import type { Json } from '#shared/sim/model/json.ts'
 import type { Event } from './events.ts'
 import { randomOf, toys } from '../random.ts'
 
-/** A round of a class: customers with one request at a time each, of which many expire. Times in ms. */
+/** The workload of a round: clients with one request at a time each, of which many expire. Times are in ms. */
 export interface Round {
   customers: number
   keys: number
@@ -14,7 +14,7 @@ export interface Round {
   deadlineMs: number
 }
 
-/** Five minutes with slow humans as nodes, where a third of the requests gets no answer. */
+/** A five-minute round with slow human nodes, in which a third of the requests get no response. */
 export const classRound: Round = {
   customers: 10,
   keys: 2,
@@ -25,9 +25,9 @@ export const classRound: Round = {
 }
 
 /**
- * The events of a round whose objects are right: each request takes effect at a moment before its answer; one that
- * expires may do so minutes later, or never. Every value written is another. `wrong`: how many of a hundred answers are
- * those of the first state instead.
+ * Generates the events of a round on correct objects. Each request takes effect before its response; an expired one may
+ * do so minutes later, or never. Written values are distinct. `wrongPercent` of the responses are computed from the
+ * initial state instead.
  */
 export function roundOf(
   type: string,

@@ -1,16 +1,18 @@
-// Causal consistency as Bouajjani, Enea, Guerraoui and Hamza define it ("On verifying causal consistency", 2017), by
-// trying all causal orders of up to five operations. Nothing here knows of bad patterns.
+// A test oracle for causal consistency as defined by Bouajjani, Enea, Guerraoui and Hamza ("On verifying causal
+// consistency", 2017). It enumerates all causal orders of up to five operations, and does not use bad patterns.
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { before, choices, orders, subsets } from './small.ts'
 
 export type Level = 'weak' | 'memory' | 'convergence'
 
-/** A partial order: for each of n things the set of those before it, as bits. */
+/** A partial order: for each element, the bit set of its predecessors. */
 type Partial = readonly number[]
 
 const has = (set: number, one: number): boolean => (set & (1 << one)) !== 0
 
-/** All partial orders of n things: the last one is put anywhere into each order of the others. */
+/**
+ * Returns all partial orders of n elements, by inserting the last element into each order of the others in every way.
+ */
 function partialOrders(n: number): Partial[] {
   if (n === 0) return [[]]
   const things = [...Array(n - 1).keys()]
@@ -31,7 +33,7 @@ function partialOrders(n: number): Partial[] {
 const all = [0, 1, 2, 3, 4, 5].map(partialOrders)
 const extending = new Map<string, readonly Partial[]>()
 
-/** All partial orders that keep the order of each client. */
+/** Returns all partial orders that extend program order. */
 function causalOrders(program: Partial): readonly Partial[] {
   const name = program.join()
   const known =
@@ -43,10 +45,10 @@ function causalOrders(program: Partial): readonly Partial[] {
 
 const permutations = [0, 1, 2, 3, 4, 5].map(n => [...orders([...Array(n).keys()])])
 
-/** The write that each read is said to have read, or null for the initial value. */
+/** The write that each read reads from, or null for the initial value. */
 type ReadFrom = ReadonlyMap<number, number | null>
 
-/** Whether an order of operations explains the answers of `told`: each read shows the last write to its object. */
+/** Returns whether, in this order, each read in the bit set `toExplain` reads from the last write to its object. */
 function explains(
   operations: readonly Operation[],
   order: readonly number[],
@@ -62,7 +64,7 @@ function explains(
   })
 }
 
-/** Whether some order of what comes causally before `one`, and itself, explains the answers of `told`. */
+/** Returns whether some order of `element` and its causal past explains the reads in `toExplain`. */
 function someOrder(
   operations: readonly Operation[],
   causal: Partial,
@@ -83,7 +85,7 @@ function someOrder(
 function decide(operations: readonly Operation[], level: Level, readFrom: ReadFrom): boolean {
   const program = operations.map(b => operations.reduce((set, a, at) => (before(a, b) ? set | (1 << at) : set), 0))
   const ones = [...operations.keys()]
-  // Whether an operation is explained depends on the order below it alone, which many causal orders share.
+  // The result depends only on the operation's causal past, which many causal orders share.
   const explained = new Map<string, boolean>()
   const isExplained = (causal: Partial, one: number): boolean => {
     const below = causal.map((past, at) => (at === one || has(causal[one]!, at) ? past : -1))
@@ -116,9 +118,8 @@ function decide(operations: readonly Operation[], level: Level, readFrom: ReadFr
 }
 
 /**
- * The definition: there are unanswered writes that happened, and a write for each answered read, such that the history
- * in which all written values differ is as the level says. Reads without an answer are operations of which nothing has
- * to be explained.
+ * Returns whether some subset of the indeterminate writes and some reads-from assignment satisfy the level's
+ * definition. Reads without a result impose no constraint.
  */
 export function causalByEnumeration({ operations, model }: History, level: Level): boolean {
   const sure = operations.filter(one => one.status === 'ok')

@@ -2,15 +2,15 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 import { randomHistory } from '../random.ts'
 import { replicaHistory, spoiled } from './replicas.ts'
 
-/** A history of copies, of which one answer may be wrong. */
+/** Generates a history of causally consistent replicas, in which one result may be wrong. */
 export function longer(seed: number, operations: number): History {
   const history = replicaHistory(seed, { clients: 3, operations, keys: 2, values: null, lostIn100: 20 }, seed % 2 === 0)
   return seed % 3 === 0 ? history : spoiled(history, seed % operations, seed >> 3)
 }
 
 /**
- * Histories of all models. In half of them clients that lost an answer go on under a name that was there before, so
- * that the order of its operations counts.
+ * Generates a history of any model. For odd seeds, clients are merged where they do not overlap, so that a client
+ * continues after an indeterminate operation and program order matters.
  */
 export function ofModel(type: string, seed: number, operationsMax = 6): History {
   const history = randomHistory(type, seed, { clientsMax: 3, operationsMin: 3, operationsMax, keysMax: 2 })

@@ -1,4 +1,4 @@
-// Longer histories of registers, made by copies that hand on writes to each other in causal order.
+// Generates register histories from replicas that exchange writes in causal order.
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { chance } from './small.ts'
 
@@ -6,15 +6,15 @@ export interface Room {
   clients: number
   operations: number
   keys: number
-  /** Values are whole numbers below this, or each written once. */
+  /** The exclusive upper bound of the written integers, or null if every value is distinct. */
   values: number | null
   lostIn100: number
 }
 
 /**
- * Each client has a copy of its own, which takes over the writes of the others late, each client's in its order and
- * none before what its writer had seen: causal memory. With `settle` a copy keeps the newer of two writes (by the
- * number of writes, then client), so that it is causal convergence; else the one that came last.
+ * Generates a history in which each client has its own replica, which applies remote writes late but in causal order.
+ * With `lastWriterWins`, a replica keeps the write with the higher Lamport timestamp (then client), which gives causal
+ * convergence. Otherwise it keeps the write applied last, which gives causal memory.
  */
 export function replicaHistory(
   seed: number,
@@ -88,7 +88,10 @@ export function replicaHistory(
   return { model: { type: 'register', init: 0 }, operations: done }
 }
 
-/** The history in which the read at `at`, or the first after it, answers with another write's value. */
+/**
+ * Returns the history with the first read at or after `index` changed to return the value of an arbitrary write to its
+ * key.
+ */
 export function spoiled({ model, operations }: History, at: number, pick: number): History {
   const read = operations.findIndex((one, place) => place >= at && one.f === 'read')
   if (read < 0) return { model, operations }

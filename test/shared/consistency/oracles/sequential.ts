@@ -4,8 +4,8 @@ import type { Json } from '#shared/sim/model/json.ts'
 import { before } from './small.ts'
 
 /**
- * Whether some order of all answered operations and some unanswered ones keeps each client's own order and explains the
- * answers: every order is tried, nothing remembered.
+ * Decides sequential consistency by trying every order of all completed and some indeterminate operations, without
+ * memoisation.
  */
 export function sequentialByEnumeration(model: Model, operations: readonly Operation[]): boolean {
   const names = [...new Set(operations.map(one => model.partition(one)))]

@@ -1,11 +1,12 @@
-// Causal memory as Ahamad, Neiger, Burns, Kohli and Hutto define it ("Causal memory: definitions, implementation and
-// programming", 1995), for histories in which it is clear which write each read read, of up to ten operations or so.
+// A test oracle for causal memory as defined by Ahamad, Neiger, Burns, Kohli and Hutto ("Causal memory: definitions,
+// implementation and programming", 1995). For histories of up to about ten operations with an unambiguous reads-from
+// relation.
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { before } from './small.ts'
 
 /**
- * Whether each client's reads and all writes that come causally before them have an order that keeps causality and
- * explains the reads. Null where a read may have read several writes.
+ * Returns whether, for each client, its reads and the writes that causally precede them have a serialization that
+ * respects causality and explains the reads. Returns null if a read has several possible sources.
  */
 export function causalMemoryBySerialization({ operations, model }: History): boolean | null {
   const happened = operations.filter(one =>

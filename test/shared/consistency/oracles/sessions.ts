@@ -3,7 +3,9 @@ import { before, choices, orders, subsets } from './small.ts'
 
 export type Guarantee = 'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads'
 
-/** Whether one order of the versions keeps the guarantees; a version is a write, the initial one is null. */
+/**
+ * Returns whether an order of versions satisfies the guarantees. A version is a write, or null for the initial value.
+ */
 function keeps(
   operations: readonly Operation[],
   readFrom: ReadonlyMap<Operation, Operation | null>,
@@ -25,8 +27,8 @@ function keeps(
 }
 
 /**
- * The definition by enumeration: for each object there are unanswered writes that happened, a write for each read, and
- * an order of the versions.
+ * Returns whether each object has a subset of its indeterminate writes, a reads-from assignment and a version order
+ * that satisfy the guarantees. Enumerates them all.
  */
 export function sessionsByEnumeration({ operations, model }: History, guarantees: readonly Guarantee[]): boolean {
   return [...new Set(operations.map(({ key }) => key))].every(key => {

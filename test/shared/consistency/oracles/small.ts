@@ -1,7 +1,7 @@
-// Small random histories of registers, and what the dumb checkers share. A history is a function of its seed.
+// Small random register histories, determined by their seed, and helpers that the oracles share.
 import type { History, Operation } from '#shared/consistency/history.ts'
 
-/** Whole numbers from 0 to below `n`, the same for the same seed (mulberry32, a well-known public domain generator). */
+/** Returns a seeded generator of integers in [0, n) (mulberry32, public domain). */
 export function chance(seed: number): (n: number) => number {
   let state = seed | 0
   return n => {
@@ -19,10 +19,9 @@ export interface Size {
 }
 
 /**
- * Two to `size.operations` operations, mostly so many, of registers that begin with 0. Half of the histories write each
- * value once, the others repeat values, 0 among them. Reads answer with what some write to that object wrote, in a
- * quarter of the histories also with what one will write, and now and then with the initial value or with what nobody
- * wrote.
+ * Generates two to `size.operations` operations, usually the maximum, on registers that start at 0. Half of the
+ * histories have distinct values; the others repeat values, including 0. Reads return a value written to their object
+ * (in a quarter of the histories, possibly a later one), and sometimes the initial value or one that was never written.
  */
 export function smallHistory(seed: number, size: Size): History {
   const below = chance(seed)
@@ -81,30 +80,30 @@ export function smallHistory(seed: number, size: Size): History {
   return { model: { type: 'register', init: 0 }, operations: drafts }
 }
 
-/** All subsets of a list, the whole one last. */
+/** Yields all subsets of a list, the complete one last. */
 export function* subsets<T>(items: readonly T[]): Generator<T[]> {
   for (let mask = 0; mask < 1 << items.length; mask++) yield items.filter((_, at) => (mask & (1 << at)) !== 0)
 }
 
-/** All orders of a list. */
+/** Yields all permutations of a list. */
 export function* orders<T>(items: readonly T[]): Generator<T[]> {
   if (items.length === 0) yield []
   for (const [at, item] of items.entries())
     for (const rest of orders([...items.slice(0, at), ...items.slice(at + 1)])) yield [item, ...rest]
 }
 
-/** All ways to take one of each list. */
+/** Yields every combination of one item from each list. */
 export function* choices<T>(lists: readonly (readonly T[])[]): Generator<T[]> {
   const [first, ...rest] = lists
   if (first === undefined) yield []
   else for (const item of first) for (const others of choices(rest)) yield [item, ...others]
 }
 
-/** Whether `a` comes before `b` for their client: it was answered before the other was called. */
+/** Returns whether `a` and `b` belong to the same client and `a` returned before `b` was called. */
 export const before = (a: Operation, b: Operation): boolean =>
   a.client === b.client && a.status === 'ok' && a.ret! < b.call
 
-/** A history in words, for a failing test. */
+/** Formats a history for a failure message. */
 export function show({ operations }: Pick<History, 'operations'>): string {
   return operations
     .map(

@@ -3,7 +3,7 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 import type { Check, Witness } from '#shared/consistency/verdict.ts'
 import { show } from './small.ts'
 
-/** An operation relaxed: a read is left out; a write may have happened or not. */
+/** Relaxes one operation: drops a read or an indeterminate operation, and makes a completed write indeterminate. */
 const without = (operations: readonly Operation[], one: Operation): Operation[] =>
   operations.flatMap(other =>
     other !== one
@@ -14,8 +14,8 @@ const without = (operations: readonly Operation[], one: Operation): Operation[] 
   )
 
 /**
- * What each witness must be: broken by itself as the dumb checker sees it, and not broken any more when any one of its
- * operations is relaxed.
+ * Asserts that the oracle rejects the witness, but accepts it once any completed operation is relaxed. Also checks that
+ * its edges form a cycle and its operations come from the history.
  */
 export function expectSmallest(history: History, witness: Witness, fine: (history: History) => boolean): void {
   const { operations, edges } = witness
@@ -38,7 +38,7 @@ export function expectSmallest(history: History, witness: Witness, fine: (histor
   }
 }
 
-/** What a sentence says that a client did: each is an operation of the witness. */
+/** Asserts that every operation that the sentence mentions is in the witness. */
 function expectTrue({ operations, sentence }: Witness): void {
   for (const [said, client, verb, value, key] of sentence.matchAll(
     /client (\d+) (wrote|read|asked to write) ([\w"]+)(?: (?:to|from) (\w+))?/gi,
@@ -55,18 +55,15 @@ function expectTrue({ operations, sentence }: Witness): void {
   }
 }
 
-/**
- * A seed and its history with another verdict than a dumb checker's, or null; and how often each verdict or shape of
- * break came up.
- */
+/** A description of the first disagreement with the oracle, or null, and the count of each verdict or anomaly. */
 export interface Compared {
   disagrees: string | null
   seen: { [what: string]: number }
 }
 
 /**
- * Compares a check with a dumb checker over the histories of some seeds; stops at the first disagreement. Witnesses
- * are held to `expectSmallest` if asked.
+ * Compares a check with an oracle on generated histories, and stops at the first disagreement. With `witnesses`, also
+ * validates each witness.
  */
 export function compareWith(
   check: Check,

@@ -1,8 +1,8 @@
 import type { History, Operation } from '#shared/consistency/history.ts'
 
 /**
- * A history from lines such as `c1 w x 1` and `c2 r x 1`, one operation after the other; `w?` is a write that was never
- * answered. Registers begin with 0.
+ * Builds a sequential history from lines such as `c1 w x 1` and `c2 r x 1`. `w?` is an indeterminate write. Registers
+ * start at 0.
  */
 export function written(...lines: readonly string[]): History {
   const operations = lines.map((line, id): Operation => {

@@ -9,19 +9,19 @@ import { written } from '../oracles/write.ts'
 const checks: readonly [string, Check][] = Object.entries(orders)
 const usual = { steps: STEPS_USUAL }
 
-describe.each(checks)('%s: what a budget pays for', (id, check) => {
-  test('5,000 operations are not looked at for 1,000 steps: a step is little work everywhere', () => {
+describe.each(checks)('%s: step budget', (id, check) => {
+  test('gives unknown for 5,000 operations with 1,000 steps', () => {
     const history = replicaHistory(1, { clients: 30, operations: 5_000, keys: 1, values: null, lostIn100: 3 }, true)
     expect(check.run(history, { steps: 1_000 }).verdict).toBe('unknown')
   })
 
-  test('a reason to stop is asked for before much was done', () => {
+  test('stops early when the caller asks it to', () => {
     let asked = 0
     const history = replicaHistory(1, { clients: 30, operations: 5_000, keys: 1, values: null, lostIn100: 3 }, true)
     expect(check.run(history, { steps: Number.MAX_SAFE_INTEGER, spent: () => ++asked > 0 }).verdict).toBe('unknown')
   })
 
-  test('a budget that ends on the way to a small witness leaves one that is larger, and breaks alone', () => {
+  test('returns a valid witness if the budget runs out during minimisation', () => {
     const history = written(
       'c1 w x 1',
       'c1 w x 2',
@@ -57,7 +57,7 @@ describe.each(checks)('%s: what a budget pays for', (id, check) => {
   })
 })
 
-/** One register in one place: each read shows the write before it, of whichever of two clients. */
+/** Builds a history of two clients on one register, in which each read returns the preceding write. */
 function inOnePlace(count: number): History {
   return written(
     ...Array.from({ length: count }, (_, at) => `c${(at >> 1) % 2} ${at % 2 === 0 ? `w x ${at + 1}` : `r x ${at}`}`),
@@ -65,14 +65,14 @@ function inOnePlace(count: number): History {
 }
 
 test.each(['read-your-writes', 'writes-follow-reads', 'sessions'] as const)(
-  '%s of 20,000 operations of two clients costs no more than 20 steps each',
+  '%s takes at most 20 steps per operation for 20,000 operations of two clients',
   id => {
     expect(orders[id].run(inOnePlace(20_000), { steps: 400_000 })).toEqual({ verdict: 'fine' })
   },
 )
 
 test.each(['weak-causal', 'causal', 'causal-convergence'] as const)(
-  '%s: clocks that would not fit are not made',
+  '%s: gives unknown if the vector clocks would exceed the memory limit',
   id => {
     const history = written(...Array.from({ length: 10_000 }, (_, at) => `c${at} w x ${at}`))
     expect(orders[id].run(history, usual)).toEqual({

@@ -17,7 +17,7 @@ type Id = keyof typeof levels
 const ids = Object.keys(levels) as Id[]
 const budget = { steps: 1_000_000 }
 const COUNT = draws({ test: 1_500, soak: 100_000 })
-/** The first showed a fault when few others did. */
+/** The extra seeds exposed rare bugs. */
 const SEEDS = seedsTo(COUNT, [478, 750, 1363, 2781, 4210])
 const make = (seed: number): History => smallHistory(seed, { operations: 5, clients: 3, keys: 2 })
 const fine =
@@ -25,7 +25,7 @@ const fine =
   (history: History): boolean =>
     causalByEnumeration(history, levels[id])
 
-test.each(ids)(`%s agrees with the definition on ${COUNT} small histories, and each witness breaks alone`, id => {
+test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`, id => {
   const { disagrees, seen } = compareWith(causalChecks[id], fine(id), make, SEEDS)
   expect(disagrees).toBeNull()
   expect(seen['fine']).toBeGreaterThan(COUNT / 2)
@@ -40,10 +40,10 @@ test.each(ids)(`%s agrees with the definition on ${COUNT} small histories, and e
   expect(shapes.filter(shape => seen[shape] === undefined)).toEqual([])
 })
 
-/** What a client reads last shows that it had to have seen a write before it read the initial value. */
+/** The client's last read implies that it had seen a write before it read the initial value. */
 const initialReadLate = ['c1 w x 1', 'c1 w y 1', 'c1 w x 3', 'c2 w y 2', 'c2 r x 0', 'c2 r x 3', 'c2 r y 2']
 
-test(`causal memory agrees with serializations for each client on ${COUNT} longer histories, and each witness breaks alone`, () => {
+test(`causal memory agrees with per-client serializations on ${COUNT} longer histories`, () => {
   const seen: { [verdict: string]: number } = {}
   for (let seed = 0; seed < COUNT; seed++) {
     const history = longer(seed, draws({ test: 8, soak: 10 }))
@@ -58,7 +58,7 @@ test(`causal memory agrees with serializations for each client on ${COUNT} longe
   expect(Math.min(seen['fine'] ?? 0, seen['violated'] ?? 0)).toBeGreaterThan(COUNT / 20)
 })
 
-describe('a fault planted in a copy is found', () => {
+describe('the comparison detects mutations', () => {
   test.each<[string, Id, Change]>([
     [
       'an unanswered write comes after nothing',
@@ -131,7 +131,7 @@ describe('a fault planted in a copy is found', () => {
     expect(disagrees).toMatch(/^seed \d+: /)
   })
 
-  test('what follows later from a read is forgotten', async () => {
+  test('an access is not revisited after it gains a predecessor', async () => {
     const change = { file: 'causal/views.ts', from: 'this.due.push(from)', to: '' }
     const { verdict } = await withPlanted('causal.ts', [change], (copy: { causalChecks: typeof causalChecks }) =>
       copy.causalChecks.causal.run(written(...initialReadLate), budget),
@@ -142,7 +142,7 @@ describe('a fault planted in a copy is found', () => {
   })
 })
 
-describe('what each level says', () => {
+describe('verdicts of each causal level', () => {
   const verdicts = (history: History): string[] =>
     ids.filter(id => causalChecks[id].run(history, budget).verdict === 'violated')
   test.each<[string, readonly string[], readonly Id[]]>([
@@ -177,14 +177,14 @@ describe('what each level says', () => {
     ],
   ])('%s', (_name, lines, broken) => expect(verdicts(written(...lines))).toEqual(broken))
 
-  test('WriteHBInitRead: its witness names the initial value and the way to the write', () => {
+  test('WriteHBInitRead: the witness contains the whole path from the write to the read', () => {
     const verdict = causalChecks.causal.run(written(...initialReadLate, 'c3 r y 1'), budget)
     expect(verdict).toMatchObject({
       witness: { shape: 'write-hb-init-read', partition: null, operations: [0, 1, 2, 3, 4, 5, 6].map(id => ({ id })) },
     })
   })
 
-  test('the sentence tells the chain of causes', () => {
+  test('the explanation describes the causal chain', () => {
     expect(
       causalChecks.causal.run(written('c1 w x 1', 'c3 r x 1', 'c2 r x 1', 'c2 w y 2', 'c3 r y 2', 'c3 r x 0'), budget),
     ).toMatchObject({
@@ -197,7 +197,7 @@ describe('what each level says', () => {
   })
 })
 
-test('5,000 operations of 30 clients, each value written once: copies that settle converge, copies that do not keep causal memory', () => {
+test('with 30 clients, last-writer-wins replicas converge and others provide only causal memory', () => {
   const room = { clients: 30, operations: 5_000, keys: 10, values: null, lostIn100: 3 }
   const verdicts = (settle: boolean): string[] =>
     ids.map(id => causalChecks[id].run(replicaHistory(1, room, settle), { steps: 20_000_000 }).verdict)
@@ -205,7 +205,7 @@ test('5,000 operations of 30 clients, each value written once: copies that settl
   expect(verdicts(false)).toEqual(['fine', 'fine', 'violated'])
 })
 
-test('what is no register is unknown, and says why', () => {
+test('gives unknown, with a reason, for a non-register history', () => {
   const history = written('c1 w x 1')
   const appended: History = { ...history, operations: [{ ...history.operations[0]!, f: 'append' }] }
   expect(causalChecks.causal.run(appended, budget)).toEqual({
@@ -214,7 +214,7 @@ test('what is no register is unknown, and says why', () => {
   })
 })
 
-test.each(ids)('%s: a budget that ends gives unknown, never fine', id => {
+test.each(ids)('%s: an exhausted budget gives unknown, never fine', id => {
   const history = written(
     'c1 w x 1',
     'c2 w x 1',

@@ -1,10 +1,10 @@
-// Small histories that the literature knows by name, with what each check has to say of them. Registers begin with 0.
+// Named litmus tests from the literature, with the checks that each violates. Registers start at 0.
 import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { written } from '../oracles/write.ts'
 
-/** The checks from the strongest on; those of sessions are about one object each. */
+/** The checks, strongest first. The session guarantees apply to each object separately. */
 const ids = [
   'linearizable',
   'sequential',

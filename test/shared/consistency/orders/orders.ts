@@ -3,8 +3,8 @@ import type { Model } from '#shared/consistency/model.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 
 /**
- * Whether some order of all answered operations of one partition, and of any of the unanswered ones, follows the model
- * from one of these states and `before`: by trying them all.
+ * Returns whether some order of a partition's completed operations, and any of its indeterminate ones, satisfies the
+ * model and `before` from one of the states in `from`. Tries every order.
  */
 export function hasOrder(
   model: Model,

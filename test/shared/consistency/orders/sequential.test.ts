@@ -23,11 +23,11 @@ const fine = ({ model: { type, init }, operations }: History): boolean =>
 const COUNT = draws({ test: 750, soak: 100_000 })
 const COUNT_OF_MODEL = draws({ test: 300, soak: 100_000 })
 const OPERATIONS = draws({ test: 6, soak: 7 })
-/** The first showed a fault when few others did. */
+/** The extra seeds exposed rare bugs. */
 const SEEDS = seedsTo(COUNT, [280, 405, 2124, 2664])
 const make = (seed: number): History => smallHistory(seed, { operations: OPERATIONS, clients: 3, keys: 2 })
 
-test(`agrees with the definition on ${COUNT} small histories of registers, and each witness breaks alone`, () => {
+test(`agrees with the definition on ${COUNT} small register histories, with minimal witnesses`, () => {
   const { disagrees, seen } = compareWith(sequential, fine, make, SEEDS)
   expect(disagrees).toBeNull()
   expect(seen['fine']).toBeGreaterThan(COUNT / 4)
@@ -35,7 +35,7 @@ test(`agrees with the definition on ${COUNT} small histories of registers, and e
 })
 
 test.each(Object.keys(models))(
-  `%s: agrees with the definition on ${COUNT_OF_MODEL} small histories, and each witness breaks alone`,
+  `%s: agrees with the definition on ${COUNT_OF_MODEL} small histories, with minimal witnesses`,
   type => {
     const { disagrees, seen } = compareWith(
       sequential,
@@ -49,7 +49,7 @@ test.each(Object.keys(models))(
   },
 )
 
-/** The search alone, without the quicker looks before it. */
+/** Wraps the search as a check, without the cheaper checks that normally precede it. */
 const searchOf = (search: typeof isSequential): Check => ({
   ...sequential,
   run({ model: { type, init }, operations }): Verdict {
@@ -62,12 +62,12 @@ const searchOf = (search: typeof isSequential): Check => ({
   },
 })
 
-/** Two unanswered writes that are alike, and each of which must have happened. */
+/** Two identical indeterminate writes, both of which must have taken effect. */
 const bothNeeded = written('c1 w? x 1', 'c2 w? x 1', 'c3 r x 1', 'c3 w x 2', 'c3 r x 1')
 
 /**
- * The search alone disagrees with the definition: the seed, or null. Registers, and cas registers, where unanswered
- * operations build on each other.
+ * Returns the first disagreement between the search and the definition, or null. Covers registers and compare-and-set
+ * registers, whose indeterminate operations can depend on each other.
  */
 function wrongSearch(search: typeof isSequential): string | null {
   return (
@@ -79,7 +79,7 @@ function wrongSearch(search: typeof isSequential): string | null {
 
 test('the search alone agrees with the definition', () => expect(wrongSearch(isSequential)).toBeNull())
 
-describe('a fault planted in a copy of the search is found', () => {
+describe('the comparison detects mutations of the search', () => {
   test.each<[string, Change]>([
     [
       'each object has an order of its own',
@@ -146,7 +146,7 @@ describe('a fault planted in a copy of the search is found', () => {
   })
 })
 
-test(`what is stronger implies what is weaker, on ${SEEDS.length} histories`, () => {
+test(`stronger models imply weaker ones on ${SEEDS.length} histories`, () => {
   const stronger: readonly (readonly [string, string])[] = [
     ['linearizable', 'sequential'],
     ['sequential', 'causal'],
@@ -173,7 +173,7 @@ test(`what is stronger implies what is weaker, on ${SEEDS.length} histories`, ()
   expect([...apart].sort()).toEqual(stronger.map(pair => pair.join(' ')).toSorted())
 })
 
-describe('what it says', () => {
+describe('sequential consistency verdicts', () => {
   test.each<[string, readonly string[], boolean]>([
     ['neither of two clients sees the other write', ['c1 w x 1', 'c1 r y 0', 'c2 w y 1', 'c2 r x 0'], false],
     ['time does not count between clients', ['c1 w x 1', 'c2 r x 0'], true],
@@ -185,7 +185,7 @@ describe('what it says', () => {
     ],
   ])('%s', (_name, lines, holds) => expect(sequential.run(written(...lines), budget).verdict === 'fine').toBe(holds))
 
-  test('each of two objects alone has an order, both together have none', () => {
+  test('is not compositional: two valid objects can form an invalid history', () => {
     const { model, operations } = written('c1 w x 1', 'c1 r y 0', 'c2 w y 1', 'c2 r x 0')
     for (const key of ['x', 'y'])
       expect(sequential.run({ model, operations: operations.filter(one => one.key === key) }, budget).verdict).toBe(
@@ -194,13 +194,13 @@ describe('what it says', () => {
     expect(sequential.run({ model, operations }, budget).verdict).toBe('violated')
   })
 
-  test('causal memory allows what monotonic reads do not: two clients that see two writes in different orders', () => {
+  test('causal memory allows two clients to see writes in different orders, unlike monotonic reads', () => {
     const history = written('c1 w x 1', 'c2 w x 2', 'c3 r x 1', 'c3 r x 2', 'c4 r x 2', 'c4 r x 1')
     expect(causalChecks.causal.run(history, budget).verdict).toBe('fine')
     expect(checks['monotonic-reads']!.run(history, budget).verdict).toBe('violated')
   })
 
-  test('the witness of two objects is a circle, and says how it goes round', () => {
+  test('a witness across two objects is a cycle with an explanation', () => {
     expect(
       sequential.run(written('c3 r x 0', 'c1 w x 1', 'c1 r y 0', 'c2 w y 1', 'c2 r x 0', 'c3 r x 1'), budget),
     ).toMatchObject({
@@ -221,7 +221,7 @@ describe('what it says', () => {
   })
 })
 
-test('5,000 operations of 30 clients on copies that lag have a witness of a few operations', () => {
+test('finds a witness of four operations among 5,000 on lagging replicas', () => {
   const verdict = sequential.run(
     replicaHistory(1, { clients: 30, operations: 5_000, keys: 10, values: null, lostIn100: 3 }, true),
     { steps: 20_000_000 },
@@ -229,7 +229,7 @@ test('5,000 operations of 30 clients on copies that lag have a witness of a few 
   expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBe(4)
 })
 
-test('a budget that ends gives unknown, never fine', () => {
+test('an exhausted budget gives unknown, never fine', () => {
   const history = written('c1 w x 1', 'c1 r y 0', 'c1 w x 1', 'c2 w y 1', 'c2 r x 0', 'c2 w y 1')
   expect(sequential.run(history, budget).verdict).toBe('violated')
   for (let steps = 0; steps < 20; steps++) expect(sequential.run(history, { steps }).verdict).not.toBe('fine')

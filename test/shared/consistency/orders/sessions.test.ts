@@ -26,7 +26,7 @@ const fine =
 const verdicts = (history: History): string[] =>
   ids.filter(id => sessionChecks[id].run(history, budget).verdict === 'violated')
 
-test.each(ids)(`%s agrees with the definition on ${COUNT} small histories, and each witness breaks alone`, id => {
+test.each(ids)(`%s agrees with its definition on ${COUNT} small histories, with minimal witnesses`, id => {
   const { disagrees, seen } = compareWith(sessionChecks[id], fine(id), make, SEEDS)
   expect(disagrees).toBeNull()
   expect(seen['fine']).toBeGreaterThan(COUNT / 4)
@@ -36,7 +36,7 @@ test.each(ids)(`%s agrees with the definition on ${COUNT} small histories, and e
   )
 })
 
-describe('a fault planted in a copy is found', () => {
+describe('the comparison detects mutations', () => {
   test.each<[string, Id, Change]>([
     [
       'an unanswered write holds back what follows',
@@ -83,7 +83,7 @@ describe('a fault planted in a copy is found', () => {
       { file: 'reads-from.ts', from: 'next[at]! >= sources[reads[at]!]!.length', to: 'next[at]! >= 1' },
     ],
   ])('%s', async (_name, id, change) => {
-    // Monotonic writes alone hardly ever breaks: there the fault shows with all four.
+    // Monotonic writes is almost never violated on its own, so test its mutation with all four guarantees.
     const shown = id === 'monotonic-writes' ? 'sessions' : id
     const { disagrees } = await withPlanted('sessions.ts', [change], (copy: { sessionChecks: typeof sessionChecks }) =>
       compareWith(copy.sessionChecks[shown], fine(shown), make, SEEDS, false),
@@ -92,7 +92,7 @@ describe('a fault planted in a copy is found', () => {
   })
 })
 
-describe('what each guarantee says', () => {
+describe('verdicts of each session guarantee', () => {
   test.each<[string, readonly string[], readonly string[]]>([
     ['an own write is missed', ['c1 w x 1', 'c1 r x 0'], ['read-your-writes', 'sessions']],
     ['a read goes back', ['c1 w x 1', 'c2 r x 1', 'c2 r x 0'], ['monotonic-reads', 'sessions']],
@@ -122,7 +122,7 @@ describe('what each guarantee says', () => {
     ['an unanswered write holds nothing back', ['c1 w? x 1', 'c1 r x 0', 'c1 w x 2', 'c2 r x 2', 'c2 r x 1'], []],
   ])('%s', (_name, lines, broken) => expect(verdicts(written(...lines))).toEqual(broken))
 
-  test('the circle of a witness names the guarantees, and its sentence the clients', () => {
+  test('a witness names the guarantees on its edges and the clients in its sentence', () => {
     const verdict = sessionChecks.sessions.run(
       written('c1 w x 1', 'c1 w x 2', 'c2 r x 2', 'c2 r x 1', 'c3 r x 2'),
       budget,
@@ -142,13 +142,13 @@ describe('what each guarantee says', () => {
   })
 })
 
-test('5,000 operations of 30 clients: copies that settle keep all guarantees, copies that do not break monotonic reads', () => {
+test('last-writer-wins replicas satisfy all guarantees, and others violate monotonic reads', () => {
   const room = { clients: 30, operations: 5_000, keys: 10, values: null, lostIn100: 3 }
   expect(verdicts(replicaHistory(1, room, true))).toEqual([])
   expect(verdicts(replicaHistory(1, room, false))).toContain('monotonic-reads')
 })
 
-test('what is no register is unknown, and says why', () => {
+test('gives unknown, with a reason, for a non-register history', () => {
   const history = written('c1 w x 1', 'c1 r x 1')
   const appended: History = {
     ...history,
@@ -160,7 +160,7 @@ test('what is no register is unknown, and says why', () => {
   })
 })
 
-test('a budget that ends gives unknown, never fine', () => {
+test('an exhausted budget gives unknown, never fine', () => {
   const history = written(
     'c1 w x 1',
     'c2 w x 1',

@@ -7,9 +7,9 @@ import type { Edn } from '#shared/consistency/read/edn-json.ts'
 import { Unreadable } from '#shared/consistency/read/text.ts'
 import { runs } from '../../../draws.ts'
 
-/** The JSON of every value of a text. */
+/** Parses EDN text and converts each value to JSON. */
 const jsonOf = (text: string): unknown[] => readEdn(text).map(({ value }) => ednJson(value))
-/** Why a text is refused. */
+/** Returns the parse error's message, or `read` if the text is valid. */
 function refusal(text: string): string {
   try {
     readEdn(text)
@@ -79,14 +79,14 @@ test.each<[text: string, value: unknown]>([
   ['"\\\\a"', '\\a'],
   ['"\'s"', "'s"],
   ['{"__proto__" 1}', JSON.parse('{"__proto__":1}') as unknown],
-])('%s is read', (text, value) => expect(jsonOf(text)).toEqual([value]))
+])('parses %s', (text, value) => expect(jsonOf(text)).toEqual([value]))
 
-test('many values, each with the character at which it begins', () => {
+test('returns each top-level value with its character offset', () => {
   expect(readEdn('1 ; one\n [2]\n\n:c').map(({ at }) => at)).toEqual([0, 9, 14])
   expect(readEdn(' ; nothing\n#_ 1')).toEqual([])
 })
 
-test('values that Clojure tells apart stay apart, and others do not', () => {
+test("conversion to JSON preserves Clojure's equality", () => {
   const texts = [
     'nil',
     '"nil"',
@@ -157,23 +157,23 @@ test.each<[text: string, error: RegExp]>([
   ['[#_]', /a value to discard/],
   ['#a', /a value after the tag #a/],
   ['[#a]', /after the tag/],
-])('%s is refused', (text, error) => expect(refusal(text)).toMatch(error))
+])('rejects %s', (text, error) => expect(refusal(text)).toMatch(error))
 
-describe('hostile texts', () => {
+describe('hostile input', () => {
   test.each(['[', '(', '{', '#{', '#_', '#a ', '{1 '])(
-    'a hundred thousand times %s is refused, without the stack',
+    'rejects %s nested 100,000 times without overflowing the stack',
     text => expect(refusal(text.repeat(100_000))).toMatch(/at most 100 values within one another/),
   )
-  test('ten million characters are read: one text, comments, blanks, one keyword', () => {
+  test('parses ten million characters of strings, comments, whitespace and keywords', () => {
     const many = 10_000_000
     expect(readEdn(`"${'x'.repeat(many / 2)}" ${' '.repeat(many / 4)}:${'k'.repeat(many / 4)}`)).toHaveLength(2)
     expect(readEdn(`${';;\n'.repeat(100_000)} 1`)).toHaveLength(1)
   })
-  test('a name that is a method of objects is no character', () =>
+  test('rejects a character named like an Object method', () =>
     expect(refusal('\\constructor')).toMatch(/found constructor/))
 })
 
-/** Values of all sorts, as the reader gives them. Doubles are written by JavaScript, as Clojure would read them. */
+/** Arbitrary atoms, as the parser returns them. */
 const atoms: fc.Arbitrary<Edn> = fc.oneof(
   fc.constantFrom(null, true, false),
   fc.maxSafeInteger(),
@@ -209,7 +209,7 @@ const values: fc.Arbitrary<Edn> = fc.letrec<{ value: Edn }>(tie => ({
   ),
 })).value
 
-/** Prints with whatever may stand between values. `n` picks what. */
+/** Prints a value with whitespace, comments or discarded values between its parts. `n` selects the separator. */
 function printed(value: Edn, n: number): string {
   const between = [' ', ',', '\n', ' ; a comment ]}\n', ' #_ {:gone [1 2]} ', ' #_#_ 1 "2" '][n % 6] ?? ' '
   const all = (items: readonly Edn[]): string => items.map((item, at) => printed(item, n + at + 1)).join(between)
@@ -231,7 +231,7 @@ function printed(value: Edn, n: number): string {
   }
 }
 
-test('any value that is printed, with anything between its parts, is read back', () => {
+test('round-trips any value, whatever separates its parts', () => {
   fc.assert(
     fc.property(fc.array(values, { maxLength: 4 }), fc.nat(5), (all, n) => {
       const found = readEdn(all.map(one => printed(one, n)).join('\n'))
@@ -242,7 +242,7 @@ test('any value that is printed, with anything between its parts, is read back',
   )
 })
 
-test('a damaged text is read or refused; nothing else is thrown', () => {
+test('parses corrupted text or throws a parse error, never another error', () => {
   let read = 0
   let refused = 0
   const marks = fc.constantFrom(...'()[]{}#_:;"\\ ,\n019.-+/MN^@\'nilu\u0000\ud800', '#{', '#_', '\\u')

@@ -21,8 +21,7 @@ function operationsOf(text: string, options: Partial<ReadOptions> = {}): readonl
   return found.history.operations
 }
 
-/** A map for each event: process, type, f and value, and what else is given. */
-/** An operation that is invoked and completed at once. */
+/** Formats an invocation that is immediately followed by its completion. */
 const whole = (process: number, f: string, asked: string, answered: string, type = 'ok'): string =>
   `${line(process, 'invoke', f, asked)}\n${line(process, type, f, answered)}\n`
 
@@ -58,16 +57,16 @@ test.each([
   expect(operationsOf(text)).toEqual(expected)
 })
 
-/** What is said of a state at the start that was not given. */
+/** Returns the note about a default initial state. */
 const start = (init: string): string => `Taken to begin as ${init}; --init says otherwise.`
 
-test('an operation stands on the line of its invocation', () => {
+test('maps an operation to the line of its invocation', () => {
   const found = read(sample.join('\n'))
   expect(found.ok && [0, 1, 2, 3, 4].map(id => found.lineOf(id))).toEqual([1, 2, 6, 8, null])
 })
 
 describe('values', () => {
-  test('a completed read of nil is one whose answer nobody knows, and a failed or lost one says nothing', () => {
+  test('a nil read has an unknown result, as do failed and indeterminate reads', () => {
     expect(
       operationsOf(
         whole(0, 'read', 'nil', 'nil') + whole(0, 'read', 'nil', '3', 'fail') + whole(0, 'read', 'nil', '3', 'info'),
@@ -78,7 +77,7 @@ describe('values', () => {
       ['info', undefined],
     ])
   })
-  test('a completed cas was done', () => {
+  test('an :ok cas has the result true', () => {
     expect(
       operationsOf(whole(0, 'cas', '[1 2]', '[1 2]') + whole(0, 'cas', '[1 2]', '[1 2]', 'fail')).map(
         ({ status, result }) => [status, result],
@@ -88,7 +87,7 @@ describe('values', () => {
       ['fail', undefined],
     ])
   })
-  test('what was asked for may be said at the end alone', () => {
+  test('takes the argument from the completion if the invocation has none', () => {
     expect(
       operationsOf(whole(0, 'write', 'nil', '4') + line(1, 'invoke', 'write', '5') + line(1, 'ok', 'write', 'nil')).map(
         ({ arg }) => arg,
@@ -103,12 +102,12 @@ describe('values', () => {
     ['add', '3', '3', 'counter', { f: 'increment', arg: 3 }],
     ['increment', 'nil', 'nil', 'counter', { f: 'increment', arg: null }],
     ['decrement', '2', '2', 'counter', { f: 'decrement', arg: 2 }],
-  ])(':%s %s, completed with %s, is of a %s', (f, asked, answered, model, call) => {
+  ])('infers the model of :%s %s, completed with %s, as %s', (f, asked, answered, model, call) => {
     const text = whole(0, f, asked, answered)
     expect(read(text)).toMatchObject({ history: { model: { type: model } } })
     expect(operationsOf(text)).toMatchObject([call])
   })
-  test("a read alone is of a register; with a counter's add it is of a counter; a model that is named goes before", () => {
+  test('infers a register from reads and a counter from adds, unless a model is given', () => {
     expect(read(whole(0, 'read', 'nil', '1'))).toMatchObject({
       history: { model: { type: 'register' } },
       notes: ['Model register, by the names of its operations.', start('null')],
@@ -136,7 +135,7 @@ describe('keys', () => {
   const parts = (operations: readonly Operation[]): unknown[] =>
     operations.map(({ key, arg, result }) => [key, arg, result])
 
-  test('[key value] is found where every value is a vector of two and every read is called with [key nil]', () => {
+  test('detects [key value] if every value is a pair and every read is invoked with [key nil]', () => {
     expect(read(tuples)).toMatchObject({
       notes: [
         'Model cas-register, by the names of its operations.',
@@ -147,7 +146,7 @@ describe('keys', () => {
     expect(parts(operationsOf(tuples))).toEqual(keyed)
     expect(parts(operationsOf(tuples.replace('["y" nil]', '#jepsen.independent/tuple ["y" nil]')))).toEqual(keyed)
   })
-  test('a cas alone, or a register of pairs, has no keys unless that is said', () => {
+  test('does not detect keys in a lone cas or a register of pairs, unless told to', () => {
     expect(parts(operationsOf(whole(0, 'cas', '[1 2]', '[1 2]')))).toEqual([[null, [1, 2], true]])
     const pairs = whole(0, 'write', '[1 2]', '[1 2]')
     expect(parts(operationsOf(pairs))).toEqual([[null, [1, 2], undefined]])
@@ -157,7 +156,7 @@ describe('keys', () => {
       [null, null, [1, 2]],
     ])
   })
-  test(':key is a key wherever it stands', () => {
+  test('always uses an explicit :key', () => {
     const text = `${line(0, 'invoke', 'get', 'nil', ', :key "k"')}\n${line(0, 'ok', 'get', '"v"', ', :key "k"')}`
     expect(read(text)).toMatchObject({
       history: { model: { type: 'kv' }, operations: [{ f: 'get', key: 'k', arg: null, result: 'v' }] },
@@ -165,7 +164,7 @@ describe('keys', () => {
   })
 })
 
-describe('what is refused, with its line', () => {
+describe('reports errors with their line', () => {
   test.each<[what: string, text: string, line: number | null, error: RegExp, options?: Partial<ReadOptions>]>([
     [
       'a completion of nothing',
@@ -269,7 +268,8 @@ describe('what is refused, with its line', () => {
 })
 
 /**
- * What Jepsen cannot say: that a cas found another value, and that a read found nil, unless it calls that otherwise.
+ * Removes what Jepsen's format cannot express: a rejected cas becomes a failure and, if `nil` is set, a null read loses
+ * its result.
  */
 const asJepsenSays = (history: History, nil = true): History => ({
   ...history,
@@ -282,7 +282,7 @@ const asJepsenSays = (history: History, nil = true): History => ({
   ),
 })
 
-/** Nor can it say for whom a lock is taken. */
+/** Makes each client the owner of its locks, because Jepsen's format cannot name another owner. */
 const ownedByClients = (history: History): History =>
   history.model.type === 'owned-mutex'
     ? { ...history, operations: history.operations.map(one => ({ ...one, arg: one.client })) }
@@ -291,19 +291,19 @@ const ownedByClients = (history: History): History =>
 const verdictOf = (history: History): string => checkHistory(history, 'linearizable', { steps: STEPS_USUAL }).verdict
 
 test.each(Object.keys(toys))(
-  "a %s: histories made from seeds have one verdict, as they are and printed as Jepsen's",
+  "%s: random histories keep their verdict when printed in Jepsen's format and parsed",
   type => {
     const verdicts = new Set<string>()
     for (let seed = 0; seed < 300; seed++) {
       const history = ownedByClients(randomHistory(type, seed))
-      // Jepsen has no word for an answer that could be any, but for that of a read.
+      // Jepsen's format can express an unknown result only for a read.
       if (
         history.operations.some(
           ({ f, status, result }) => (f === 'cas' || f === 'dequeue') && status === 'ok' && result === undefined,
         )
       )
         continue
-      // One key in every value, or none: what is printed must show which.
+      // Either every value has a key or none has, and the parser must be told which.
       const keyed = history.operations.some(({ key }) => key !== null)
       const found = read(printed(history), { model: type, init: JSON.stringify(history.model.init), keyed })
       if (!found.ok) throw new Error(`seed ${seed}, line ${found.line}: ${found.error}`)
@@ -315,7 +315,7 @@ test.each(Object.keys(toys))(
   },
 )
 
-test('a reader that took a nil read for one that found null would be found', () => {
+test('the round-trip test would detect a parser that read nil as null', () => {
   const nilIsNull = (history: History): History => ({
     ...history,
     operations: history.operations.map((one): Operation =>
@@ -326,7 +326,7 @@ test('a reader that took a nil read for one that found null would be found', () 
   expect(seeds.filter(history => verdictOf(history) !== verdictOf(nilIsNull(history))).length).toBeGreaterThan(5)
 })
 
-test('a round that was exported is read back as what its customers did, and judged alike', () => {
+test('an exported round is parsed back with the same operations and verdict', () => {
   const verdicts = new Set<string>()
   for (let seed = 1; seed <= 8; seed++) {
     const round = wildRound(shop, seed, seed % 2 === 0 ? 1_000 : 10_000)
@@ -335,7 +335,7 @@ test('a round that was exported is read back as what its customers did, and judg
     const told = historyOf(round.facts, spec)
     const back = read(textOf(jepsen.write(round, { key: null })))
     if (!back.ok) throw new Error(`seed ${seed}, line ${back.line}: ${back.error}`)
-    // The export calls null :null, and gives it to each register first, by one client more.
+    // The export writes null as :null, and an extra client first writes it to each register.
     const parts = ({ f, key, arg, status, result }: Operation): string =>
       JSON.stringify([
         f,

@@ -9,18 +9,18 @@ import { runs } from '../../../draws.ts'
 const asItSays: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
 const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistory =>
   readHistory(text, { ...asItSays, ...options })
-/** The line and the words of a refusal. */
+/** Returns the line and message of the parse error, or `read` if the text is valid. */
 const refusal = (text: string, options: Partial<ReadOptions> = {}): [line: number | null, error: string] | 'read' => {
   const found = read(text, options)
   return found.ok ? 'read' : [found.line, found.error]
 }
 
 const right = { id: 0, client: 0, f: 'read', status: 'ok', call: 0, ret: 1, result: null }
-/** A history of these operations, the first of which stands on line 3. */
+/** Formats a history file whose first operation is on line 3. */
 const file = (ops: readonly (object | string)[], model: object = { type: 'register', init: null }): string =>
   `{"format":"history/1",\n"model":${JSON.stringify(model)},"ops":[\n${ops.map(one => (typeof one === 'string' ? one : JSON.stringify(one))).join(',\n')}\n]}\n`
 
-test('operations, in the order of their calls, with what is absent put in', () => {
+test('sorts operations by call and fills in defaults', () => {
   const found = read(
     file([
       { ...right, id: 7, client: 1, call: 5, ret: 9, callTime: 5_999_999 },
@@ -63,7 +63,7 @@ test('operations, in the order of their calls, with what is absent put in', () =
   expect([found.lineOf(7), found.lineOf(3), found.lineOf(4)]).toEqual([3, 4, null])
 })
 
-test("a model and a state from outside go before those of the file; the file's state is for its own model alone", () => {
+test("options override the file's model and state, and the file's state applies only to its model", () => {
   const text = file([right], { type: 'register', init: 5 })
   expect(read(text, { model: 'cas-register' })).toMatchObject({
     history: { model: { type: 'cas-register', init: null } },
@@ -80,7 +80,7 @@ test("a model and a state from outside go before those of the file; the file's s
   })
 })
 
-test('a client whose operation was never answered may go on', () => {
+test('allows a client to continue after an indeterminate operation', () => {
   expect(
     refusal(
       file([
@@ -91,7 +91,7 @@ test('a client whose operation was never answered may go on', () => {
   ).toBe('read')
 })
 
-describe('what is refused, with its line, what was found and what was expected', () => {
+describe('reports errors with the line, the expected input and the actual input', () => {
   test.each<[what: string, text: string, line: number | null, error: RegExp]>([
     ['nothing', '', null, /^expected a history, found nothing\.$/],
     ['blanks', ' \n\n', null, /found nothing/],
@@ -205,20 +205,20 @@ describe('what is refused, with its line, what was found and what was expected',
     expect(found[1]).toMatch(/\.$/)
   })
 
-  test('nothing in a refusal moves a cursor or turns the direction of writing, and it stays short', () => {
+  test('keeps error messages short and free of control and formatting characters', () => {
     const found = refusal(file([{ ...right, f: `\u001b[2J\u202e${'x'.repeat(100_000)}` }]))
     expect(found[1]).not.toMatch(/[\p{Cc}\p{Cf}]/u)
     expect(found[1]?.length).toBeLessThan(500)
   })
 })
 
-describe('the reader of JSON', () => {
+describe('strict JSON parser', () => {
   const valueOf = (text: string): unknown => readJson(text, new Set()).value
 
-  /** There is one zero. */
+  /** Like `JSON.parse`, but converts -0 to 0. */
   const parse = (text: string): unknown => JSON.parse(text, (_, value: unknown) => (value === 0 ? 0 : value))
 
-  test('any JSON is read as JSON.parse does', () => {
+  test('agrees with JSON.parse on valid JSON', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.jsonValue({ maxDepth: 3 }), fc.string({ unit: 'binary' })),
@@ -236,7 +236,7 @@ describe('the reader of JSON', () => {
     )
   })
 
-  test('a damaged text is read as JSON.parse reads it, or refused; nothing else is thrown', () => {
+  test('parses corrupted text as JSON.parse does, or throws a parse error', () => {
     const marks = fc.constantFrom(...'{}[]",:\\ \n0123456789-+.eEtrufalsn\u0000\ud800', '"a":', '\\u00')
     fc.assert(
       fc.property(fc.jsonValue(), fc.nat(), fc.nat(3), marks, (value, where, gone, put) => {
@@ -255,17 +255,17 @@ describe('the reader of JSON', () => {
         } catch {
           /* refused */
         }
-        // What JSON.parse takes and this does not: a name twice, and digits that are lost.
+        // Unlike `JSON.parse`, this parser rejects duplicate names and numbers that lose digits.
         expect(mine === 'refused' && theirs !== 'refused' ? theirs : mine).toEqual(theirs)
       }),
       runs({ test: 500, soak: 10_000 }),
     )
   })
 
-  test('"__proto__" is a name like any other', () =>
+  test('treats "__proto__" as an ordinary name', () =>
     expect(Object.keys(valueOf('{"__proto__":1}') as object)).toEqual(['__proto__']))
 
-  test('ten million characters of one text, and of numbers, are read', () => {
+  test('parses a string of nine million characters and an array of 500,001 numbers', () => {
     const long = 'x'.repeat(9_000_000)
     expect(valueOf(JSON.stringify(long)) === long).toBe(true)
     expect(valueOf(`[${'1,'.repeat(500_000)}1]`)).toHaveLength(500_001)

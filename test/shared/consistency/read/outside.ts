@@ -4,15 +4,15 @@ import type { Json } from '#shared/sim/model/json.ts'
 import { top } from '../../../tools/top.ts'
 
 /**
- * Where histories with known verdicts lie, outside this project: `NETSPLIT_HISTORIES`, or beside it. They are read in
- * place, and never copied.
+ * Returns the directory of external histories with known verdicts: `NETSPLIT_HISTORIES`, or a directory next to the
+ * project. The files are read in place and never copied.
  */
 export const outsideFolder = (): string =>
   resolve(process.env['NETSPLIT_HISTORIES'] ?? join(top, '..', 'shared', 'histories'))
 
-/** One history file as it stands there. */
+/** An external history file. */
 export interface OutsideFile {
-  /** From the folder, e.g. `porcupine/etcd_000.json`. */
+  /** The path relative to the directory, such as `porcupine/etcd_000.json`. */
   name: string
   path: string
   text: string
@@ -21,8 +21,8 @@ export interface OutsideFile {
 }
 
 /**
- * All files with a verdict on linearizability, by name. Empty when the folder is absent: skip with `needs('histories')`
- * first.
+ * Returns all files with a known linearizability verdict, sorted by name. Returns none if the directory is absent, so
+ * guard tests with `needs('histories')`.
  */
 export function outsideHistories(): OutsideFile[] {
   const folder = outsideFolder()

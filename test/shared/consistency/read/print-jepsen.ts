@@ -5,7 +5,7 @@ import type { Json } from '#shared/sim/model/json.ts'
 export const line = (process: number | string, type: string, f: string, value: string, more = ''): string =>
   `{:process ${process}, :type :${type}, :f :${f}, :value ${value}${more}}`
 
-/** A history as Jepsen would have recorded it. Every value has its key where there is one. */
+/** Formats a history as Jepsen would record it. Values of keyed operations are written as `[key value]`. */
 export function printed({ operations }: History): string {
   const edn = (value: Json | undefined): string =>
     value === null || value === undefined
@@ -16,7 +16,7 @@ export function printed({ operations }: History): string {
   const event = (operation: Operation, type: string): string => {
     const { f, key, arg, result } = operation
     const value = edn(arg ?? (type === 'ok' ? result : null))
-    // What found another value than it compared with did nothing, which Jepsen calls a failure.
+    // Jepsen records a rejected compare-and-set as a failure.
     const how = f === 'cas' && type === 'ok' && result === false ? 'fail' : type
     return line(operation.client, how, f, key === null ? value : `[${edn(key)} ${value}]`)
   }

@@ -7,17 +7,14 @@ import type { Definition } from './definition.ts'
 import { DRAWS, ensure, ensureEqual } from '../statistics.ts'
 import { numbers } from '../wire.ts'
 
-/** What bent clocks show, against arithmetic in floating point. */
+/** Checks the readings of faulty clocks against floating-point arithmetic. */
 
 const ROUNDS = 10
 const OFFSETS_MS = [-3_000, 1_234, 5_000]
 const FROM_MS = 7_001
 const LASTS_MS = 300_000
 
-/**
- * That the clocks show whole ms of what they should, which is never below 0: rounded down, at so many times of their
- * own.
- */
+/** Checks at `times` random instants that each clock reads its exact value rounded down, and never below 0. */
 function ensureShows(
   sim: Simulation,
   untilMs: number,
@@ -42,8 +39,8 @@ function ensureShows(
 }
 
 /**
- * B's clock is bent for five minutes; `aheadMs` says by how much, so long after it began. `stays`: what of it is left
- * when time is up.
+ * Applies a fault to B's clock for five minutes. `aheadMs` gives the expected offset by time since the start, and
+ * `remainingMs` the offset that remains afterwards.
  */
 function bent(
   registry: FaultRegistry,
@@ -70,7 +67,7 @@ function bent(
   ensureShows(one.sim, end + 40_000, 100, () => 0, `${what} after all clocks were set`)
 }
 
-/** Undone half way, the shift is taken back at once, and what was gained by drift is kept. */
+/** Checks that healing reverts a shift at once but leaves accumulated drift. */
 function undone(
   registry: FaultRegistry,
   type: string,
@@ -83,7 +80,9 @@ function undone(
   ensureShows(one.sim, 100_000, 100, seat => (seat === 1 ? staysMs : 0), `${type} ${JSON.stringify(params)} undone`)
 }
 
-/** An alarm goes off in the first millisecond in which its node's clock shows its time: found by trying all of them. */
+/**
+ * Checks that a timer fires in the first millisecond in which the clock reaches its due time, found by linear search.
+ */
 function alarms(
   registry: FaultRegistry,
   type: string,
@@ -182,7 +181,7 @@ export const clockStrobe: Definition = {
           ...fault,
           clock: (params, node, turn) => fault.clock?.(params, node, { ...turn, phase: turn.phase + 1 }) ?? null,
         }),
-        // Some end while they are ahead.
+        // Some of the strobes end while the clock is ahead.
         'that is not taken back': fault => ({
           ...fault,
           clock: (params, node, turn) => {

@@ -5,11 +5,11 @@ import type { Definition } from './definition.ts'
 import { DRAWS, ensure, ensureDistribution, ensureEqual, ensureMean, ensureShare } from '../statistics.ts'
 import { wireWith } from '../wire.ts'
 
-/** Messages that arrive twice, and messages that arrive damaged or not at all. */
+/** Reference definitions of duplication and corruption. */
 
 const way = { from: ['A'], to: ['B'] }
 
-/** Both copies of a message travel the link as if the other were not there. */
+/** Checks that the two copies of a message have independent latencies. */
 function eachByItself(registry: FaultRegistry): void {
   const wire = wireWith(registry, [{ type: 'duplicate', params: { ...way, share: 100 } }], {
     latency: { shape: 'uniform', leastMs: 100, mostMs: 899 },
@@ -68,7 +68,7 @@ const CAUGHT = 'caught by a checksum'
 const THROUGH = 'let through'
 const damaging = (share: number, damage: string): FaultParams => ({ ...way, share, damage })
 
-/** What becomes of damaged messages in a running cluster, with a link that takes 100 ms. */
+/** Checks what happens to corrupted messages in a running cluster with a latency of 100 ms. */
 function fateOfDamaged(registry: FaultRegistry): void {
   const messages = 500
   for (const damage of [CAUGHT, THROUGH]) {

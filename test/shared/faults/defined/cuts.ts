@@ -7,7 +7,7 @@ import type { Definition, Touched } from './definition.ts'
 import { DRAWS, ensure, ensureEqual } from '../statistics.ts'
 import { cutBy, numbers } from '../wire.ts'
 
-/** Cuts: which links exactly, for clusters of three to nine nodes, and when. */
+/** Reference definitions of partitions: exactly which links are down and when, for clusters of three to nine nodes. */
 
 const SIZES = [3, 4, 5, 6, 7, 8, 9]
 const named = ({ links }: Touched): string[] => links.map(([from, to]) => `${from}>${to}`)
@@ -27,7 +27,7 @@ function ensureCut(
   )
 }
 
-/** All sets of nodes that are neither empty nor everybody. */
+/** Returns all non-empty proper subsets of the nodes. */
 function sides(ids: readonly NodeId[]): NodeId[][] {
   return Array.from({ length: 2 ** ids.length - 2 }, (_, n) =>
     ids.filter((_id, place) => Math.floor((n + 1) / 2 ** place) % 2 === 1),
@@ -42,7 +42,7 @@ const across = (side: readonly NodeId[], ids: readonly NodeId[]): Touched => {
   )
 }
 
-/** A copy that leaves one link open, and one that cuts one more. */
+/** Mutants that leave one link open, or block one more. */
 const oneLinkOpen = (fault: Fault): Fault => ({
   ...fault,
   link: (params, from, to, turn) =>
@@ -62,7 +62,7 @@ export const partition: Definition = {
   sample: { side: ['B', 'D'] },
   touches: (params, ids) => across(nodesOf(params, 'side'), ids),
   checks: {
-    // 64,000 links or so for each phase of both faults that cut sides off.
+    // About 64,000 links for each phase of the two faults that isolate a side.
     'every side of every cluster': {
       holds(registry) {
         for (const nodes of SIZES) {
@@ -148,7 +148,7 @@ export const bridge: Definition = {
   },
 }
 
-/** Neighbours by walking round the circle, as many on each side as it takes for a majority. */
+/** Returns the links that a ring blocks: those beyond the neighbours on each side that a majority needs. */
 function circle(ids: readonly NodeId[]): Touched {
   let steps = 1
   while ((2 * steps + 1) * 2 <= ids.length) steps++
@@ -195,8 +195,8 @@ export const ring: Definition = {
 }
 
 /**
- * A cut that turns every 700 ms on a link that takes no time: 100,000 messages at times of their own, each lost when it
- * is cut then.
+ * Sends messages at random times over a flapping link without latency, and checks that exactly those sent during a
+ * partitioned phase are lost.
  */
 function onAndOff(registry: FaultRegistry): void {
   for (let round = 0; round < 10; round++) {

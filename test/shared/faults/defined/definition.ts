@@ -1,33 +1,30 @@
 import type { Fault, FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 
-/** Whom a fault touches: nodes it acts on, and directions of links. */
+/** The nodes and directed links that a fault affects. */
 export interface Touched {
   nodes: NodeId[]
   links: [NodeId, NodeId][]
 }
 
-/** What a fault is, said a second time and as simply as possible, so that the first time can be held against it. */
+/** An independent, minimal specification of a fault, against which its implementation is tested. */
 export interface Definition {
-  /**
-   * Parameters for a cluster of the nodes A to E, strong enough for its traces to show on every link and node that it
-   * touches.
-   */
+  /** Parameters for a cluster of the nodes A to E, strong enough to be observable on every link and node in scope. */
   sample: FaultParams
-  /** How long it is to last in a test, in ms. */
+  /** The fault's duration in tests. */
   lastsMs?: number
   touches(params: FaultParams, ids: readonly NodeId[]): Touched
   checks: { readonly [what: string]: Check }
 }
 
 interface Check {
-  /** Holds what the registry's fault does over 100,000 draws against the definition; throws `Deviation`. */
+  /** Checks the registry's fault against the definition over many draws. Throws `Deviation` if they differ. */
   holds(registry: FaultRegistry): void
-  /** Wrong copies of the fault, by what is wrong with them: `holds` must tell each from the true one. */
+  /** Incorrect variants of the fault, keyed by their defect. `verify` must reject each of them. */
   planted: { readonly [wrong: string]: (fault: Fault) => Fault }
 }
 
-/** Every direction of a link between two of the nodes for which `test` holds. */
+/** Returns the directed links for which `test` holds. */
 export function linksWhere(ids: readonly NodeId[], test: (from: NodeId, to: NodeId) => boolean): Touched {
   const links: [NodeId, NodeId][] = []
   for (const from of ids) for (const to of ids) if (from !== to && test(from, to)) links.push([from, to])
@@ -35,20 +32,20 @@ export function linksWhere(ids: readonly NodeId[], test: (from: NodeId, to: Node
 }
 
 export const nodesOf = (params: FaultParams, name: string): NodeId[] => [params[name] ?? []].flat() as NodeId[]
-/** For faults with the fields `from` and `to`. */
+/** Returns the scope of a fault with the fields `from` and `to`. */
 export const fromTo = (params: FaultParams, ids: readonly NodeId[]): Touched =>
   linksWhere(ids, (from, to) => nodesOf(params, 'from').includes(from) && nodesOf(params, 'to').includes(to))
-/** For faults with the field `nodes`. */
+/** Returns the scope of a fault with the field `nodes`. */
 export const itsNodes = (params: FaultParams): Touched => ({ nodes: nodesOf(params, 'nodes'), links: [] })
 
-/** The registry with a wrong copy in one place. */
+/** Returns the registry with one fault replaced by a mutant. */
 export const withPlanted = (registry: FaultRegistry, id: string, plant: (fault: Fault) => Fault): FaultRegistry => {
   const fault = registry[id]
   if (fault === undefined) throw new Error(`there is no fault ${id}`)
   return { ...registry, [id]: plant(fault) }
 }
 
-/** A copy of a fault that meets other parameters than it was given. */
+/** Creates a mutant that changes the fault's parameters before using them. */
 export const misled =
   (change: (params: FaultParams) => FaultParams) =>
   (fault: Fault): Fault => ({
@@ -65,7 +62,7 @@ export const misled =
     ...(fault.phaseMs === undefined ? {} : { phaseMs: params => fault.phaseMs?.(change(params)) ?? null }),
   })
 
-/** A copy of a fault whose effect on a link is altered. */
+/** Creates a mutant that changes the fault's effect on a link. */
 export const altered =
   (change: (effect: NonNullable<ReturnType<NonNullable<Fault['link']>>>) => ReturnType<NonNullable<Fault['link']>>) =>
   (fault: Fault): Fault => ({

@@ -9,7 +9,7 @@ import { crash, pause, powerCut, restart } from './power.ts'
 import { hold, rate, reorder } from './queues.ts'
 import { slowNode } from './slow.ts'
 
-/** What each fault is. A new fault has a line here, or its test fails. */
+/** The reference definition of each fault. Every fault must have one. */
 export const definitions: { readonly [id in FaultId]: Definition } = {
   partition,
   'one-way': oneWay,

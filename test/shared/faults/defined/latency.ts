@@ -4,13 +4,15 @@ import type { Definition } from './definition.ts'
 import { DRAWS, ensure, ensureDistribution, ensureMean, ensureShare, normalAtMost } from '../statistics.ts'
 import { wireWith } from '../wire.ts'
 
-/** Latency shapes against their distribution functions, computed in floating point from what median and spread mean. */
+/**
+ * Checks latency distributions against their distribution functions, computed in floating point from median and spread.
+ */
 
 const HOUR_MS = 3_600_000
 const CUT_OFF_MS = 120_000
-/** The share that takes at most median + spread, in all shapes with a tail: that of one standard deviation. */
+/** The share of samples at or below median + spread, which corresponds to one standard deviation. */
 const WITHIN = normalAtMost(1)
-/** With an exponential tail, by how many e-foldings of chance the spread lies beyond the median. */
+/** The number of e-foldings of the tail probability between the median and median + spread. */
 const FOLDS = Math.log(0.5 / (1 - WITHIN))
 
 type AtMost = (ms: number) => number
@@ -33,7 +35,7 @@ const tails = {
       ms <= 0 ? 0 : 1 - Math.min(1, 0.5 * (ms / median) ** (-FOLDS / Math.log(1 + spread / median))),
 }
 
-/** What is drawn is a whole number of ms, rounded down, at least 0 and at most two minutes. */
+/** Adapts a distribution function to samples that are rounded down to whole ms and clamped to 0 to two minutes. */
 const rounded =
   (atMost: AtMost): AtMost =>
   k =>
@@ -50,7 +52,7 @@ const paramsOf = (shape: string, extraMs: number, spreadMs: number, more: FaultP
   ...more,
 })
 
-/** Extra travel times of messages, each at its own time; the link itself takes none. */
+/** Samples the extra latency of messages sent at `timesMs(n)` over a link without base latency. */
 function drawn(
   registry: FaultRegistry,
   params: FaultParams,
@@ -79,13 +81,13 @@ function uniform(registry: FaultRegistry): void {
       k => Math.min(1, Math.max(0, (k - leastMs + 1) / (mostMs - leastMs + 1))),
       `uniform ${leastMs} to ${mostMs}`,
     )
-    // An end that is off by one is less than chance may be: but 100,000 draws reach both ends, and pass neither.
+    // An off-by-one bound is too small for the statistical test, so check that both bounds are reached exactly.
     ensure(ms.reduce((least, one) => Math.min(least, one)) === leastMs, `the shortest is ${leastMs}`)
     ensure(ms.reduce((most, one) => Math.max(most, one)) === mostMs, `the longest is ${mostMs}`)
   }
 }
 
-/** Medians and spreads; the second of each reaches one of the cut-offs. */
+/** Pairs of median and spread. The second of each shape reaches a clamp. */
 const TAILS = {
   normal: [
     [1_000, 200],
@@ -126,7 +128,7 @@ const APART_MS = 200_000
 /** Fourth moment of a uniform distribution whose variance is 1. */
 const KURTOSIS = 1.8
 
-/** Pairs of seconds, k apart, so far from other pairs that each pair is a draw of its own. */
+/** Checks the correlation of pairs of seconds k apart. The pairs are far enough from each other to be independent. */
 function correlated(registry: FaultRegistry): void {
   const params = paramsOf('uniform', 5_000, 4_000, { correlation: 90 })
   const evenly: AtMost = k => Math.min(1, Math.max(0, (k - 999) / 8_001))

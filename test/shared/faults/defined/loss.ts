@@ -4,7 +4,7 @@ import type { Definition } from './definition.ts'
 import { DRAWS, ensure, ensureMean, ensureShare } from '../statistics.ts'
 import { wireWith } from '../wire.ts'
 
-/** Even loss, and loss in spells, against their rates. */
+/** Checks independent loss and burst loss against their rates. */
 
 const scaled = (factor: number, ...names: string[]) =>
   misled(params => ({ ...params, ...Object.fromEntries(names.map(name => [name, Number(params[name]) * factor])) }))
@@ -17,8 +17,7 @@ function even(registry: FaultRegistry): void {
     const lost = Array.from({ length: DRAWS }, (_, n) => 'lost' in wire.fate(`A>B note x #${n}`, n * 10))
     ensureShare(lost.filter(Boolean).length, DRAWS, share / 100, `${share}% are lost`)
     if (share === 1) continue
-    // Of pairs that have no message in common, both are lost as often as if neither knew of the other. At 1% they are
-    // too few to tell.
+    // Losses must be independent within disjoint pairs. At 1%, double losses are too rare to test.
     const both = lost.filter((one, n) => n % 2 === 0 && one && lost[n + 1] === true).length
     ensureShare(both, DRAWS / 2, (share / 100) ** 2, `of ${share}%, two in a row`)
   }
@@ -52,7 +51,7 @@ export const loss: Definition = {
   },
 }
 
-/** Seconds that pass before anything is counted: a channel begins in its good state. */
+/** Seconds skipped before counting, because a channel starts in its good state. */
 const BEFORE = 1_000
 const bursts = (p: number, r: number, lossBad: number, lossGood: number): FaultParams => ({
   from: ['A'],
@@ -69,8 +68,8 @@ function lostEachSecond(registry: FaultRegistry, params: FaultParams): boolean[]
 }
 
 /**
- * The share lost in the long run. What the seconds have in common fades by 1 - p - r a second, which the standard error
- * has to reckon with.
+ * Checks the long-run loss rate. The autocorrelation decays by a factor of 1 - p - r per second, which the standard
+ * error accounts for.
  */
 function stationary(registry: FaultRegistry, p: number, r: number, lossBad: number, lossGood: number): void {
   const bad = p / (p + r)
@@ -87,8 +86,8 @@ function stationary(registry: FaultRegistry, p: number, r: number, lossBad: numb
 }
 
 /**
- * With everything lost in a spell and nothing between, the runs of losses are the spells: geometric, 1/r seconds long,
- * 1/p seconds apart.
+ * Checks the burst lengths. With total loss in the bad state and none in the good, runs of losses are geometric, on
+ * average 1/r seconds long and 1/p seconds apart.
  */
 function spells(registry: FaultRegistry, p: number, r: number): void {
   const lengths: { bad: number[]; good: number[] } = { bad: [], good: [] }
@@ -106,7 +105,7 @@ function spells(registry: FaultRegistry, p: number, r: number): void {
     ['bad', r / 100],
     ['good', p / 100],
   ] as const) {
-    // The first run began before the count did.
+    // The first run began before counting did.
     const found = lengths[state].slice(1)
     const mean = found.reduce((sum, one) => sum + one, 0) / found.length
     ensureMean(
@@ -124,7 +123,7 @@ function spells(registry: FaultRegistry, p: number, r: number): void {
   }
 }
 
-/** Two hundred messages a second tell a spell, in which 70% are lost, from the time between, in which 2% are. */
+/** Checks the loss rate in each state. Two hundred messages per second suffice to distinguish 70% loss from 2%. */
 function inAndOut(registry: FaultRegistry): void {
   const wire = wireWith(registry, [{ type: 'burst-loss', params: bursts(20, 20, 70, 2) }])
   const each = 200

@@ -7,15 +7,15 @@ import { chat, numberOf } from './queues.ts'
 import { DRAWS, ensure, ensureEqual } from '../statistics.ts'
 import { numbers } from '../wire.ts'
 
-/** Nodes that are down, and nodes that stand still, against the intervals in which they are. */
+/** Checks crashes and pauses against the intervals in which they are active. */
 
 const ROUNDS = 10
 const TRAVEL_MS = 100
 type Interval = readonly [fromMs: number, untilMs: number]
 
 /**
- * B is struck again and again while A talks to it. Nodes are struck at odd times and messages arrive at even ones, so
- * that no moment is disputed.
+ * Applies a fault to B repeatedly while A sends to it. Faults change at odd times and messages arrive at even ones, so
+ * there are no ties.
  */
 function struck(
   registry: FaultRegistry,
@@ -71,7 +71,7 @@ const lostWhileDown =
     }
   }
 
-/** What is left of a node: its memory never, a write that was synced always, and one that was not as `kept` says. */
+/** Checks what survives a crash: memory never, a synced write always, and an unsynced write if `unsyncedSurvives`. */
 const leaves =
   (type: string, kept: boolean) =>
   (registry: FaultRegistry): void => {
@@ -80,7 +80,7 @@ const leaves =
       act(1_000, 0, { kind: 'write', value: 99, to: 'B', durable: true })
       act(1_900, 1, { kind: 'say', to: 'A', text: 'x' })
       act(2_000, 0, { kind: 'wind', inMs: 10_000 })
-      // Of each write some ms may pass before the blow, fewer than the disk takes.
+      // Each write precedes the fault by less than the duration of an fsync.
       act(2_500 - value, 0, { kind: 'write', value, to: 'B', durable: value % 2 === 0 })
       fault(2_500, 'f', type, { nodes: ['A'] }, 700)
       ensureEqual(sim.self(0).disk, { value: kept ? value : 99 }, `the disk after ${type}`)
@@ -100,7 +100,7 @@ const leaves =
     }
   }
 
-/** A copy that does something else to the same nodes, and one that is over after so many ms. */
+/** Creates a mutant with a different effect on the same nodes. */
 const instead =
   (effect: NodeEffect) =>
   (fault: Fault): Fault => ({
@@ -145,7 +145,7 @@ export const crash = down('crash', [2_000, 30_000], true)
 export const powerCut = down('power-cut', [2_000, 30_000], false)
 export const restart = down('restart', [400, 5_000], true)
 
-/** What comes during a pause is handled when it ends, in order; the node's clock shows then what it shows. */
+/** Checks that messages that arrive during a pause are handled in order when it ends. */
 function queuesUp(registry: FaultRegistry): void {
   for (let round = 0; round < ROUNDS; round++) {
     const { one, sentAtMs, when } = struck(registry, 'pause', [1_000, 10_000], round)
@@ -166,7 +166,7 @@ function queuesUp(registry: FaultRegistry): void {
   }
 }
 
-/** An alarm that is due during a pause goes off when it ends, after what came meanwhile. */
+/** Checks that a timer that is due during a pause fires when the pause ends, after the backlog. */
 function alarmsWait(registry: FaultRegistry): void {
   for (let inMs = 500; inMs <= 5_000; inMs += 50) {
     const one = bench({ registry, seed: inMs })

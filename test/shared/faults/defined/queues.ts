@@ -7,13 +7,13 @@ import type { Definition } from './definition.ts'
 import { DRAWS, ensure, ensureEqual, ensureShare } from '../statistics.ts'
 import { numbers } from '../wire.ts'
 
-/** Faults that keep messages back on a link, against queues that are as dumb as can be. */
+/** Checks the faults that hold messages on a link against naive reference queues. */
 
 const ROUNDS = 10
 const TRAVEL_MS = 40
 export const numberOf = (message: string): number => Number(message.split('#')[1])
 
-/** A says something to B so many times, at times of their own; returns the times, message n at place n - 1. */
+/** Sends `count` messages from A to B at random intervals. Returns the send times, with message n at index n - 1. */
 export function chat(
   { act }: Bench,
   count: number,
@@ -30,9 +30,7 @@ export function chat(
   })
 }
 
-/**
- * A queue that looks at the clock every millisecond. Returns when each message leaves; null for one that is dropped.
- */
+/** Simulates a queue millisecond by millisecond. Returns each message's departure time, or null if it is dropped. */
 function dumbQueue(
   sentAtMs: readonly number[],
   intervalMs: number,
@@ -79,7 +77,7 @@ function throughTheNarrow(registry: FaultRegistry): void {
     const intervalMs = Math.round(60_000 / perMinute)
     const one = bench({ registry, seed: round, latency: { shape: 'constant', ms: TRAVEL_MS } })
     one.fault(500, 'f', 'rate', { from: ['A'], to: ['B'], perMinute, queue, drop }, null)
-    // A little more is sent than can pass.
+    // Send slightly more than the limit admits.
     const sentAtMs = chat(one, DRAWS / cases.length, 1_000, [0, Math.floor(intervalMs * 1.9)], `rate ${round}`)
     const wanted = dumbQueue(sentAtMs, intervalMs, queue, drop)
     one.sim.runUntil((sentAtMs.at(-1) ?? 0) + 101 * intervalMs + TRAVEL_MS)
@@ -115,11 +113,11 @@ export const rate: Definition = {
 
 const reordering = (share: number, gap: number): FaultParams => ({ from: ['A'], to: ['B'], share, gap })
 
-/** How many of those sent later each message lets pass, from the order of arrival. */
+/** Returns, for each message, how many later ones arrived before it. */
 function passedBy(order: readonly number[]): Map<number, number> {
   const passed = new Map<number, number>()
   order.forEach((n, place) => {
-    // Those that passed it stand less than a hundred places ahead.
+    // Overtaking messages arrive fewer than a hundred positions ahead.
     passed.set(n, order.slice(Math.max(0, place - 100), place).filter(other => other > n).length)
   })
   return passed
@@ -149,7 +147,7 @@ function overtaken(registry: FaultRegistry): void {
     ensureShare(waited.length, messages, share / 100, `${share}% wait to be overtaken`)
     const passed = passedBy(delivered.map(fact => numberOf(fact.message)))
     const late = new Set(waited)
-    // The last ones wait in vain.
+    // The last messages have too few successors to overtake them.
     const judged = Array.from({ length: messages - 100 }, (_, n) => n + 1)
     if (steady)
       ensureEqual(
@@ -187,8 +185,8 @@ export const reorder: Definition = {
 }
 
 /**
- * A link that takes times of its own. Five hundred holds of 200 messages each; all arrive when a hold ends, in the
- * order in which they would have.
+ * Runs repeated holds of 200 messages over a link with random latency. All must arrive when the hold ends, in the order
+ * in which they would have arrived.
  */
 function heldBack(registry: FaultRegistry): void {
   const messages = 200
@@ -206,8 +204,8 @@ function heldBack(registry: FaultRegistry): void {
           fact.kind === 'sent' ? [[(fact.arrivals[0] ?? 0) + fact.atMs, numberOf(fact.message)]] : [],
         )
       const endMs = fromMs + 3_000
-      // The order is that in which they came to the link's end; at the same moment, that in which they were sent. What
-      // was never kept back, since it is due in the very millisecond of the release, goes ahead.
+      // Messages are ordered by when they reached the end of the link, then by send order. One that is due in the exact
+      // millisecond of the release is never held, and goes first.
       const turn = (atMs: number): number => (atMs === endMs ? endMs - 0.5 : Math.max(atMs, endMs))
       wanted.push(
         ...due
@@ -226,7 +224,7 @@ function heldBack(registry: FaultRegistry): void {
   }
 }
 
-/** A link keeps back so many and no more. */
+/** Checks the capacity of a link's hold buffer. */
 function tooMany(registry: FaultRegistry): void {
   const one = bench({ registry })
   one.fault(500, 'f', 'hold', { from: ['A'], to: ['B'] }, 30_000)

@@ -5,15 +5,12 @@ import type { Definition } from './definition.ts'
 import { chat, numberOf } from './queues.ts'
 import { DRAWS, ensureEqual } from '../statistics.ts'
 
-/** A slow node against a single server that looks at the clock every millisecond. */
+/** Checks a slow node against a single-server queue that is simulated millisecond by millisecond. */
 
 const ROUNDS = 10
 const TRAVEL_MS = 100
 
-/**
- * When each of the things that arrive at these times is handled, by a server that is slow from `fromMs` until
- * `untilMs`.
- */
+/** Returns when each arrival is handled by a server that is slow from `fromMs` until `untilMs`. */
 function dumbServer(arriveAtMs: readonly number[], workMs: number, fromMs: number, untilMs: number): number[] {
   const handledAtMs: number[] = []
   let arrived = 0
@@ -38,7 +35,7 @@ function oneByOne(registry: FaultRegistry): void {
     const workMs = 100 + round * 20
     const one = bench({ registry, seed: round, latency: { shape: 'constant', ms: TRAVEL_MS } })
     one.fault(1_001, 'f', 'slow-node', { nodes: ['B'], workMs }, null)
-    // At first it falls behind, later it catches up; it is still behind when all is over.
+    // The node first falls behind, then catches up, and has a backlog again when the fault ends.
     const sentAtMs = [
       ...chat(one, 900, 1_000, [0, workMs * 1.6], `slow ${round}`),
       ...chat(one, DRAWS / ROUNDS - 1_100, one.sim.world.nowMs, [0, workMs * 2.1], `slower ${round}`),
@@ -63,8 +60,7 @@ function oneByOne(registry: FaultRegistry): void {
 }
 
 /**
- * Alarms that were wound before are late by as much as a thing takes, or until the node is quick again; clicks wait
- * their turn.
+ * Checks that timers fire late by the processing time, or when the fault ends, and that actions wait in the backlog.
  */
 function alarmsAndClicks(registry: FaultRegistry): void {
   for (let inMs = 500; inMs <= 9_000; inMs += 50) {

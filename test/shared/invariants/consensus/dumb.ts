@@ -43,7 +43,7 @@ function matching(logs: readonly Log[]): boolean {
   )
 }
 
-/** Which claims a round keeps. */
+/** Returns which invariants hold in a run. */
 export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVerdict {
   const logs: Log[] = []
   const disks = new Map<NodeId, Log>()
@@ -57,7 +57,7 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
   const led: { node: NodeId; term: number; voters: number }[] = []
   let kept = true
   let quorum = true
-  /** Whether so many nodes may have each committed entry that they are a majority: those not known to lack it. */
+  /** Checks that, for each committed entry, the nodes not known to lack it form a majority. */
   const look = (): void => {
     kept &&= commits.every(commit =>
       enough(nodes.filter(node => !disks.has(node) || has(disks.get(node), commit)).length),

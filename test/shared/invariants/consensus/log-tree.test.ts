@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { EMPTY_LOG, cutTo, extended, newLogTree, termAt } from '#shared/invariants/consensus/log-tree.ts'
 import type { LogTree } from '#shared/invariants/consensus/log-tree.ts'
 
-/** Add an entry of a term to one of the logs so far, or cut one. */
+/** Appends an entry to an existing log, or truncates one. */
 type Step = { do: 'extend'; log: number; term: number } | { do: 'cut'; log: number; length: number }
 const steps = fc.array(
   fc.oneof(
@@ -14,7 +14,8 @@ const steps = fc.array(
 )
 
 /**
- * Makes every log twice, as a tree and as plain lists. Half of the steps go on from the latest, so that logs grow long.
+ * Builds every log both in the tree and as a plain array. Half of the steps continue from the latest log, so that logs
+ * grow long.
  */
 function bothWays(
   script: readonly Step[],
@@ -38,14 +39,14 @@ function agrees(script: readonly Step[], cut: typeof cutTo): boolean {
   )
 }
 
-describe('the tree of logs', () => {
-  test('says of every log ever made what a plain list says', () =>
+describe('LogTree', () => {
+  test('agrees with plain arrays on every log', () =>
     fc.assert(
       fc.property(steps, script => agrees(script, cutTo)),
       { numRuns: 300, seed: 8 },
     ))
 
-  test('a cut that is one too short is found', () => {
+  test('the comparison detects an off-by-one truncation', () => {
     const wrong: typeof cutTo = (tree, log, length) => cutTo(tree, log, Math.max(0, length - 1))
     expect(
       fc.check(
@@ -55,7 +56,7 @@ describe('the tree of logs', () => {
     ).toBe(true)
   })
 
-  test('any entry of a log of 100,000 is found in at most 40 jumps', () => {
+  test('finds any entry of a 100,000-entry log in at most 40 jumps', () => {
     const tree = newLogTree()
     let log = EMPTY_LOG
     for (let term = 1; term <= 100_000; term++) log = extended(tree, log, term)

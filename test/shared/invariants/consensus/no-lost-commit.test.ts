@@ -36,7 +36,7 @@ describe('no-lost-commit', () => {
     expect(witnessErrors(script)).toEqual([])
   })
 
-  test('an entry that was committed stays so when its leader says less again', () => {
+  test('keeps an entry committed when its leader later commits a lower index', () => {
     const one = court(mission, 'no-lost-commit', 3)
     one.does(0, 'A', { kind: 'commit', index: 2, term: 1 } as { kind: string })
     one.does(0, 'A', { kind: 'commit', index: 1, term: 1 } as { kind: string })
@@ -106,7 +106,7 @@ describe('no-lost-commit', () => {
     expect(violations(script)).toEqual([])
   })
 
-  test('breaks when another entry is committed at the same index, and names both leaders', () => {
+  test('is violated when another entry is committed at the same index, and names both leaders', () => {
     const one = court(mission, 'no-lost-commit')
     const first = one.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
     one.does(1_500, 'B', { kind: 'commit', index: 2, term: 2 } as { kind: string })
@@ -119,7 +119,7 @@ describe('no-lost-commit', () => {
     ])
   })
 
-  test('breaks when a lower entry is committed than one that is, and no majority has it', () => {
+  test('is violated when an entry below the highest commit is committed without a majority', () => {
     const one = court(mission, 'no-lost-commit', 3)
     const stores = (node: string, ...terms: number[]): FactNo =>
       one.lay(0, {
@@ -142,7 +142,7 @@ describe('no-lost-commit', () => {
     ])
   })
 
-  test('says nothing of disks that no fact has shown', () => {
+  test('ignores disks that no fact has reported', () => {
     const one = court(mission, 'no-lost-commit')
     one.does(1_000, 'A', { kind: 'commit', index: 2, term: 2 } as { kind: string })
     expect(one.verdicts).toEqual([])

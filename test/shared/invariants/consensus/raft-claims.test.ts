@@ -6,11 +6,14 @@ import { court as courtOf } from '../../missions/court.ts'
 import type { Court } from '../../missions/court.ts'
 import { mission } from './raft-mission.ts'
 
-/** What no round of the mission gives in a few lines: events in an unusual order, and disks made by hand. */
+/** Creates a harness for cases that are hard to script in the mission: unusual event orders and hand-built logs. */
 const court = (id: string): Court => courtOf(mission, id)
 type Entry = Pick<LogEntry, 'term' | 'command' | 'written'>
 
-/** Entries of these terms. `written` goes on from `from`; a command is 10 times its term, plus its index. */
+/**
+ * Builds entries of these terms, with write numbers starting at `from`. Each command is 10 times its term plus its
+ * index.
+ */
 const entries = (terms: readonly number[], from = 1): Entry[] =>
   terms.map((term, at) => ({ term, command: term * 10 + at + 1, written: from + at }))
 const stores = (one: Court, node: string, log: readonly Entry[]): FactNo =>
@@ -22,7 +25,7 @@ const applies = (one: Court, node: string, index: number, command: Json): FactNo
   does(one, node, { kind: 'apply', after: index - 1, commands: [command as Command] })
 
 describe('log-matching', () => {
-  test('breaks when two leaders write different commands under one index and term, and names both', () => {
+  test('is violated by different commands at the same index and term, and names both nodes', () => {
     const one = court('log-matching')
     const first = stores(one, 'A', entries([1, 2]))
     const second = stores(one, 'B', [...entries([1]), { term: 2, command: 7, written: 2 }])
@@ -34,7 +37,7 @@ describe('log-matching', () => {
     ])
   })
 
-  test('breaks when one node changes an entry and keeps its term', () => {
+  test('is violated when a node changes an entry but keeps its term', () => {
     const one = court('log-matching')
     const first = stores(one, 'A', entries([1, 2]))
     const second = stores(one, 'A', [...entries([1]), { term: 2, command: 7, written: 3 }])
@@ -46,7 +49,7 @@ describe('log-matching', () => {
     ])
   })
 
-  test('breaks at the entry after a difference, and not again at those behind it', () => {
+  test('reports only the first entry after a divergence', () => {
     const one = court('log-matching')
     stores(one, 'A', entries([1, 2, 4, 4, 4]))
     stores(one, 'B', entries([1, 3, 4, 4, 4]))
@@ -55,7 +58,7 @@ describe('log-matching', () => {
     ])
   })
 
-  test('holds when logs differ behind the last that they share, when one is overwritten, and when the same comes back', () => {
+  test('holds when logs diverge after a common prefix, are overwritten, or are rewritten identically', () => {
     const one = court('log-matching')
     stores(one, 'A', entries([1, 2, 2]))
     stores(one, 'B', entries([1, 3]))
@@ -67,7 +70,7 @@ describe('log-matching', () => {
 })
 
 test.each(['log-matching', 'leader-completeness', 'no-lost-commit', 'quorum-before-ack'])(
-  '%s looks at what is new on a disk only, however long the log',
+  '%s reads only the new entries of a long log',
   id => {
     const one = court(id)
     const log = entries(Array.from({ length: 20_000 }, () => 1))
@@ -90,7 +93,7 @@ test.each(['log-matching', 'leader-completeness', 'no-lost-commit', 'quorum-befo
 )
 
 describe('leader-completeness', () => {
-  /** A leads term 2 and commits its entry 2; B has another one at that place. */
+  /** A leads term 2 and has entry 2, which B lacks. */
   const begin = (): { one: Court; lead: FactNo; shown: FactNo } => {
     const one = court('leader-completeness')
     stores(one, 'A', entries([1, 2]))
@@ -98,7 +101,7 @@ describe('leader-completeness', () => {
     return { one, lead, shown: stores(one, 'B', entries([1])) }
   }
 
-  test('breaks when a later leader has a shorter log', () => {
+  test('is violated when a later leader has a shorter log', () => {
     const { one, lead, shown } = begin()
     const commit = does(one, 'A', { kind: 'commit', index: 2, term: 2 })
     const led = leads(one, 'B', 3)
@@ -111,14 +114,14 @@ describe('leader-completeness', () => {
     ])
   })
 
-  test('breaks when the later leader comes first, and the overtaken one commits after it', () => {
+  test('is violated when a stale leader commits after the later leader was elected', () => {
     const { one, lead, shown } = begin()
     const led = leads(one, 'B', 3)
     const commit = does(one, 'A', { kind: 'commit', index: 2, term: 2 })
     expect(one.verdicts).toMatchObject([{ witness: [lead, shown, led, commit] }])
   })
 
-  test('breaks for every later leader without the entry, in whichever order they showed themselves', () => {
+  test('reports every later leader without the entry, in any order of appearance', () => {
     const { one } = begin()
     stores(one, 'C', entries([1]))
     leads(one, 'C', 5)
@@ -128,7 +131,7 @@ describe('leader-completeness', () => {
     expect(one.verdicts.map(verdict => verdict.key)).toEqual(['C term 5 entry 2 term 2', 'B term 3 entry 2 term 2'])
   })
 
-  test('judges the log that a leader had when it was elected, not what became of it', () => {
+  test('checks the log that a leader had when it was elected', () => {
     const { one } = begin()
     stores(one, 'B', entries([1, 2]))
     leads(one, 'B', 3)
@@ -137,7 +140,7 @@ describe('leader-completeness', () => {
     expect(one.verdicts).toEqual([])
   })
 
-  test('holds for leaders of earlier terms, for the committer itself, for one whose disk nobody saw, and when one that never led says commit', () => {
+  test('ignores earlier leaders, the committer, unreported disks and commits by non-leaders', () => {
     const { one } = begin()
     leads(one, 'B', 1)
     leads(one, 'E', 4)
@@ -147,14 +150,14 @@ describe('leader-completeness', () => {
     expect(one.verdicts).toEqual([])
   })
 
-  test('holds for another leader of the same term: that is a matter of votes', () => {
+  test('ignores another leader of the same term', () => {
     const { one } = begin()
     does(one, 'A', { kind: 'commit', index: 2, term: 2 })
     leads(one, 'B', 2)
     expect(one.verdicts).toEqual([])
   })
 
-  test('a commit is of the latest term that its leader led, even when a message of an earlier one leaves late', () => {
+  test("attributes a commit to its leader's latest term, even after a late message of an earlier term", () => {
     const { one } = begin()
     leads(one, 'A', 4)
     leads(one, 'A', 2)
@@ -163,7 +166,7 @@ describe('leader-completeness', () => {
     expect(one.verdicts).toEqual([])
   })
 
-  test('an entry that was committed stays so when its leader says less again', () => {
+  test('keeps an entry committed when its leader later commits a lower index', () => {
     const one = court('leader-completeness')
     stores(one, 'A', entries([1, 2, 2]))
     stores(one, 'B', entries([1, 2]))
@@ -174,7 +177,7 @@ describe('leader-completeness', () => {
     expect(one.verdicts.map(verdict => verdict.key)).toEqual(['B term 3 entry 3 term 2'])
   })
 
-  test('what an overtaken leader commits late counts for the leaders after it, though a later term had committed less', () => {
+  test("applies a stale leader's late commit to later leaders, even if a later term committed less", () => {
     const one = court('leader-completeness')
     stores(one, 'A', entries([1, 2, 2]))
     stores(one, 'B', entries([1, 2]))
@@ -187,7 +190,7 @@ describe('leader-completeness', () => {
     expect(one.verdicts.map(verdict => verdict.key)).toEqual(['B term 4 entry 3 term 2', 'C term 5 entry 3 term 2'])
   })
 
-  test('a leader needs what was committed before its term, not what a later term commits', () => {
+  test("requires only the entries committed before a leader's term", () => {
     const one = court('leader-completeness')
     stores(one, 'A', entries([1, 2, 4]))
     stores(one, 'B', entries([1, 2]))
@@ -203,7 +206,7 @@ describe('leader-completeness', () => {
 })
 
 describe('state-machine-safety', () => {
-  test('breaks when one node applies another command after a crash', () => {
+  test('is violated when a node applies a different command after a crash', () => {
     const one = court('state-machine-safety')
     const first = applies(one, 'A', 1, 5)
     one.crashes(0, 'A')
@@ -215,14 +218,14 @@ describe('state-machine-safety', () => {
     ])
   })
 
-  test('spells no long command out', () => {
+  test('abbreviates a long command', () => {
     const one = court('state-machine-safety')
     applies(one, 'A', 1, 5)
     applies(one, 'B', 1, 'x'.repeat(100))
     expect(one.verdicts[0]?.sentence).toBe('At index 1, A applied command 5, and B applied a long command.')
   })
 
-  test('holds when all apply the same, again and again, and one lags behind', () => {
+  test('holds when nodes reapply the same commands and one lags behind', () => {
     const one = court('state-machine-safety')
     for (const node of ['A', 'B', 'A']) for (const index of [1, 2, 3]) applies(one, node, index, index * 7)
     applies(one, 'C', 1, 7)

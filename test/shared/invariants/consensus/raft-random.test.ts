@@ -8,7 +8,7 @@ import { judged } from '../contract.ts'
 import { keeps } from './dumb.ts'
 import { mission } from './raft-mission.ts'
 
-/** An entry of the one tree in which all logs of a round are paths: so logs match, and nothing else is sure. */
+/** An entry of a tree in which every log is a path. Log Matching therefore holds, but no other invariant has to. */
 interface Place {
   index: number
   term: number
@@ -19,8 +19,8 @@ const ids = nodeIds(3)
 const cluster = { nodes: ids, timings: {}, majority: 2 }
 
 /**
- * Facts that no protocol gives: any node's disk takes any log, anybody leads any term, and then commits what it likes.
- * All disks are shown at the start.
+ * Generates facts that no protocol would produce: any node stores any log, leads any term and commits any entry. All
+ * disks are reported at the start.
  */
 function anything(seed: number): Fact[] {
   const chance = chanceOf(seed, 'anything')
@@ -49,7 +49,7 @@ function anything(seed: number): Fact[] {
       disk: { log: log.entries.map(one => ({ term: at(one.place).term, command: one.place, written: one.written })) },
     })
   }
-  /** A new entry behind a place, or the one that is there with that index and term. */
+  /** Returns a new entry after `before`, or the existing entry with that index and term. */
   const grown = (before: number): number => {
     const index = at(before).index + 1
     const term = Math.max(at(before).term, chance(1, 4))
@@ -83,9 +83,9 @@ function anything(seed: number): Fact[] {
 }
 
 /**
- * The first seed of some at which claim and definition part, or null; and in how many rounds the claim broke and was
- * held to it. Where a commit was lost, the claim about leaders may say less than its definition, since then the highest
- * commit does not stand for all; it must never say more.
+ * Returns the first seed at which the invariant and the oracle disagree, or null, and the number of runs with a
+ * violation. After a lost commit, `leader-completeness` may miss a violation, because the highest commit no longer
+ * implies the others. It must never report a false one.
  */
 function parts(
   id: 'leader-completeness' | 'no-lost-commit',
@@ -118,15 +118,15 @@ const ignoringIndex2 = (checker: Claim): Claim => ({
   },
 })
 
-describe.each(['leader-completeness', 'no-lost-commit'] as const)('%s, before facts that no protocol gives', id => {
+describe.each(['leader-completeness', 'no-lost-commit'] as const)('%s on arbitrary facts', id => {
   const checker = mission.claims[id]!
 
-  test('says what its definition says', () => {
+  test('agrees with the oracle', () => {
     const { seed, broken } = parts(id, checker, SEEDS)
     expect(seed).toBeNull()
     expect(broken).toBeGreaterThan(100)
     expect(broken).toBeLessThan(SEEDS * 0.9)
   })
-  test('and does not when it is told of fewer commits', () =>
+  test('disagrees with the oracle if it ignores some commits', () =>
     expect(parts(id, ignoringIndex2(checker), SEEDS).seed).not.toBeNull())
 })

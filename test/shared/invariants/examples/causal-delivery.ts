@@ -21,7 +21,7 @@ const overtakes: Step[] = [
   { atMs: 5_000, at: 'C', note: applied('C', 'cancel') },
   { atMs: 6_000, at: 'C', note: applied('C', 'create') },
 ]
-/** The two orders of one node, across a crash. */
+/** One node creates two orders, with a crash in between. */
 const inOrder: Step[] = [
   { atMs: 1_000, at: 'A', note: made('A', 'create 1') },
   { atMs: 2_000, fault: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 1_000 },
@@ -29,10 +29,7 @@ const inOrder: Step[] = [
   { atMs: 5_000, at: 'B', note: applied('B', 'create 1') },
   { atMs: 6_000, at: 'B', note: applied('B', 'create 2') },
 ]
-/**
- * A customer creates at A, and cancels at B, which has not heard of it; B stamps the cancellation and keeps it back, or
- * does not.
- */
+/** A client creates an order at A and cancels it at B, which has not received it yet. B holds the cancellation back. */
 const session: Step[] = [
   { atMs: 1_000, at: 'A', note: made('A', 'create') },
   { atMs: 2_000, at: 'B', note: made('B', 'cancel', ['create'], true) },

@@ -11,8 +11,8 @@ const stamped = (node: string, name: string, after: string[], clock: number) => 
   clock,
 })
 /**
- * Two stamps are equal and nobody minds, for neither happened before the other. Then B applies what A made, and counts
- * on from its own clock only.
+ * Two concurrent events have equal timestamps, which is allowed. Then B applies A's operation without taking the
+ * maximum of the clocks.
  */
 const orders: Step[] = [
   { atMs: 1_000, at: 'A', note: stamped('A', 'create 1', [], 1) },
@@ -29,7 +29,7 @@ const vectored = (node: string, name: string, after: string[], vector: number[])
   after,
   vector,
 })
-/** B forgets to take over what it is told, or claims to know what it was never told. */
+/** A correct run. The examples make B omit an entry of the vector it received, or raise one too far. */
 const vectors: Step[] = [
   { atMs: 1_000, at: 'A', note: vectored('A', 'create', [], [1, 0, 0]) },
   { atMs: 2_000, at: 'A', note: vectored('A', 'pay', [], [2, 0, 0]) },

@@ -15,7 +15,7 @@ const arrivals: Step[] = [
   { atMs: 3_000, at: 'A', note: replica('A', ['add x', 'add y'], ['x', 'y']) },
   { atMs: 4_000, at: 'B', note: replica('B', ['add y', 'add x'], ['y', 'x']) },
 ]
-/** The keys of an object have no order; what came twice counts once. */
+/** Key order is irrelevant, and a duplicate update must count once. */
 const counted: Step[] = [
   { atMs: 1_000, at: 'A', note: replica('A', ['+1'], { likes: 1, posts: 2 }) },
   { atMs: 2_000, at: 'B', note: replica('B', ['+1'], { posts: 2, likes: 1 }) },
@@ -29,14 +29,14 @@ const delivery = (change: 'made' | 'applied', node: string, operation: string) =
   operation,
   ...(change === 'made' ? { after: [], held: false } : {}),
 })
-/** B is cut off while x is made; nobody tells it afterwards, or C does. */
+/** B is partitioned while x is created, and applies it after the heal. */
 const cut: Step[] = [
   { atMs: 1_000, fault: 'f', type: 'partition', params: { side: ['B'] }, durationMs: 10_000 },
   { atMs: 2_000, at: 'A', note: delivery('made', 'A', 'x') },
   { atMs: 3_000, at: 'C', note: delivery('applied', 'C', 'x') },
   { atMs: 40_000, at: 'B', note: delivery('applied', 'B', 'x') },
 ]
-/** Nothing is ever broken, and B is told nothing. */
+/** A run without faults, in which every node applies x. */
 const calm: Step[] = [
   { atMs: 2_000, at: 'A', note: delivery('made', 'A', 'x') },
   { atMs: 3_000, at: 'C', note: delivery('applied', 'C', 'x') },
@@ -48,7 +48,7 @@ const merges: { readonly [by: string]: Merge } = {
   maximum: (left, right) => Math.max(Number(left), Number(right)),
   sum: (left, right) => Number(left) + Number(right),
   newcomer: (_left, right) => right,
-  // Each two have a winner, and so has each with itself; but three go round in a circle.
+  // Commutative and idempotent, but not associative: the three values form a cycle.
   winner: (left, right) => (beats[String(left)] === right ? left : right),
 }
 const merged = (by: string, left: string | number, right: string | number) => ({

@@ -4,7 +4,7 @@ import { noted } from '../stage.ts'
 import type { Step } from '../stage.ts'
 
 const saw = (token: number, accepted: boolean) => ({ shows: 'fenced', store: 'C', token, accepted })
-/** The storage knows the highest token, until a crash. */
+/** The store remembers the highest token until it crashes. */
 const forgets: Step[] = [
   { atMs: 1_000, at: 'C', note: saw(33, true) },
   { atMs: 20_000, at: 'C', note: saw(34, true) },

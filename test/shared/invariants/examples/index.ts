@@ -9,8 +9,8 @@ import { raft } from './raft.ts'
 import { sessions } from './sessions.ts'
 
 /**
- * Examples of every claim that missions share. A newcomer is one file beside this one, and one line here; the contract
- * of all claims (`../contract.test.ts`) then holds it to its word.
+ * Examples of every shared invariant. To add one, create a file in this directory and list it here;
+ * `../contract.test.ts` then checks it.
  */
 export const examples: readonly Example[] = [
   ...causal,

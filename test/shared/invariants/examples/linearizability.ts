@@ -5,7 +5,7 @@ import { example, instead } from '../example.ts'
 import type { Step } from '../stage.ts'
 
 type Asks = { f: string; key: string | null; arg: Json }
-/** What puppets' customers ask is a call as it stands, and what a read is answered its result. */
+/** Treats a scripted request as the call itself, and the reply to a read as its result. */
 const register: HistorySpec<Shape> = {
   model: 'register',
   init: null,
@@ -18,7 +18,7 @@ const register: HistorySpec<Shape> = {
 const write = (arg: number): Asks => ({ f: 'write', key: 'x', arg })
 const read: Asks = { f: 'read', key: 'x', arg: null }
 
-/** c0 writes, and is answered at 2 s. c1 reads twice: while the write is under way, and after it. */
+/** The write of c0 completes at 2 s. c1 reads twice: during the write and after it. */
 const stale: Step[] = [
   { atMs: 1_500, answer: 'c1/1', says: null },
   { atMs: 2_000, answer: 'c0/1', says: null },

@@ -12,14 +12,14 @@ const taken = (holder: string, untilMs: number | null) => ({
 })
 const left = (holder: string) => ({ shows: 'lock', change: 'left', lock: 'the ledger', holder })
 
-/** C gives out leases of 20 s, and forgets one in a crash. */
+/** C grants leases of 20 s, and forgets one in a crash. */
 const leases: Step[] = [
   { atMs: 1_000, at: 'C', note: taken('A', 21_000) },
   { atMs: 15_000, at: 'C', note: taken('A', 35_000) },
   { atMs: 16_000, fault: 'f', type: 'crash', params: { nodes: ['C'] }, durationMs: 5_000 },
   { atMs: 25_000, at: 'C', note: taken('B', 45_000) },
 ]
-/** A lock without a lease, which A gives back before B asks, or does not. */
+/** A lock without a lease, which A releases before B acquires it. */
 const plain: Step[] = [
   { atMs: 1_000, at: 'C', note: taken('A', null) },
   { atMs: 2_000, at: 'C', note: taken('A', null) },
@@ -29,7 +29,7 @@ const plain: Step[] = [
 ]
 
 const write = (holder: string, grant: number) => ({ shows: 'write', resource: 'the ledger', holder, grant })
-/** A stands still while it holds the lock, with one more write on its mind. */
+/** A is paused while it holds the lock, and sends one more write when it resumes. */
 const asleep: Step[] = [
   { atMs: 1_000, at: 'A', tell: 'C', says: write('A', 33) },
   { atMs: 2_000, fault: 'f', type: 'pause', params: { nodes: ['A'] }, durationMs: 30_000 },

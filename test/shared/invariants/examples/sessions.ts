@@ -6,8 +6,7 @@ import type { Step } from '../stage.ts'
 
 const steps = noted<SessionStep>('session')
 /**
- * A node answers a customer, who read this version of the cart, or made it. Versions are of one order: a count, and who
- * wrote.
+ * Builds a step in which a client reads or writes a version of the cart. A version is a counter and the writing node.
  */
 const session = (
   atMs: number,
@@ -17,7 +16,7 @@ const session = (
   version: readonly (number | string)[],
 ): Step => ({ atMs, at, note: { shows: 'session', session: `customer ${customer}`, key: 'the cart', kind, version } })
 
-/** What c0 writes at A reaches B late. c1 reads the older version there, and had seen none. */
+/** The writes of c0 at A reach B late. c1 reads the older version there, as its first read. */
 const writesAndReads = [
   session(1_000, 'A', 'c0', 'wrote', [1, 'A']),
   session(2_000, 'A', 'c0', 'wrote', [2, 'A']),
@@ -28,7 +27,7 @@ const reads = [
   session(2_000, 'A', 'c1', 'read', [1, 'A']),
   session(3_000, 'B', 'c2', 'read', []),
 ]
-/** Each copy counts on from the highest that it knows; of equal counts the one made at A is older. */
+/** Each replica increments the highest counter that it knows. With equal counters, the version from A is older. */
 const writes = [
   session(1_000, 'A', 'c0', 'wrote', [1, 'A']),
   session(2_000, 'A', 'c0', 'wrote', [2, 'A']),

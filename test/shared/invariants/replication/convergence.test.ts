@@ -17,7 +17,7 @@ const WITHIN_MS = 4_000
 const breachesOf = ({ facts }: Told): FactOf<'breached'>[] => facts.filter(fact => fact.kind === 'breached')
 const ids = nodeIds(3)
 
-/** Updates made and applied, one a second, while one fault comes and goes. */
+/** Generates random creations and applications of updates, one per second, while a fault starts and ends. */
 function spread(chance: Chance): Laid<Delivery>[] {
   const events: Laid<Delivery>[] = []
   let acts = false
@@ -39,8 +39,8 @@ function spread(chance: Chance): Laid<Delivery>[] {
 }
 
 /**
- * Nodes that lack an update all through a calm of `WITHIN_MS` after it was made: by looking at every calm, every update
- * and every node.
+ * Returns the nodes that lack an update throughout a fault-free period of `WITHIN_MS` after its creation. Examines
+ * every period, update and node.
  */
 function lateBy(events: readonly Laid<Delivery>[]): string[] {
   const calms: [SimMs, SimMs][] = [[0, Infinity]]
@@ -89,14 +89,15 @@ describe('applied-everywhere', () => {
     }
     return { wrong: null, broken }
   }
-  test('in no random round is anybody else late than by definition', () => {
+  test('reports the same late nodes as the definition on random runs', () => {
     const { wrong, broken } = search(WITHIN_MS)
     expect(wrong).toBeNull()
     expect(broken).toBeGreaterThan(30)
     expect(broken).toBeLessThan(270)
   })
-  test('a claim that waits a second longer is found', () => expect(search(WITHIN_MS + 1_000).wrong).not.toBeNull())
-  test('a fault that comes before the time is up puts it off', () => {
+  test('the comparison detects a deadline that is one second too long', () =>
+    expect(search(WITHIN_MS + 1_000).wrong).not.toBeNull())
+  test('postpones the deadline if a fault starts before it', () => {
     const claim = appliedEverywhere(shown<Delivery>(), WITHIN_MS) as unknown as Claim
     const made: Laid<Delivery> = {
       atMs: 1_000,
@@ -132,7 +133,7 @@ describe('merge-laws', () => {
     )
       .map(one => String(one.values['law']))
       .toSorted()
-  /** By definition, over all states. */
+  /** Lists the violated laws by testing all states. */
   const brokenIn = (op: Op): string[] => {
     const join = (a: number, b: number): number => op[a]?.[b] ?? 0
     const some = (breaks: (a: number, b: number, c: number) => boolean): boolean =>
@@ -146,10 +147,10 @@ describe('merge-laws', () => {
         : []),
     ]
   }
-  /** Mostly the maximum, with an entry or two that are not. */
+  /** Generates a merge function that is the maximum, apart from a few random entries. */
   const opOf = (chance: Chance): Op =>
     states.map(a => states.map(b => (chance(0, 11) === 0 ? chance(0, size - 1) : Math.max(a, b))))
-  // After the first three merges each state has come once, and eight are kept.
+  // The first three merges put every state into the sample, which holds eight.
   const everyPair = [
     [0, 0],
     [1, 1],
@@ -162,7 +163,7 @@ describe('merge-laws', () => {
     [2, 1],
   ] as const
 
-  test('of random functions on three states, shown on all pairs, those laws are reported that are broken', () => {
+  test('reports exactly the violated laws of random functions on three states, given all pairs', () => {
     const sorts = new Set<string>()
     for (let seed = 1; seed <= 400; seed++) {
       const op = opOf(chanceOf(seed, 'merge function'))
@@ -173,7 +174,7 @@ describe('merge-laws', () => {
     expect(sorts.has('')).toBe(true)
     expect(sorts.size).toBeGreaterThan(5)
   })
-  test('of two merges, the law of three is tried on both states of the second with each other and with what came in the first', () => {
+  test("tests associativity with a merge's own inputs and with sampled earlier states", () => {
     for (let seed = 1; seed <= 400; seed++) {
       const chance = chanceOf(seed, 'two merges')
       const op = states.map(() => states.map(() => chance(0, size - 1)))
@@ -194,7 +195,7 @@ describe('merge-laws', () => {
       expect(lawsOf(op, [first, second]).includes('associative'), `seed ${seed}`).toBe(broken)
     }
   })
-  test('however many states came, what is reported is broken, and its witness alone shows it', () => {
+  test('reports only real violations, with valid witnesses, after many merges', () => {
     for (let seed = 1; seed <= 60; seed++) {
       const chance = chanceOf(seed, 'many merges')
       const op = opOf(chance)
@@ -212,7 +213,7 @@ describe('merge-laws', () => {
       expect(complaints('merge-laws', claim, told), `seed ${seed}`).toEqual([])
     }
   })
-  test('of a thousand states at most eight are kept', () => {
+  test('samples at most eight of 1,000 states', () => {
     const claim = mergeLaws(shown<Merged>(), { largest: (left, right) => Math.max(Number(left), Number(right)) })
     const judge = { nowMs: 0, breach: () => {}, checkAt: () => {} }
     const cluster = { nodes: ids, timings: {}, majority: 2 }
@@ -237,7 +238,7 @@ describe('merge-laws', () => {
       )
     const kept = state.merges['largest']?.kept.map(one => Number(one.state)) ?? []
     expect(kept).toHaveLength(8)
-    // An even sample of all: neither the first eight nor the last.
+    // The sample is uniform, rather than the first or last eight.
     expect(kept.filter(one => one >= 250).length).toBeGreaterThan(2)
     expect(kept.filter(one => one < 750).length).toBeGreaterThan(2)
   })

@@ -8,7 +8,7 @@ import { classRound, roundOf } from '../../consistency/online/rounds.ts'
 import { randomHistory, sizesSmall } from '../../consistency/random.ts'
 import { aloneOf, anyClaim } from './linearizable-alone.ts'
 
-describe('the contract of all claims holds for every breach: its witness alone breaks the claim in the same words, and nothing of it can be left out', () => {
+describe('every linearizability witness is minimal and reproduces its violation', () => {
   test.each(Object.keys(models))('in small random rounds: %s', type => {
     const wrong: string[] = []
     let breaches = 0
@@ -25,7 +25,7 @@ describe('the contract of all claims holds for every breach: its witness alone b
     expect(breaches).toBeGreaterThan(80)
   })
 
-  test.each(['register', 'cas-register', 'kv'])('in rounds of a class, with few operations: %s', type => {
+  test.each(['register', 'cas-register', 'kv'])('in class-sized rounds, where witnesses are small: %s', type => {
     const rounds = [1, 2, 3, 4].map(seed =>
       aloneOf(anyClaim(type, models[type]!.usualInit), roundOf(type, seed, { ...classRound, lostPercent: 15 }, 8)),
     )
@@ -35,7 +35,7 @@ describe('the contract of all claims holds for every breach: its witness alone b
     expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
   })
 
-  test('finds a planted slip: a claim that forgets what came before', () => {
+  test('detects an invariant that retains too little history', () => {
     const claim = anyClaim('register', null, {
       waiting: 512,
       configurations: 1_024,
@@ -48,7 +48,7 @@ describe('the contract of all claims holds for every breach: its witness alone b
   })
 })
 
-/** What one customer after another asks and is answered. */
+/** Builds the events of operations that run one after another. */
 function inTurn(
   type: string,
   steps: readonly (readonly [f: string, arg: Json, result?: Json, status?: Status])[],
@@ -73,7 +73,7 @@ function inTurn(
   })
 }
 
-describe('what one fault left behind is told once', () => {
+describe('reports the effects of one fault once', () => {
   const many = <T>(one: T): T[] => Array.from({ length: 20 }, () => one)
   test.each<[string, Json, Parameters<typeof inTurn>[1], number]>([
     ['register', 0, [['write', 1], ...many(['read', null, 0] as const)], 1],
@@ -116,11 +116,11 @@ describe('what one fault left behind is told once', () => {
       ],
       1,
     ],
-  ])('a lost change: %s', (type, init, steps, breaches) => {
+  ])('a lost update: %s', (type, init, steps, breaches) => {
     expect(aloneOf(anyClaim(type, init), inTurn(type, steps)).sentences).toHaveLength(breaches)
   })
 
-  test('but another lost write is another breach, and so is a value that comes back', () => {
+  test('reports a second lost write, and a value that reappears, separately', () => {
     const { sentences, complaints } = aloneOf(
       anyClaim('register', 0),
       inTurn('register', [

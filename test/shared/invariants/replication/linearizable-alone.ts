@@ -16,7 +16,7 @@ interface Any extends Shape {
   reply: { kind: 'any'; told: Pick<Operation, 'status' | 'result'> }
 }
 
-/** The claim over customers who ask for operations of a model as they stand. */
+/** Creates the linearizability invariant for clients that send a model's operations directly. */
 export function anyClaim(type: string, init: Json, limits: OnlineLimits = ONLINE_LIMITS): Claim {
   const spec: HistorySpec<Any> = {
     model: type,
@@ -27,7 +27,7 @@ export function anyClaim(type: string, init: Json, limits: OnlineLimits = ONLINE
   return linearizable(spec, {}, limits) as unknown as Claim
 }
 
-/** The facts that events of a history make up. */
+/** Converts the events of a history to facts. */
 function factsOf(events: readonly Event[]): Fact[] {
   return events.map((event, n) => {
     const { id, client, f, key, arg } = event.operation
@@ -56,10 +56,7 @@ function factsOf(events: readonly Event[]): Fact[] {
   })
 }
 
-/**
- * How many breaches the claim tells of these events, how many operations their witnesses have, and what the contract
- * says against them.
- */
+/** Runs the invariant on the events. Returns the size of each witness, the contract errors, and the sentences. */
 export function aloneOf(
   claim: Claim,
   events: readonly Event[],

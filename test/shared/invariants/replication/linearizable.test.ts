@@ -39,7 +39,7 @@ const spec: HistorySpec<Store> = {
 const claim = linearizable(spec)
 const mission = { ...probe, claims: { linearizable: claim } } as unknown as Scenario
 
-/** Lays requests and what became of them before the claim. */
+/** Returns helpers that feed requests and their outcomes to the invariant. */
 function requests(court: Court) {
   const empty = { before: [], because: [] }
   const of = (customer: number, n: number) => ({ request: `c${customer}/${n}`, customer, local: n, ...empty })
@@ -74,7 +74,7 @@ const court = (): Court => courtOf(mission, 'linearizable', 3)
 const value = (of: number): Store['reply'] => ({ kind: 'value', value: of })
 
 describe('linearizable', () => {
-  test('breaks when a read that began after a write was answered finds the value before', () => {
+  test('is violated when a read after a completed write returns the old value', () => {
     const one = court()
     const { puts, gets, told } = requests(one)
     const facts = [
@@ -84,11 +84,11 @@ describe('linearizable', () => {
       told(4_000, 1, 1, value(0)),
     ]
     expect(one.verdicts).toMatchObject([{ witness: facts, atMs: 4_000 }])
-    // Counted from 1, as in the sentences of the facts.
+    // Clients are numbered from 1, as in the descriptions of facts.
     expect(one.verdicts[0]?.sentence).toMatch(/customer 2 .*customer 1/i)
   })
 
-  test('holds when the read began before the write was answered', () => {
+  test('holds when the read is concurrent with the write', () => {
     const one = court()
     const { puts, gets, told } = requests(one)
     puts(1_000, 0, 1, 3)
@@ -100,7 +100,7 @@ describe('linearizable', () => {
     expect(one.verdicts).toEqual([])
   })
 
-  test('breaks when a read finds the old value after another found the new one, though the write is still under way', () => {
+  test('is violated by a new-old inversion during a pending write', () => {
     const one = court()
     const { puts, gets, told } = requests(one)
     const write = puts(1_000, 0, 1, 3)
@@ -112,7 +112,7 @@ describe('linearizable', () => {
     expect(one.verdicts[0]?.witness).toEqual(expect.arrayContaining([...newer, ...older]))
   })
 
-  test('holds when a write that expired takes effect much later, and breaks when what it overwrote comes back then', () => {
+  test('allows an expired write to take effect much later, but not the old value to return', () => {
     const one = court()
     const { puts, gets, told, expires } = requests(one)
     puts(1_000, 0, 1, 3)
@@ -127,7 +127,7 @@ describe('linearizable', () => {
     expect(one.verdicts).toHaveLength(1)
   })
 
-  test('an answer that nobody is sure of counts as none, and one that refuses counts as no effect', () => {
+  test('treats an uncertain reply as indeterminate, and a rejection as having no effect', () => {
     const one = court()
     const { puts, gets, told } = requests(one)
     puts(1_000, 0, 1, 3)
@@ -142,7 +142,7 @@ describe('linearizable', () => {
     expect(one.verdicts).toHaveLength(1)
   })
 
-  test('breaks when a write is refused whose value was read while it was under way', () => {
+  test('is violated when a write is rejected after its value was read', () => {
     const one = court()
     const { puts, gets, told } = requests(one)
     puts(1_000, 0, 1, 3)
@@ -153,7 +153,7 @@ describe('linearizable', () => {
     expect(one.verdicts).toHaveLength(1)
   })
 
-  test('a request that was sent on is one operation, from its first arrival; one that then found no node may have taken effect', () => {
+  test('treats a redirected request as one operation, indeterminate if the target is unreachable', () => {
     const one = court()
     const { puts, gets, told, unreached } = requests(one)
     puts(1_000, 0, 1, 3)
@@ -166,7 +166,7 @@ describe('linearizable', () => {
     expect(one.verdicts).toEqual([])
   })
 
-  test('a request that never arrived is no operation', () => {
+  test('ignores a request that never arrived', () => {
     const one = court()
     const { gets, told, unreached, expires } = requests(one)
     unreached(1_000, 0, 1)
@@ -176,7 +176,7 @@ describe('linearizable', () => {
     expect(one.verdicts).toEqual([])
   })
 
-  test('a request that a paused node takes up later was called when it came', () => {
+  test('dates a request to a paused node from its arrival', () => {
     const one = court()
     const { waits, puts, gets, told } = requests(one)
     waits(1_000, 0, 1, { kind: 'get', key: 'x' })
@@ -191,20 +191,17 @@ describe('linearizable', () => {
     expect(one.verdicts[0]?.witness).toEqual(expect.arrayContaining([late, answer]))
   })
 
-  test.each(['expires', 'unreached'] as const)(
-    'a request that waited and that no node took up has had no effect: %s',
-    end => {
-      const one = court()
-      const { waits, gets, told, [end]: ends } = requests(one)
-      waits(1_000, 0, 1, { kind: 'put', key: 'x', value: 3 })
-      ends(2_000, 0, 1)
-      gets(3_000, 1, 1)
-      told(4_000, 1, 1, value(3))
-      expect(one.verdicts).toHaveLength(1)
-    },
-  )
+  test.each(['expires', 'unreached'] as const)('a request that no node accepted has no effect: %s', end => {
+    const one = court()
+    const { waits, gets, told, [end]: ends } = requests(one)
+    waits(1_000, 0, 1, { kind: 'put', key: 'x', value: 3 })
+    ends(2_000, 0, 1)
+    gets(3_000, 1, 1)
+    told(4_000, 1, 1, value(3))
+    expect(one.verdicts).toHaveLength(1)
+  })
 
-  test('what one fault left behind is told once, and each object is judged alone', () => {
+  test('reports the effects of one fault once, and checks each object separately', () => {
     const one = court()
     const { puts, gets, told } = requests(one)
     puts(1_000, 0, 1, 3)
@@ -218,7 +215,7 @@ describe('linearizable', () => {
     expect(one.verdicts.map(({ atMs }) => atMs)).toEqual([3_500])
   })
 
-  test('stays silent on an object that passed a limit', () => {
+  test('reports nothing for an object that exceeded a limit', () => {
     const small = {
       ...probe,
       claims: {
@@ -233,17 +230,17 @@ describe('linearizable', () => {
     expect(one.verdicts).toEqual([])
   })
 
-  test('refuses a model that is not in the registry', () =>
+  test('throws for a model that is not in the registry', () =>
     expect(() => linearizable({ ...spec, model: 'stack' })).toThrow('there is no model stack'))
 })
 
-describe('random histories of customers, with little kept', () => {
+describe('random client histories with minimal retention', () => {
   interface Any extends Shape {
     operation: { kind: 'any'; asked: Pick<Operation, 'f' | 'key' | 'arg'> }
     reply: { kind: 'any'; told: Pick<Operation, 'status' | 'result'> }
   }
 
-  test.each(Object.keys(models))('each breach is a true one, shown or said to lie too far back: %s', type => {
+  test.each(Object.keys(models))('every violation is real, and has a witness or is marked too-far: %s', type => {
     let shown = 0
     let tooFar = 0
     const COUNT = draws({ test: 250, soak: 5_000 })
@@ -326,8 +323,8 @@ describe('random histories of customers, with little kept', () => {
 })
 
 /**
- * Three nodes with a copy each. A put is stored where it arrives and sent to the others; a get is answered from the
- * copy at hand, unless `primary`: then all goes to A.
+ * Returns a mission with three replicas. A put is stored where it arrives and sent to the others, and a get is served
+ * locally. With `primary`, every request is redirected to A.
  */
 function copies(primary: boolean): Partial<Scenario> {
   const own: HistorySpec<Shape> = {
@@ -383,7 +380,7 @@ function copies(primary: boolean): Partial<Scenario> {
   }
 }
 
-describe('a round of a register with three copies', () => {
+describe('a round of a register with three replicas', () => {
   const play = (
     primary: boolean,
   ): { facts: Fact[]; breaches: FactOf<'breached'>[]; claim: Claim<LinearizableState> } => {
@@ -406,13 +403,13 @@ describe('a round of a register with three copies', () => {
   const stale = play(false)
   const good = play(true)
 
-  test('is broken when each node answers from its own copy', () => {
+  test('is not linearizable when each node serves reads locally', () => {
     expect(stale.breaches.length).toBeGreaterThan(3)
     expect(good.facts.filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(50)
     expect(good.breaches).toEqual([])
   })
 
-  test('each witness alone breaks the claim again, with the same key, and its sentence is true of it', () => {
+  test('each witness reproduces its violation with the same key and anomaly', () => {
     const model = models['register']!.make(0)
     for (const { because, key, values } of stale.breaches) {
       const { operations, from, shape } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
@@ -438,7 +435,7 @@ describe('a round of a register with three copies', () => {
     expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
   })
 
-  test('state cloned at every fact gives the same breaches', () => {
+  test('cloning the state at every fact gives the same violations', () => {
     const found: string[] = []
     const judge = {
       nowMs: 0,

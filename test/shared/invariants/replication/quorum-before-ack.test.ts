@@ -46,7 +46,7 @@ describe('quorum-before-ack', () => {
     expect(witnessErrors(script)).toEqual([])
   })
 
-  test('an entry may be called what every object has, and a disk that took it and lost it has taken it', () => {
+  test('accepts an entry named constructor, and counts a disk that later lost the entry', () => {
     type Entry = { name: string; written: number }
     const claim = quorumBeforeAck<Entry>(
       {

@@ -36,7 +36,7 @@ const told = (id: Id, steps: readonly SessionStep[]) =>
 const breaches = (id: Id, steps: readonly SessionStep[]): string[] =>
   told(id, steps).facts.flatMap(fact => (fact.kind === 'breached' ? [fact.key] : []))
 
-/** The definition across objects: every four steps are tried. */
+/** The cross-object definition, checked naively over every four steps. */
 const breaksAcross = (round: readonly SessionStep[], first: SessionStep['kind']): boolean =>
   round.some(
     (a, i) =>
@@ -76,7 +76,7 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
     step('ben', 'read', 1),
   ]
 
-  test('breaks when a reader finds a write without what came before it, however late the writer is answered', () => {
+  test('is violated when a reader sees a write without its cause, however late the write completes', () => {
     for (const order of [
       [0, 1, 2, 3],
       [0, 2, 1, 3],
@@ -88,7 +88,7 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
     }
   })
 
-  test('holds when the reader finds both, missed the write, looked in the other order, or is another one', () => {
+  test('holds if the reader sees both, misses the write, reads in the other order, or is another session', () => {
     expect(breaches(id, chain.with(3, step('ben', 'read', 2)))).toEqual([])
     expect(breaches(id, chain.with(2, step('ben', 'read', 0, 'y')))).toEqual([])
     expect(breaches(id, chain.with(2, chain[3]!).with(3, chain[2]!))).toEqual([])
@@ -105,7 +105,7 @@ describe.each(Object.keys(claims) as Id[])('%s', id => {
     step('customer c1', then, [2, 'c9/1']),
   ]
 
-  test('breaks when a session goes back, with a witness that breaks alone and needs both facts', () => {
+  test('is violated when a session goes back, with a minimal witness of two facts', () => {
     const round = told(id, steps)
     const breached = round.facts.filter(fact => fact.kind === 'breached')
     expect(breached.map(({ key, because }) => [key, because])).toEqual([['customer c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
@@ -115,23 +115,23 @@ describe.each(Object.keys(claims) as Id[])('%s', id => {
     )
   })
 
-  test('does not break when another session, or the same on another object, is ahead', () => {
+  test('holds when another session, or another object of the same session, is ahead', () => {
     expect(breaches(id, [...steps.slice(1, 3), step('customer c1', then, [2, 'c9/1'])])).toEqual([])
     expect(breaches(id, steps.with(3, step('customer c1', then, [3, 'c1/2'])))).toEqual([])
     expect(breaches(id, steps.with(3, step('customer c1', then, [10, 'a'])))).toEqual([])
   })
 
-  test('the same version may be read again, but not be made by a later write', () => {
+  test('allows a version to be read again, but not written again', () => {
     expect(breaches(id, steps.with(3, step('customer c1', then, [3, 'c1/1'])))).toHaveLength(then === 'wrote' ? 1 : 0)
   })
 
-  test('the first of equal versions is the witness, and an older one in between forgets nothing', () => {
+  test('uses the first of equal versions as the witness, despite an older one in between', () => {
     const round = told(id, [step('s', first, 5), step('s', first, 5), step('s', first, 4), step('s', then, 3)])
     expect(round.facts.findLast(fact => fact.kind === 'breached')?.because).toEqual([0, 3])
     expect(complaints(id, claimOf(id), round)).toEqual([])
   })
 
-  test('1,000 random rounds: breaks exactly where two steps of a session, compared with each other, are the wrong way round', () => {
+  test('agrees with the definition on 1,000 random runs', () => {
     let broken = 0
     for (let seed = 0; seed < 1_000; seed++) {
       const below = chance(seed)
@@ -169,7 +169,7 @@ describe.each(Object.keys(claims) as Id[])('%s', id => {
   })
 })
 
-test('versions have one order: numbers, lists by their first difference, a list after its beginning', () => {
+test('orders versions numerically and lexicographically, with a list after its prefixes', () => {
   const rising: Version[] = [[], 0, [0, 1], [0, 1, 'a'], [0, 'a'], [0, 'b'], 1, [2, 'A'], 10, ['a']]
   for (const [a, one] of rising.entries())
     for (const [b, other] of rising.entries())

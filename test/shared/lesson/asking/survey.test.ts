@@ -22,7 +22,7 @@ function must(change: Change): ClassRecord {
 const refusal = (change: Change): string | null => (change.ok ? null : change.reason)
 
 const unknowing = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW)
-/** Right, but for "B has crashed". */
+/** All correct except the first, which is "B has crashed". */
 const nearly = RIGHT_OPTIONS.with(0, 0)
 const times = (count: number, choices: readonly number[]) => Array.from({ length: count }, () => choices)
 
@@ -32,8 +32,8 @@ const taken = (record: ClassRecord, time: SurveyTime, all: readonly (readonly nu
   must(closeSurvey(answered(record, time, all), time))
 const empty = newClass('Class')
 
-describe('the questions before and after', () => {
-  test('the key names the right answers', () => {
+describe('survey', () => {
+  test('the answer key points at the correct options', () => {
     expect(SURVEY_QUESTIONS.map((id, at) => words[id].options[RIGHT_OPTIONS[at]!])).toEqual([
       'Only that nothing arrived.',
       'Nothing: no cut, no choice.',
@@ -46,7 +46,7 @@ describe('the questions before and after', () => {
     ])
   })
 
-  test('each of the 24 orders comes from as many draws, and "I do not know" is last', () => {
+  test('shuffles options uniformly, with "I do not know" last', () => {
     const orders = Array.from({ length: 24 }, (_, n) => {
       const draws = [0, (n % 2) / 2, ((Math.floor(n / 2) % 3) + 0.5) / 3, Math.floor(n / 6) / 4]
       return shuffledOptions(() => draws.shift()!).join('')
@@ -55,14 +55,14 @@ describe('the questions before and after', () => {
     for (const order of orders) expect(order).toMatch(/^(?!.*(.).*\1)[0-3]{4}4$/)
   })
 
-  test('the record is the same, whoever gave which answers and in whichever order', () => {
+  test('stores nothing about who answered what, or in which order', () => {
     const open = must(openSurvey(empty, 'before'))
     const both = (...given: [string, readonly number[]][]) =>
       given.reduce((so, [receipt, choices]) => must(answerSurvey(so, 'before', receipt, choices)), open)
     expect(both(['a', nearly], ['b', unknowing])).toEqual(both(['b', nearly], ['a', unknowing]))
   })
 
-  test('a receipt counts once, also after the end; bad answers and too many count not at all', () => {
+  test('counts a receipt once, and rejects invalid or excess responses', () => {
     const open = answered(empty, 'before', [nearly])
     const closed = must(closeSurvey(open, 'before'))
     expect(must(answerSurvey(open, 'before', 'r0', unknowing))).toBe(open)
@@ -75,7 +75,7 @@ describe('the questions before and after', () => {
     expect(refusal(answerSurvey(full, 'before', 'new', nearly))).toMatch(/^Too many/)
   })
 
-  test('sums are told only of five or more, once they can change no more', () => {
+  test('discloses counts only after closing, and only for five or more students', () => {
     const five = answered(empty, 'before', times(5, nearly))
     const four = taken(empty, 'before', times(4, nearly))
     const shown = must(closeSurvey(five, 'before'))
@@ -87,7 +87,7 @@ describe('the questions before and after', () => {
     expect(sittingsOf(must(openSurvey(four, 'before'))).before).toMatchObject({ open: true, answered: 4 })
   })
 
-  test('the right answers are told when the second time is closed, and then nothing opens again', () => {
+  test('discloses the correct answers when the post-course survey closes, which is final', () => {
     const first = taken(empty, 'before', [nearly])
     const second = answered(first, 'after', [nearly])
     const over = must(closeSurvey(second, 'after'))
@@ -101,8 +101,8 @@ describe('the questions before and after', () => {
   })
 })
 
-describe('what the sums say', () => {
-  test('shares are compared, so a class that halves has learnt nothing by it', () => {
+describe('survey results', () => {
+  test('compare shares, so a smaller class alone shows no gain', () => {
     const before = taken(empty, 'before', [...times(10, nearly), ...times(10, unknowing)])
     const same = resultsOf(sittingsOf(taken(before, 'after', [...times(5, nearly), ...times(5, unknowing)])))
     const better = resultsOf(sittingsOf(taken(before, 'after', [...times(4, RIGHT_OPTIONS), unknowing])))
@@ -120,7 +120,7 @@ describe('what the sums say', () => {
     expect(resultsOf(sittingsOf(empty))).toBeNull()
   })
 
-  test('a class that knew everything has no gain, and one that got worse has less than none', () => {
+  test('have no gain for a perfect first survey, and a negative one for a decline', () => {
     expect(gainOf({ count: 40, of: 40 }, { count: 30, of: 48 })).toBeNull()
     expect(gainOf({ count: 20, of: 40 }, { count: 12, of: 48 })).toBe(-0.5)
   })
@@ -131,7 +131,7 @@ describe('what the sums say', () => {
     [4, 5, 'came'],
     [20, 10, 'shrank'],
     [20, 11, 'stayed'],
-  ])('chosen by %i of 40 and then by %i: %s', (before, after, fate) => {
+  ])('a misconception chosen by %i and then %i of 40 has the trend %s', (before, after, fate) => {
     expect(fateOf({ count: before, of: 40 }, { count: after, of: 40 })).toBe(fate)
   })
 })

@@ -15,26 +15,26 @@ function must(change: Change): ClassRecord {
 }
 const refusal = (change: Change): string | null => (change.ok ? null : change.reason)
 
-describe('a question with a right answer', () => {
+describe('a question with a correct answer', () => {
   const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }
   const right = { option: 1, why: 'It has the lease.' }
   const asked = must(ask(newClass('Class'), question))
 
-  test('the right answer is one of the answers, and is not shown before there is one', () => {
+  test('requires the correct answer to be an option, and to be set before disclosure', () => {
     const wrong = { option: 2, why: '' }
     expect(refusal(ask(newClass('Class'), { ...question, right: wrong }))).toMatch(/one of the answers/)
     expect(refusal(markAnswer(asked, wrong))).toMatch(/one of the answers/)
     expect(refusal(closeQuestion(asked, 'answer'))).toBe('Mark the right answer first.')
   })
 
-  test('what was shown is not hidden again, and an answer that was taken back needs the key anew', () => {
+  test('never hides what was disclosed, but needs a new disclosure after the answer is cleared', () => {
     const shown = must(closeQuestion(must(markAnswer(asked, right)), 'answer'))
     expect(must(closeQuestion(shown, 'nothing'))).toBe(shown)
     expect(must(markAnswer(must(markAnswer(shown, null)), right)).question?.shows).toBe('votes')
     expect(refusal(voteAgain(shown, {}))).toMatch(/has seen the answer/)
   })
 
-  test('a second vote begins empty, takes no late answer to the first, and is the last', () => {
+  test('allows one second vote, which starts empty and rejects late answers to the first', () => {
     const answer = { option: 0, confidence: 75 }
     const second = must(voteAgain(must(closeQuestion(must(answerAfter(asked, 'ann', 1, answer)))), {}))
     expect(second.question).toEqual({ ...question, n: 2, open: true, answers: {}, first: { ann: answer } })
@@ -51,19 +51,19 @@ describe('a question with a right answer', () => {
     [71, 29, 1, 'show'],
     [70, 30, 2, 'explain'],
     [71, 29, 2, 'show'],
-  ])('with %i right and %i wrong in vote %i the advice is %s', (good, bad, vote, next) => {
+  ])('with %i correct and %i wrong answers in vote %i, the advice is %s', (good, bad, vote, next) => {
     const tally = [bad, good].map(count => ({ count, confidence: null }))
     expect(adviceOn({ tally, right, first: vote === 1 ? null : { tally, own: null } })?.next).toBe(next)
   })
 })
 
-test.each(Object.keys(english))('%s has its right answers beside its questions, in both languages', id => {
+test.each(Object.keys(english))('%s has matching correct answers for its questions in both languages', id => {
   const mission = scenarios[id]!
   const questions = questionsOf(mission, english)
   expect(english[id]).toHaveLength(questions.length)
   expect(spanish[id]!.map(one => one?.option)).toEqual(english[id]!.map(one => one?.option))
   for (const one of [...english[id]!, ...spanish[id]!]) expect(one?.why.length ?? 0).toBeLessThanOrEqual(WHY_LENGTH_MAX)
-  // Answers are found by their places. Whoever moves a question or an option sees here what has become right.
+  // Answers are matched by index. The snapshot shows the effect of reordering questions or options.
   return expect(
     questions.map(({ text, options, right }) => `${text}\n  ${right ? options[right.option] : '-'}\n`).join(''),
   ).toMatchFileSnapshot(`./right-answers/${id}.txt`)

@@ -20,17 +20,17 @@ import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 
 const rounds: [string, Level][] = [
   ...Object.keys(scenarios).map((id): [string, Level] => [id, 'L2']),
-  // Stamps that are typed in, and numbers that are set.
+  // These cover typed timestamps and parameter changes.
   ['logical-clocks', 'L0'],
   ['exactly-once', 'L3'],
 ]
 
-describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
+describe.each(rounds)('the homework code for %s at %s', (id, level) => {
   const task = taskOf(id, { level })
   const { solution, recording, digest } = solve(task)
   const code = codeOf(task, solution)
 
-  test('is short, and plays to the same inputs, digest, result and decision quality', () => {
+  test('is short and replays to the same inputs, digest, score and decision quality', () => {
     expect(solution.moves.length).toBeGreaterThan(2)
     expect(code.length).toBeLessThan(80 + 15 * solution.moves.length)
     const checked = check(code, task)
@@ -41,8 +41,8 @@ describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
     )
   })
 
-  test('is refused with any one letter changed into any other, left out, doubled, or swapped with the next', () => {
-    // The checksum knows no mission: one code meets every other letter at every place, the rest a few at each.
+  test('is rejected if any character is changed, dropped, doubled or swapped with the next', () => {
+    // The checksum is independent of the mission, so try all substitutions for one code and a few for the others.
     const others = `${ALPHABET}U`
     const tried = id === 'heartbeat' ? others.length : draws({ test: 2, soak: others.length })
     const letters = code.replaceAll(' ', '')
@@ -59,7 +59,7 @@ describe.each(rounds)('the code of a round of %s at %s', (id, level) => {
   })
 })
 
-describe('a code on its way', () => {
+describe('homework code verification', () => {
   const task = taskOf('election', { sheets: ['explain', 'reflection'] })
   const solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] }
   const code = codeOf(task, solution)
@@ -69,7 +69,7 @@ describe('a code on its way', () => {
   }
   const forged = (differs: Partial<Solution>): string => codeOf(task, { ...solution, ...differs })
 
-  test('survives a mail that wraps and quotes it, small letters, and look-alikes, among other codes and chatter', () => {
+  test('tolerates wrapping, quoting, lower case, look-alikes and surrounding text', () => {
     const mailed = code.toLowerCase().replaceAll('0', 'O').replaceAll('1', 'l').replaceAll(/.{17}/g, '$&\u200b\r\n> ')
     const found = codesIn(
       `Dear Dr Ito, my Netsplit homework:\n> ${mailed}\nRegards\n[10:31] Ben: *${forged({ name: 'Ben' })}*`,
@@ -80,7 +80,7 @@ describe('a code on its way', () => {
     ])
   })
 
-  test('one that lacks its end or its beginning is found and refused, and takes no other with it', () => {
+  test('rejects a truncated code without affecting its neighbours', () => {
     expect(codesIn(`${code.slice(0, 60)} ${code} ${code.slice(20)}`).map(one => refusalOf(one))).toEqual([
       { code: 'cut-off', at: 'end' },
       'accepted',
@@ -88,7 +88,7 @@ describe('a code on its way', () => {
     ])
   })
 
-  test('each other damage has its own reason', () => {
+  test('reports a distinct reason for each kind of failure', () => {
     const { moves, claimed } = solution
     const onLetter = moves.findIndex(({ action }) => 'letter' in action)
     const neverCame = moves.map((move, at) =>
@@ -115,12 +115,12 @@ describe('a code on its way', () => {
     expect(refusalOf(forged({ moves: moves.slice(0, -1) }))).toMatchObject({ code: 'does-not-follow' })
   })
 
-  test('a round without the faults of the exercise does not follow from its moves', () => {
+  test("rejects a round played without the exercise's faults", () => {
     const calm = solve({ ...task, mission: { ...task.mission, chaos: [] } }).solution
     expect(refusalOf(codeOf(task, calm))).toMatchObject({ code: expect.stringMatching(/impossible|does-not-follow/) })
   })
 
-  test('who stops after one move is judged on the whole round, and on all that it asked', () => {
+  test('evaluates the whole round even if the student stops after one move', () => {
     const whole = check(code, task)
     const short = runThrough(playSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
     assert(whole.ok && short.ok, 'both can be played')
@@ -128,7 +128,7 @@ describe('a code on its way', () => {
     expect(short.outcome.agreed).toBeLessThan(short.outcome.offered)
   })
 
-  test('hostile bits under a good checksum are refused, whatever they promise', () => {
+  test('rejects malicious bits with a valid checksum', () => {
     const whole = unwrap(code)
     const bits = whole.ok ? whole.bits : []
     const endless = new BitWriter()
@@ -147,7 +147,7 @@ describe('a code on its way', () => {
     expect(refusalOf(`NSPLIT ${'7'.repeat(LETTERS_MAX + 1)} TILPSN`)).toEqual({ code: 'too-long' })
   })
 
-  test('a copy shows under another name and with a move left out; two who did nothing are no copies', () => {
+  test('detects a copy with a move removed, but not two empty attempts', () => {
     const own = solution.moves.map(move => ({ ...move, atMs: move.atMs + 137 }))
     const tries = { ana: solution.moves, ben: solution.moves.slice(1), cleo: own, dan: [], eva: [] }
     expect(Object.fromEntries(copiesAmong(new Map(Object.entries(tries))))).toEqual({
@@ -159,7 +159,7 @@ describe('a code on its way', () => {
     })
   })
 
-  test("lateness is the server's word, and a code's own clock is only said", () => {
+  test("trusts the server's clock for lateness, and marks the code's clock as unverified", () => {
     const checked = check(code, task)
     const lateness = (by: 'student' | 'instructor', afterMs: number, madeAfterMs: number): unknown =>
       checked.ok &&

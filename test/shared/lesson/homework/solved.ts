@@ -12,7 +12,7 @@ import { runThrough } from '#shared/recording/run-steps.ts'
 import { sit } from '../../reveal/students.ts'
 import type { Sitting } from '../../reveal/students.ts'
 
-/** Homework as a student solves it. The round is played, and its result reckoned, by nothing of the homework's own. */
+/** Solves homework as a student would. It plays and scores the round without the homework module's own replay. */
 
 export const DUE_AT_MS = Date.UTC(2030, 0, 10)
 
@@ -35,7 +35,7 @@ export function taskOf(id: string, differs: Partial<Exercise> = {}): Task {
   }
 }
 
-/** `slips`: as in `Sitting`. */
+/** `mistakePercent` is as in `StudentSetup`. */
 export function solve(
   task: Task,
   slips: Sitting['slips'] = 10,

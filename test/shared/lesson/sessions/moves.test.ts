@@ -17,7 +17,7 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 const { lesson, game } = readyPlans
 const at = (minute: number) => ({ here: ['ada'], nowMs: minute * 60_000 })
 
-/** The record after a change, as the server keeps it. */
+/** Unwraps a change and synchronises the session, as the server does. */
 function kept(change: Change, minute = 0): ClassRecord {
   if (!change.ok) throw new Error(change.reason)
   return followClass(change.record, minute * 60_000)
@@ -29,31 +29,31 @@ const started = (record: ClassRecord, minute = 0): ClassRecord =>
   kept(startRound(record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada'])), minute)
 const sessionOf = ({ session }: ClassRecord): RunningSession => session as RunningSession
 
-/** The steps at which a session stands while the instructor plays rounds without ever touching it. */
+/** Returns the session's steps while the instructor runs rounds without using the session controls. */
 function stepsByHand(first: ClassRecord, rounds: number): number[] {
   let record = first
   const moves = [(one: ClassRecord) => kept(brief(one, ['ada'])), started, (one: ClassRecord) => kept(debrief(one))]
   return Array.from({ length: rounds }, () => moves.map(move => sessionOf((record = move(record))).at.step)).flat()
 }
 
-test('the session follows the class: three rounds later it does not stand at the briefing', () => {
+test('the session follows rounds that the instructor starts manually', () => {
   expect(stepsByHand(begun(game), 3)).toEqual([0, 2, 3, 3, 4, 5, 5, 5, 5])
   expect(stepsByHand(begun(lesson), 2)).toEqual([0, 2, 3, 3, 3, 3])
 })
 
-test('a round that was chosen by hand stays, and the round that begins in it belongs to it', () => {
+test('a round that starts at a manually chosen cue belongs to that cue', () => {
   const playing = started(go(begun(game), 4))
   expect(sessionOf(playing).at).toEqual({ step: 4, cue: 0 })
   expect(kept(debrief(playing))).toMatchObject({ session: { at: { step: 5 } }, shown: { slide: { kind: 'result' } } })
 })
 
-test('the time of a step runs from when it began, through all of its cues', () => {
+test("a step's timer runs across all its cues", () => {
   const playing = started(go(begun(lesson), 2, 0, 15), 16)
   expect(followClass(playing, 17 * 60_000)).toBe(playing)
   expect(stepLeftMs(sessionOf(go(kept(debrief(playing), 20), 3, 1, 21)), 22 * 60_000)).toBe(2 * 60_000)
 })
 
-test("one key sets up the lesson's round and briefs it; paging back through it afterwards keeps its results", () => {
+test('a round cue sets up and briefs the round, and paging back retains its results', () => {
   const briefed = go(begun(lesson), 2)
   expect(briefed).toMatchObject({
     phase: 'briefing',
@@ -68,7 +68,7 @@ test("one key sets up the lesson's round and briefs it; paging back through it a
   expect(go(kept(debrief(started(rules))), 0, 1).phase).toBe('debrief')
 })
 
-test('nothing covers a running round', () => {
+test('no slide can cover a running round', () => {
   const playing = started(kept(show(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0)))
   const refused = { ok: false, reason: 'A round is being played. End it first.' }
   expect(playing.shown).toBeUndefined()
@@ -79,7 +79,7 @@ test('nothing covers a running round', () => {
   expect(kept(beginSession(playing, game, at(0)))).toMatchObject({ phase: 'round', session: { at: { step: 2 } } })
 })
 
-test('a late session says how late it is, and leaving out wins the time back', () => {
+test('reports how late a session is, and shortening a step recovers time', () => {
   const late = go(begun(lesson), 5, 0, 33)
   expect(behindMs(sessionOf(late), 34 * 60_000)).toBe(4 * 60_000)
   expect(behindMs(sessionOf(late), 49 * 60_000)).toBe(6 * 60_000)
@@ -90,7 +90,7 @@ test('a late session says how late it is, and leaving out wins the time back', (
   expect(placesFrom(short, { step: 5, cue: 1 }, 1)[0]).toEqual({ step: 5, cue: 3 })
 })
 
-test('what is left out leaves the wall at once, and a sheet that was cut short is for home', () => {
+test('shortening updates the slide at once, and assigns a shortened worksheet as homework', () => {
   expect(kept(shorten(go(begun(lesson), 1), 1, true, at(0))).shown?.slide).toEqual({ kind: 'card', card: 'silence' })
   const short = kept(shorten(go(begun(lesson), 4, 0, 20), 4, true, at(21)))
   expect(short.shown).toMatchObject({ slide: { sheet: 'partition-table', minutes: 2 }, sinceMs: 20 * 60_000 })
@@ -102,7 +102,7 @@ test('what is left out leaves the wall at once, and a sheet that was cut short i
   expect(kept(shorten(go(begun(game), 4), 4, true, at(0))).setUp.minutes).toBe(4)
 })
 
-test('a blank wall comes back to what it showed, and nothing is shown that does not exist', () => {
+test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
   const writing = go(begun(lesson), 4)
   expect(kept(blank(kept(blank(writing, true, 5)), false, 9))).toEqual(writing)
   expect(kept(blank(kept(blank(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
@@ -111,7 +111,7 @@ test('a blank wall comes back to what it showed, and nothing is shown that does 
   expect(goTo(writing, { step: 2, cue: 9 }, at(0)).ok).toBe(false)
 })
 
-test('every ready plan can be walked to its end, takes its time, and has sheets that its rounds fill', () => {
+test('every preset runs to its end, has the right length, and can prefill its worksheets', () => {
   for (const plan of [lesson, game, ...coursePlans]) {
     const mission = scenarios[plan.mission.scenario] as Scenario
     let record = begun(plan)
@@ -128,12 +128,12 @@ test('every ready plan can be walked to its end, takes its time, and has sheets 
   }
 })
 
-test('each mission of the course map is played in the class that has its number there', () => {
+test('each mission is played in the class with its number on the course map', () => {
   const classes = coursePlans.map(plan => [classNumberOf(plan), plan.mission.scenario])
   expect(classes).toEqual(stops.map(({ id }, index) => [index + 1, id]))
 })
 
-test('a plan whose round could not be played is refused when it begins, not when the round is due', () => {
+test('rejects a plan with an unplayable round when the session starts', () => {
   const why = (mission: Partial<SessionPlan['mission']>, minutes: number): unknown => {
     const steps = [{ kind: 'play', minutes, cues: [{ kind: 'code' }, { kind: 'round', minutes }] }] as const
     return beginSession(newClass(''), { ...lesson, mission: { ...lesson.mission, ...mission }, steps }, at(0))
@@ -145,7 +145,7 @@ test('a plan whose round could not be played is refused when it begins, not when
   })
 })
 
-test('each round of a ready plan has a debrief with minutes of its own, whose results are never left out', () => {
+test('each preset round is followed by a debrief step whose results are never skipped', () => {
   for (const { steps } of [lesson, game, ...coursePlans]) {
     const after = steps.filter((_, index) => steps[index - 1]?.cues.at(-1)?.kind === 'round')
     expect(new Set(after.map(({ kind }) => kind))).toEqual(new Set(['debrief']))
@@ -153,7 +153,7 @@ test('each round of a ready plan has a debrief with minutes of its own, whose re
   }
 })
 
-test("a ready line stands at the cue that it is about, and an instructor's own where the step begins", () => {
+test("built-in text appears at its target cue, and custom notes at the step's first cue", () => {
   const where = (step: SessionStep, line: 'students' | 'say', first = 0): number[] =>
     step.cues.flatMap((_, index) => (holdsAt(step, line, index, first) ? [index] : []))
   const time = lesson.steps[5] as SessionStep
@@ -166,7 +166,7 @@ test("a ready line stands at the cue that it is about, and an instructor's own w
   }
 })
 
-test('the class of the replicated log plays Figure 8 second, in clusters of five; an unknown position is refused at once', () => {
+test('the replicated log class plays Figure 8 second with five nodes; unknown positions are rejected', () => {
   const plan = coursePlans.find(({ mission }) => mission.scenario === 'replicated-log') as SessionPlan
   const fresh = newClass('Tuesday')
   const first = go(kept(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, at(0))), 2)

@@ -5,7 +5,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
-/** A round that bots played, as if the student had been its second node. */
+/** Returns a round played by bots, from the perspective of node B. */
 export function botsRound(mission: string, plan: Partial<RoundPlan> = {}): OwnRound {
   const scenario = missionOf({ scenario: mission })
   const facts: Fact[] = []

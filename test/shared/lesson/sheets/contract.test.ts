@@ -18,13 +18,15 @@ import { scenarios } from '#shared/missions/index.ts'
 import { draws } from '../../../draws.ts'
 import { botsRound } from './bots-round.ts'
 
-/** What every worksheet owes. It runs over the registry: a new sheet is tested from its first line. */
+/**
+ * The contract that every worksheet must meet. It runs over the registry, so new worksheets are covered automatically.
+ */
 
 const LANGUAGES = ['en', 'es'] as const
 const throughJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 const isObject = (value: unknown): value is { [key: string]: unknown } => typeof value === 'object' && value !== null
 
-/** Every text in a value, by its path. */
+/** Returns every string in a value, with its path. */
 const textsIn = (value: unknown, path = ''): [string, string][] =>
   typeof value === 'string'
     ? [[path, value]]
@@ -32,7 +34,7 @@ const textsIn = (value: unknown, path = ''): [string, string][] =>
       ? Object.entries(value).flatMap(([key, part]) => textsIn(part, `${path}.${key}`))
       : []
 
-/** The value with one part replaced, for each of its parts in turn and for the whole. */
+/** Yields the value with one part replaced, for the root and for each nested part in turn. */
 function* withOnePart(value: unknown, replace: (part: unknown) => unknown): Generator {
   yield replace(value)
   if (!isObject(value)) return
@@ -41,7 +43,7 @@ function* withOnePart(value: unknown, replace: (part: unknown) => unknown): Gene
       yield Array.isArray(value) ? value.with(Number(key), other) : { ...value, [key]: other }
 }
 
-/** Where a JSON Schema lets through a text, a list or an object of any size. */
+/** Returns the paths at which a JSON Schema allows a string, array or object of unlimited size. */
 function unbounded(schema: unknown, path = ''): string[] {
   if (!isObject(schema)) return []
   const has = (...names: string[]): boolean => names.some(name => name in schema)
@@ -64,7 +66,7 @@ const HOSTILE: readonly ((part: unknown) => unknown)[] = [
 ]
 
 let played: OwnRound[] | undefined
-/** Of each mission: rounds with its own faults, and with hostile ones in its largest cluster. */
+/** For each mission, rounds with its default faults, and with random faults in its largest cluster. */
 const rounds = (): OwnRound[] =>
   (played ??= Object.entries(scenarios).flatMap(([id, { nodes }]) =>
     Array.from({ length: draws({ test: 1, soak: 20 }) }, (_, at) => [
@@ -73,7 +75,7 @@ const rounds = (): OwnRound[] =>
     ]).flat(),
   ))
 
-describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s', (id, sheet) => {
+describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (id, sheet) => {
   const exampleIn = async (language: 'en' | 'es'): Promise<SheetWork> => ({
     sheet: id,
     from: null,
@@ -81,26 +83,26 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
     answers: (await sheet.words[language]()).words.example,
   })
 
-  test('bounds every text, list and object that it takes', () => {
+  test('bounds every string, array and object in its schemas', () => {
     expect(unbounded(z.toJSONSchema(sheet.givenShape, { io: 'input' }))).toEqual([])
     expect(unbounded(z.toJSONSchema(sheet.answersShape, { io: 'input' }))).toEqual([])
   })
 
-  test('begins blank, can be read back, and misses the minimum then', () => {
+  test('starts blank, survives a JSON round trip, and is below the minimum', () => {
     const work = beginWork(id)
     expect(readWork(throughJson(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(true)
     expect(levelWithinReach(countsOf(work))).toBeNull()
   })
 
-  test.each(LANGUAGES)('has an example in %s that meets all that is counted', async language => {
+  test.each(LANGUAGES)('has an example in %s that meets all criteria', async language => {
     const work = await exampleIn(language)
     expect(readWork(throughJson(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(false)
     expect(markersCountsOf(work).filter(({ isMet }) => !isMet)).toEqual([])
   })
 
-  test('says every count, its title and every sentence in both languages', async () => {
+  test('translates every criterion, sentence and title', async () => {
     const [english, spanish] = [(await sheet.words.en()).words, (await sheet.words.es()).words]
     const counts = [beginWork(id), await exampleIn('en')].flatMap(markersCountsOf)
     const said = (words: typeof english) =>
@@ -118,7 +120,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
     expect(sheetTitle(id, 'es')).not.toBe(sheetTitle(id, 'en'))
   })
 
-  test('refuses hostile content with the place of the fault, or else can count it', async () => {
+  test('rejects hostile content with its path, or evaluates it safely', async () => {
     const example = await exampleIn('en')
     const read = HOSTILE.flatMap(replace => Array.from(withOnePart(example, replace), readWork))
     const errors = read.flatMap(one => (one.ok ? [] : [one.error]))
@@ -130,7 +132,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
     for (const value of withOnePart(example, () => 'x'.repeat(SHEET_CHARS_MAX))) expect(readWork(value).ok).toBe(false)
   })
 
-  test("takes its left half from bots' rounds of its missions, from any seat, and from no other round", () => {
+  test('prefills from any seat in rounds of its missions, and from no others', () => {
     const fromRounds = rounds().flatMap(round =>
       [round, { ...round, facts: [] }, ...round.header.nodes.slice(-2).map(node => ({ ...round, node }))].flatMap(
         seen => {
@@ -151,22 +153,22 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('the worksheet %s
 })
 
 describe('all worksheets', () => {
-  test('each that is offered is there, once', () => {
+  test('each listed worksheet is registered once', () => {
     expect(sheets.map(({ id }) => id).toSorted()).toEqual(SHEET_IDS.toSorted())
   })
 
-  test('after a round, the sheets made for its mission come first', () => {
+  test('sheetsForMission lists mission-specific worksheets first', () => {
     expect(sheetsAfter('quorum-store')).toEqual(['partition-table', 'explain', 'time-budget', 'reflection'])
     expect(sheetsAfter('cap')).toEqual(['time-budget', 'reflection'])
   })
 
-  test('a level is out of reach when it, or one below it, lacks something', () => {
+  test('a level is unattainable if it or a lower one has an unmet criterion', () => {
     const reach = (minimum: number, target: number) =>
       levelWithinReach([atLeast('a', minimum, 1, 'minimum'), atLeast('b', target, 1, 'target')])
     expect([reach(0, 1), reach(1, 0), reach(1, 1)]).toEqual([null, 'minimum', 'excellent'])
   })
 
-  test('the round of a sheet cannot be a way to another address', () => {
+  test('rejects path traversal in the recording id', () => {
     const from = { mission: 'cap', cluster: 'Heron', round: 1, node: 'A' }
     expect(readWork({ ...beginWork('explain'), from: { ...from, recording: 'abc' } }).ok).toBe(true)
     expect(readWork({ ...beginWork('explain'), from: { ...from, recording: '../host#x' } }).ok).toBe(false)

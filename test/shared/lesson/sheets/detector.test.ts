@@ -11,13 +11,13 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playedRound } from './played-round.ts'
 
-describe('belief and truth', () => {
+describe('belief and truth timelines', () => {
   const sittings = seedsTo(draws({ test: 1, soak: 15 })).flatMap(seed => [
     { seed },
     { seed, seats: [0, 1, 2, 3, 4], slips: 10 },
   ])
 
-  test.each(sittings)("are at every second what the node's memory and the world say: %o", sitting => {
+  test.each(sittings)("match the node's memory and the world at every second: %o", sitting => {
     const { recording, rounds } = playedRound('heartbeat', sitting)
     const givens = rounds.map(round => detector.givenShape.parse(detector.given(round)))
     const drawn: string[] = []
@@ -41,7 +41,7 @@ describe('belief and truth', () => {
   })
 })
 
-describe('a machine is counted', () => {
+describe('state machine criteria', () => {
   const counted = (states: string[], ...arrows: [from: number | null, to: number][]) =>
     Object.fromEntries(
       detector
@@ -49,19 +49,18 @@ describe('a machine is counted', () => {
         .map(({ code, have }) => [code, have]),
     )
 
-  test('the way back may lead over other states', () =>
+  test('allow the path back to pass through other states', () =>
     expect(counted(['up', 'doubt', 'joins'], [0, 1], [1, 2], [2, 0])).toMatchObject({ ways: 2, loose: 3 }))
 
-  test('suspicion is found by its name: a way back from "late" is none from it', () =>
+  test('identify the suspicion state by its name', () =>
     expect(counted(['alive', 'late', 'Suspected'], [0, 1], [1, 0], [1, 2])).toMatchObject({ ways: 1, loose: 2 }))
 
-  test('a loop is no way in or out', () =>
-    expect(counted(['a', 'b'], [0, 0], [1, 1])).toMatchObject({ ways: 0, loose: 0 }))
+  test('ignore self-loops', () => expect(counted(['a', 'b'], [0, 0], [1, 1])).toMatchObject({ ways: 0, loose: 0 }))
 
-  test('an arrow without an end, or to a state whose name was wiped out, is not there', () =>
+  test('ignore incomplete arrows and arrows to unnamed states', () =>
     expect(counted(['a', 'b', ' '], [null, 1], [0, 2], [2, 0])).toMatchObject({ states: 2, reasons: 0 }))
 
-  test('a time needs a number and a unit', () => {
+  test('require a duration to have a number and a unit', () => {
     expect(['18 s', 'after 500ms.', '2 minutos', '1,5 segundos', '30 Seconds'].filter(one => !namesATime(one))).toEqual(
       [],
     )

@@ -8,19 +8,19 @@ import { botsRound } from './bots-round.ts'
 const lacking = (counts: Count[]): string[] => counts.flatMap(({ code, isMet }) => (isMet ? [] : [code]))
 const wordsLong = (count: number): string => 'word '.repeat(count)
 
-describe('the sheets that are a text', () => {
-  test('words are what stands between blanks and has a letter or a figure', () => {
+describe('essay worksheets', () => {
+  test('count whitespace-separated words that contain a letter or digit', () => {
     expect(wordCount(' ¿Qué  pasó?\nNo-one - knows ... 42 ')).toBe(5)
   })
 
-  test('an explanation has 200 words at most, and both terms, in either language', () => {
+  test('an explanation needs both terms in either language, and at most 200 words', () => {
     const count = (text: string) => lacking(explain.count(explain.exampleGiven, { product: 'A shop', text }))
     expect(count(`Réplicas, shards ${wordsLong(198)}`)).toEqual([])
     expect(count(`Replication, fragmentos ${wordsLong(199)}`)).toEqual(['words'])
     expect(count('Replication and more replication')).toEqual(['terms'])
   })
 
-  test('a reflection has 50 to 150 words, and begins with the question that was set', () => {
+  test('a reflection needs 50 to 150 words, and starts with the assigned question', () => {
     const count = (words: number) =>
       lacking(reflection.count(reflection.exampleGiven, { question: 'order', text: wordsLong(words) }))
     expect([49, 50, 150, 151].map(count)).toEqual([['words'], [], [], ['words']])
@@ -32,7 +32,7 @@ describe('the sheets that are a text', () => {
     ])
   })
 
-  test('the copies out of reach are those beyond the cut, from either side of it', () => {
+  test('unreachable replicas are those on the other side of the partition', () => {
     const round = botsRound('quorum-store')
     const outOfReach = round.header.nodes.map(node => {
       const given = explain.given({ ...round, node })
@@ -41,7 +41,7 @@ describe('the sheets that are a text', () => {
     expect(outOfReach.map(String).toSorted()).toEqual(['2', '2', '2', '3', '3'])
   })
 
-  test('the most expensive moment is a broken promise of the own node, with what had reached it before', () => {
+  test("the worst moment is a violation involving the student's node, with what it had last heard", () => {
     const played = botsRound('quorum-store', { rules: 'no-overlap' })
     const breach = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe')
     const node = breach?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? ''

@@ -9,14 +9,14 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playedRound } from './played-round.ts'
 
-describe('moments of an election', () => {
+describe('leader moments', () => {
   test.each(seedsTo(draws({ test: 2, soak: 30 })))(
-    'seed %i: who is said to lead does so by its own memory, and cuts are real',
+    'seed %i: reported leaders and partitions match the simulation',
     seed => {
       const { recording, rounds } = playedRound('election', { seed })
       const { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
       const ofLeaders = moments.filter(moment => 'old' in moment || 'leader' in moment)
-      // What crashes has no memory left: it is looked at just before.
+      // A crash clears the node's memory, so sample just before it.
       const lookMs = ofLeaders.map(({ kind, atMs }) => (kind === 'crashed' ? atMs - 1 : atMs))
       const seen: unknown[] = []
       const look = (sim: Simulation): void => {
@@ -45,7 +45,7 @@ describe('moments of an election', () => {
     },
   )
 
-  test('many broken claims fill the rows that are left, and crowd out no other kind', () => {
+  test('additional violations fill the remaining rows without displacing other kinds', () => {
     const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60, durationMs: 200_000 })
     const broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
     const { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
@@ -55,11 +55,11 @@ describe('moments of an election', () => {
     expect(moments.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['two-leaders', 'expired']))
   })
 
-  test('a round that ends before its first fault has none', () =>
+  test('are absent from a round that ends before its first fault', () =>
     expect(leaderMap.given(playedRound('election', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
 })
 
-test('a way counts once, and "other" by its words', () => {
+test('counts each failure mode once, and compares "other" by its text', () => {
   const row = (what: Row['what'], other = ''): Row => ({ what, other, sign: '', seenBy: null })
   const ways = (...rows: Row[]) => leaderMap.count(leaderMap.exampleGiven, { rows })[0]?.have
   expect(ways(row('two-leaders'), row('two-leaders', 'left over'), row('other'), row(null), row('lost-write'))).toBe(2)

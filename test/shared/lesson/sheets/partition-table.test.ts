@@ -16,7 +16,7 @@ const all = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =
 
 const copiesOf = ({ key, far, near }: State): string => JSON.stringify([key, far, near])
 
-/** Bots never say "failed". Here they do, wherever a customer would have left. */
+/** Turns client timeouts into failure replies, which bots never send. */
 const withRefusals = (round: OwnRound): OwnRound => ({
   ...round,
   facts: round.facts.map(fact =>
@@ -33,10 +33,10 @@ const rounds = seedsTo(draws({ test: 3, soak: 200 }), [16]).flatMap(seed => {
   return good === undefined || wrong === undefined ? [] : [good, withRefusals(good), wrong]
 })
 
-// A failed write on one disk alone is rare.
+// This round adds a rare case: a failed write on exactly one disk.
 rounds.push(botsRound('quorum-store', { seed: 12, nodes: 3, durationMs: 110_000 }))
 
-/** Whether a row's picture and each of its English sentences hold after these facts: read from the words alone. */
+/** Checks a row's diagram and each of its English sentences against the facts, by parsing the text. */
 function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): boolean {
   const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).copies[state.key]?.value ?? null
   const stored = all(facts, 'stored')
@@ -55,7 +55,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
     const fact = end(value)
     return fact?.kind === 'replied' ? `${fact.node} ${fact.reply.kind}` : fact?.kind
   }
-  /** Whether the answers on which a write was built had the other one. */
+  /** Returns true if the replies that a write was based on included the other write. */
   const knew = (value = '', other = '') => {
     const sent = all(facts, 'sent').filter(({ body }) => body.kind === 'store')
     const version = (of: string) =>
@@ -148,7 +148,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
 }
 
 describe('the partition table', () => {
-  test('every row that a round could give is true at its time, and every kind is met', () => {
+  test('describes every collected state accurately, and covers every kind', () => {
     const kinds = new Set<string>()
     for (const round of rounds)
       for (const state of statesOf(round)) {
@@ -162,7 +162,7 @@ describe('the partition table', () => {
     expect(KINDS.filter(kind => !kinds.has(kind))).toEqual([])
   })
 
-  test('gives as many own states and kinds as there are, no copies twice, and examples marked as such', () => {
+  test('prefills as many distinct states and kinds as possible, and flags the examples', () => {
     for (const round of rounds) {
       const states = partitionTable.given(round)?.states ?? PRACTICE_STATES
       const own = states.filter(({ isExample }) => !isExample)
@@ -180,17 +180,17 @@ describe('the partition table', () => {
     }
   })
 
-  test('takes nothing from a round without a cut', () => {
+  test('has no prefill for a round without a partition', () => {
     expect(partitionTable.given(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
   })
 
-  test('two given states of one kind are two states', () => {
+  test('counts two prefilled states of one kind separately', () => {
     const states = PRACTICE_STATES.map((state): State => ({ ...state, kind: 'behind' }))
     const rows = states.map((): Row => ({ state: '', mark: 'safe', how: 'Why' }))
     expect(partitionTable.count({ states }, { rows }).map(({ have }) => have)).toEqual([4, 4])
   })
 
-  test('counts no row without a state, no state twice, and no reason without a letter', () => {
+  test('ignores rows without a state, duplicate states and empty explanations', () => {
     const count = (...added: Partial<Row>[]) =>
       partitionTable
         .count(partitionTable.exampleGiven, {

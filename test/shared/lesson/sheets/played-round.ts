@@ -5,7 +5,10 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { sit } from '../../reveal/students.ts'
 import type { Sitting } from '../../reveal/students.ts'
 
-/** A round under its mission's plan, of bots unless `sitting` seats students, and that round as each node's own. */
+/**
+ * Plays a round under the mission's fault plan, with bots unless `options` seats students. `rounds` has each node's
+ * perspective.
+ */
 export function playedRound(
   mission: string,
   sitting: Partial<Sitting> = {},

@@ -13,7 +13,7 @@ import { draws, seedsTo } from '../../../draws.ts'
 import { playedRound } from './played-round.ts'
 
 const example = stamps.exampleGiven
-/** Create, pay, ship and cancel, each as its clock and then its vector. */
+/** Builds answers from rows for create, pay, ship and cancel. Each row is a Lamport clock followed by a vector. */
 const written = (rows: number[][], concurrent = EXAMPLE_SOLVED.concurrent): Answers => ({
   stamps: rows.map(([clock = null, ...vector]) => ({ clock, vector })),
   concurrent,
@@ -28,29 +28,29 @@ const right = [
 const checked = (answers: Answers): { [code: string]: number } =>
   Object.fromEntries(stamps.check!(example, answers).map(({ code, have }) => [code, have]))
 
-describe('stamps are judged so that one slip costs one point', () => {
-  test('the example, counted by hand, has all 14', () => {
+describe('checking timestamps', () => {
+  test('gives the hand-computed example all 14 points', () => {
     expect(stampsOf(example)).toEqual(written(right).stamps)
     expect(checked({ ...EXAMPLE_SOLVED, note: '' })).toEqual({ grow: 1, points: 14 })
   })
 
-  test('a slip that later stamps build on', () => {
+  test('deducts one point for a mistake that later timestamps build on', () => {
     expect(checked(written(right.with(1, [2, 1, 2, 0]).with(2, [4, 1, 2, 3])))['points']).toBe(13)
     expect(checked(written(right.with(1, [3, 1, 1, 0]).with(2, [5, 1, 1, 3])))['points']).toBe(13)
   })
 
-  test('a slip of the pen, after which the right numbers go on; the clocks do not grow then', () =>
+  test('deducts one point for an isolated mistake, which also fails the clock condition', () =>
     expect(checked(written(right.with(1, [8, 1, 2, 0])))).toEqual({ grow: 0, points: 13 }))
 
-  test('pairs that follow from a wrong vector', () => {
+  test('accepts pairs that follow from a wrong vector', () => {
     const cancelKnowsPay = right.with(3, [2, 2, 2, 0])
     expect(checked(written(cancelKnowsPay, [false, false, false, false, false, true]))['points']).toBe(13)
   })
 
-  test('a second slip costs a second point', () =>
+  test('deducts a second point for a second mistake', () =>
     expect(checked(written(right.with(1, [2, 1, 2, 0]).with(2, [3, 1, 2, 3])))).toEqual({ grow: 1, points: 12 }))
 
-  test('an empty box in a vector that is begun is 0', () => {
+  test('treats an empty box in a partly filled vector as 0', () => {
     const whole = written(right)
     const lazy = {
       ...whole,
@@ -60,36 +60,36 @@ describe('stamps are judged so that one slip costs one point', () => {
     expect(stamps.count(example, lazy)).toEqual(stamps.count(example, whole))
   })
 
-  test('an empty sheet earns nothing, though most pairs are rightly unmarked', () =>
+  test('gives a blank worksheet no points', () =>
     expect(checked(stamps.blank(example))).toEqual({ grow: 0, points: 0 }))
 })
 
-describe('the answers are not given away', () => {
-  test('the student is told the same of right and of wrong numbers, and who marks is not', () => {
+describe('the solution is not leaked', () => {
+  test('students get the same feedback for right and wrong numbers, but graders do not', () => {
     const work = (answers: Answers) => ({ sheet: 'stamps' as const, from: null, given: example, answers })
     const wrong = written(right.toReversed(), EXAMPLE_SOLVED.concurrent.toReversed())
     expect(countsOf(work(wrong))).toEqual(countsOf(work(written(right))))
     expect(markersCountsOf(work(wrong))).not.toEqual(markersCountsOf(work(written(right))))
   })
 
-  test('who has no round gets a diagram for which the example is of no use to copy', () => {
+  test('the practice diagram cannot be solved by copying the example', () => {
     const given = stamps.givenShape.parse(beginWork('stamps').given)
     expect(concurrencyOf(stampsOf(given))).toContain(true)
     expect(judge(given, written(right).stamps, []).vectors).not.toContain(true)
   })
 
-  test('a diagram in which a request is never stamped is refused', () =>
+  test('rejects a diagram in which a request has no event', () =>
     expect(stamps.givenShape.safeParse({ ...example, events: example.events.slice(0, -1) }).success).toBe(false))
 })
 
-describe('four requests of a round', () => {
-  // With seed 3 the best four would be concurrent in the diagram, and ordered by what it leaves out.
+describe('selectFourRequests', () => {
+  // With seed 3, the best four would look concurrent in the diagram but be ordered by facts that it omits.
   const sittings = seedsTo(draws({ test: 0, soak: 20 }), [3]).flatMap(seed => [
     { seed },
     { seed, seats: [0, 1, 2, 3, 4], slips: 10 },
   ])
 
-  test.each(sittings)("are concurrent as by the game's own vectors and by all facts: %o", sitting => {
+  test.each(sittings)("agrees on concurrency with the mission's vector clocks and with all facts: %o", sitting => {
     const { facts, rounds } = playedRound('logical-clocks', { ...sitting, durationMs: 200_000 })
     const knowledge = new Knowledge(facts, rounds[0]!.header.nodes)
     const entries = facts
@@ -116,6 +116,6 @@ describe('four requests of a round', () => {
     }
   })
 
-  test('a round of ten seconds has too little', () =>
+  test('returns null for a ten-second round', () =>
     expect(stamps.given(playedRound('logical-clocks', { durationMs: 10_000 }).rounds[0]!)).toBeNull())
 })

@@ -22,29 +22,29 @@ const step = (lateOneIn: number | null, limitMs: number | null = 10): BudgetStep
   calls: null,
 })
 
-describe('the sums of a budget', () => {
-  test('the example: 250 of 250 ms, 7 in 1,000, and the three caches are worst', () => {
+describe('budget totals', () => {
+  test('the example uses 250 of 250 ms, is late 7 in 1,000, and its caches are worst', () => {
     expect(counted({})).toMatchObject({ limits: [250, true], late: [7, true], worst: [1, true] })
     expect(counted({ objectiveMs: 249, worst: 2 })).toMatchObject({ limits: [250, false], worst: [0, false] })
   })
 
-  test('three steps that each keep their p99 do not keep it together', () =>
+  test('three steps that each meet a p99 miss it together', () =>
     expect(counted({ steps: [step(100), step(100), step(100)] })['late']).toEqual([30, false]))
 
-  test('exactly 1 in 100 fits, whatever floating point makes of it; a hair more does not, and is not told as 10', () => {
+  test('exactly 1 in 100 fits despite rounding, and slightly more is not shown as 10', () => {
     for (let steps = 3; steps <= 8; steps++)
       expect(counted({ steps: Array.from({ length: steps }, () => step(100 * steps)) })['late']).toEqual([10, true])
     expect(counted({ steps: [step(300), step(300), step(299)] })['late']).toEqual([10.1, false])
   })
 
-  test('the way out of a budget that is late too often does fit, and counts calls at once', () => {
+  test('the suggested late rate fits, and accounts for parallel calls', () => {
     const steps = [step(100), step(100), { ...step(100), calls: 3 }]
     const lateOneIn = oneInThatFits([...steps, EMPTY_STEP])
     const mended = steps.map(one => ({ ...one, lateOneIn }))
     expect([lateOneIn, counted({ steps: mended })['late'], oneInThatFits(mended)]).toEqual([500, [10, true], null])
   })
 
-  test('a step without a number makes no sum fit, and an empty row is no step', () => {
+  test('an incomplete step fails both totals, and an empty row is ignored', () => {
     const steps = [step(1_000), step(1_000), step(1_000)]
     expect(counted({ steps: [...steps, step(null, null)] })).toMatchObject({ limits: [0, false], late: [0, false] })
     expect(counted({ steps: [...steps, EMPTY_STEP] })).toMatchObject({
@@ -56,12 +56,12 @@ describe('the sums of a budget', () => {
 })
 
 describe('the slowest request of a round', () => {
-  // With seed 4 a peer asks about a request of its own that has the same number.
+  // With seed 4, a peer sends a message about its own request with the same number.
   const rounds = ['quorum-store', 'latency-budget', 'cap', 'exactly-once'].flatMap(mission =>
     seedsTo(draws({ test: 1, soak: 10 }), mission === 'cap' ? [4] : []).map(seed => [mission, seed] as const),
   )
 
-  test.each(rounds)('%s, seed %i: its steps add up, and each flight is a message about it', (mission, seed) => {
+  test.each(rounds)('%s, seed %i: its phases add up, and each flight is a message about it', (mission, seed) => {
     const { facts, rounds: own } = playedRound(mission, { seed, level: 'L1', seats: [0, 1, 2], durationMs: 120_000 })
     const { messages } = scenarios[mission]!
     const sentOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
@@ -86,7 +86,7 @@ describe('the slowest request of a round', () => {
           .filter(sent => sent.atMs === atMs - ms)
           .map(({ body }) => body)
           .filter(body => (messages[body.kind]!.family === 'answer') === (kind === 'answer'))
-        // Two of the missions name the request in their messages.
+        // Two of the missions include the request number in their messages.
         expect(bodies.filter(body => !('request' in body) || body.request === slowest!.local)).not.toEqual([])
         flights++
       }
@@ -95,6 +95,6 @@ describe('the slowest request of a round', () => {
     expect(flights).toBeGreaterThan(0)
   })
 
-  test('a mission without customers has none', () =>
+  test('is null in a mission without clients', () =>
     expect(timeBudget.given(playedRound('heartbeat', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
 })

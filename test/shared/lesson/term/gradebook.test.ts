@@ -5,15 +5,15 @@ import type { Choices } from '#shared/lesson/term/gradebook/match.ts'
 import { PEOPLE_MAX, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import { gradebookFor, LISTS, POINTS, rosterOf, term } from './small-term.ts'
 
-describe('the list of a platform', () => {
-  test('is known by its columns; rows that are nobody are left out', () => {
+describe('parseRoster', () => {
+  test('detects the platform by its columns, and skips rows without an id', () => {
     expect(Object.values(LISTS).map(list => rosterOf(list).platform)).toEqual(Object.keys(LISTS))
     expect(rosterOf(LISTS.canvas).people.map(({ id }) => id)).toEqual(['101', '102', '199'])
     expect(rosterOf('LastName,FirstName,ID,Section\nRuiz,Ana,7,A').people[0]?.name).toBe('Ana Ruiz')
     expect(rosterOf('Prénom,Nom,Courriel\nAna,Ruiz,a@b.fr').people[0]?.identity).toEqual(['Ana', 'Ruiz', 'a@b.fr'])
   })
 
-  test('is read as Excel saves it again: semicolons or tabs, Windows-1252 or UTF-16', () => {
+  test('accepts files re-saved by Excel: semicolons or tabs, Windows-1252 or UTF-16', () => {
     const text = 'Vorname;Nachname;E-Mail-Adresse\r\n"Zoë ""Z""";"Müller; Dr.";z@uni.example\r\n\r\n'
     for (const bytes of [Buffer.from(text, 'latin1'), Buffer.from(`\ufeff${text.replace(/;(?! )/g, '\t')}`, 'utf16le')])
       expect(readRoster(bytes)).toMatchObject({
@@ -27,12 +27,12 @@ describe('the list of a platform', () => {
     ['Student,ID,Section\nPoints Possible,,', 'empty'],
     ['Name,Grade\nAna,"1', 'unknown'],
     [`Name,Mail\n${'Ana,a@b.c\n'.repeat(PEOPLE_MAX + 1)}`, 'too-large'],
-  ])('a wrong file is refused, with the reason (%#)', (text, why) => {
+  ])('rejects an invalid file with a reason (%#)', (text, why) => {
     expect(readRoster(Buffer.from(text))).toEqual({ ok: false, why })
   })
 })
 
-describe('who is who', () => {
+describe('matchStudents', () => {
   const NAMES = [
     'Ana García López',
     'Ana Ruiz',
@@ -65,7 +65,7 @@ describe('who is who', () => {
     expect(personOf(match) !== null).toBe(is === 'same')
   })
 
-  test('a choice holds over a name, and is remembered by what holds no address', () => {
+  test('prefers a manual match to the name, and stores it under an opaque key', () => {
     const key = people[4]?.key ?? ''
     expect(personOf(matchOf('Ana Ruiz', { s: key }))?.id).toBe('4@uni.example')
     expect(matchOf('Ana Ruiz', { s: '' })).toEqual({ is: 'chosen', person: null })
@@ -74,10 +74,10 @@ describe('who is who', () => {
   })
 })
 
-describe('the file for a gradebook', () => {
+describe('gradebookCsv', () => {
   const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Election']
 
-  test('has the ids as they came, and each platform’s own way to say "no grade"', () => {
+  test('preserves ids and uses each platform\'s marker for "no grade"', () => {
     expect(gradebookFor('moodle').split('\r\n')).toEqual([
       `Nombre,Apellido(s),Dirección de correo,Número de ID,${sheet},${homework}`,
       'José,Ñúñez,jose@uni.example,007,7.5,10',
@@ -99,7 +99,7 @@ describe('the file for a gradebook', () => {
     ])
   })
 
-  test('who joined twice has one row with the better marks; no heading comes twice, or looks like an id', () => {
+  test('gives a student who joined twice the better grades, and makes headings unique and safe', () => {
     const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example')
     const key = roster.people[0]?.key ?? ''
     const matches = matchAll(term.rows, roster.people, { zoe: key, jose: key })

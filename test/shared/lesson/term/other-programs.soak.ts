@@ -18,12 +18,12 @@ import { needs } from '../../../needs.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { gradebookFor, naming, POINTS, term } from './small-term.ts'
 
-/** Our files, read by programs that are not ours. */
+/** Checks the exported files with third-party programs. */
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-files-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** A cell as a spreadsheet holds it: a number, a text, nothing, or by the name of its type what it should not be. */
+/** A spreadsheet cell: a number, text, empty, or an unwanted type such as a date or formula. */
 type Held = number | string | null | { type: string }
 
 const ENTITIES: { readonly [name: string]: string } = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
@@ -39,7 +39,7 @@ function heldIn(attributes: string, inner: string): Held {
     .replace(/&(\w+);/g, (_, name: string) => ENTITIES[name] ?? '')
 }
 
-/** The cells of a flat OpenDocument spreadsheet. */
+/** Parses the cells of a flat OpenDocument spreadsheet. */
 const cellsIn = (xml: string): Held[][] =>
   [...xml.matchAll(/<table:table-row[^>]*>(.*?)<\/table:table-row>/gs)].map(([, row = '']) =>
     [...row.matchAll(/<table:table-cell([^>]*?)(?:\/>|>(.*?)<\/table:table-cell>)/gs)].flatMap(
@@ -51,8 +51,8 @@ const cellsIn = (xml: string): Held[][] =>
   )
 
 /**
- * Opens files in LibreOffice Calc, as of one locale: parted by that locale's list separator, as UTF-8, with the search
- * for dates and formulas switched on. `language`: its Windows language id, which is how the filter names a locale.
+ * Imports UTF-8 files into LibreOffice Calc with a locale's list separator, and with date and formula detection on.
+ * `language` is the locale's Windows language id, which the import filter requires.
  */
 function opened(files: { [name: string]: string }, separator: string, language: number): { [name: string]: Held[][] } {
   const here = join(folder, String(language))
@@ -82,7 +82,7 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
         ),
       ].map(([table, parts]) => [table, [...parts].join('')]),
     )
-  /** What is meant, from the English file. */
+  /** Returns the expected cells, from the file in the English dialect. */
   const meant = (text: string): Held[][] =>
     readCsv(text.slice(1)).map(row =>
       row.map(cell => (cell === '' ? null : /^-?\d+(\.\d+)?$/.test(cell) ? Number(cell) : cell)),
@@ -94,38 +94,33 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
     ['es-ES', ';', 3082, { ...naming, language: 'es', words: spanish }],
     ['es-MX', ',', 2058, { ...naming, language: 'es', words: spanish }],
     ['de-CH', ';', 2055, naming],
-  ] as const)(
-    'in %s every cell is in its column, numbers are numbers, and text stays text',
-    (locale, separator, language, words) => {
-      const { careless, ...held } = opened(
-        {
-          ...filesFor(locale, words),
-          careless: `2024-03-04${separator}=1+1${separator}7${dialectOf(locale).point === ',' ? '.' : ','}5\r\n`,
-        },
-        separator,
-        language,
-      )
-      // Without our care this import does make dates and formulas, and does not read the other decimal sign.
-      expect(careless?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
-      expect(careless?.[0]?.[2]).not.toBe(7.5)
-      expect(held['students']?.slice(1, 4)).toEqual([
-        ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100],
-        ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75],
-        ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null],
-      ])
-      for (const [table, text] of Object.entries(filesFor('en', words))) {
-        // The moment of a breach is a time, and is taken for one.
-        const rows = meant(text).map((row, at) =>
-          table === 'breaches' && at > 0 ? row.with(1, { type: 'time' }) : row,
-        )
-        expect([table, held[table]]).toEqual([table, rows])
-      }
-    },
-  )
+  ] as const)('in %s, columns, numbers and text are preserved', (locale, separator, language, words) => {
+    const { careless, ...held } = opened(
+      {
+        ...filesFor(locale, words),
+        careless: `2024-03-04${separator}=1+1${separator}7${dialectOf(locale).point === ',' ? '.' : ','}5\r\n`,
+      },
+      separator,
+      language,
+    )
+    // Control: without escaping, this import creates dates and formulas, and misreads the other decimal separator.
+    expect(careless?.[0]?.slice(0, 2)).toEqual([{ type: 'date' }, { type: 'formula' }])
+    expect(careless?.[0]?.[2]).not.toBe(7.5)
+    expect(held['students']?.slice(1, 4)).toEqual([
+      ['José Ñúñez', 2, 95, 2, 2, 17.5, 8.75, 7.5, 10, 50, 100],
+      ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75],
+      ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null],
+    ])
+    for (const [table, text] of Object.entries(filesFor('en', words))) {
+      // The time of a violation is correctly detected as a time.
+      const rows = meant(text).map((row, at) => (table === 'breaches' && at > 0 ? row.with(1, { type: 'time' }) : row))
+      expect([table, held[table]]).toEqual([table, rows])
+    }
+  })
 })
 
-describe('files for gradebooks', () => {
-  /** What a program prints as JSON, given the path of the file. */
+describe('gradebook files', () => {
+  /** Runs a program on a platform's file and parses its JSON output. */
   function readBy(platform: PlatformId, program: string, ...script: string[]): unknown {
     const path = join(folder, `${platform}.csv`)
     writeFileSync(path, gradebookFor(platform))
@@ -133,7 +128,7 @@ describe('files for gradebooks', () => {
   }
   const [sheet, homework] = ['After round 2: Replication or sharding?', 'Homework 1: Election']
 
-  test.skipIf(needs('ruby'))("Canvas's, by Ruby's CSV, with which Canvas reads it (needs ruby)", () => {
+  test.skipIf(needs('ruby'))("Canvas's file parses with Ruby's CSV, which Canvas uses (needs ruby)", () => {
     const script = 'puts CSV.read(ARGV[0], encoding: "utf-8", skip_lines: /^[;, ]+$/).to_json'
     expect(readBy('canvas', 'ruby', '-rcsv', '-rjson', '-e', script)).toEqual([
       ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', sheet, homework],
@@ -143,7 +138,7 @@ describe('files for gradebooks', () => {
     ])
   })
 
-  test.skipIf(needs('php'))("Moodle's, by PHP's fgetcsv, with which Moodle reads it (needs php)", () => {
+  test.skipIf(needs('php'))("Moodle's file parses with PHP's fgetcsv, which Moodle uses (needs php)", () => {
     const script =
       '$f = fopen($argv[1], "r"); while ($row = fgetcsv($f, 0, ",", "\\"", "\\\\")) $all[] = $row; echo json_encode($all);'
     expect(readBy('moodle', 'php', '-r', script)).toEqual([
@@ -153,7 +148,7 @@ describe('files for gradebooks', () => {
     ])
   })
 
-  test.skipIf(needs('python3'))("Brightspace's, by Python's csv (needs python3)", () => {
+  test.skipIf(needs('python3'))("Brightspace's file parses with Python's csv (needs python3)", () => {
     const script =
       'import csv, json, sys; print(json.dumps(list(csv.reader(open(sys.argv[1], encoding="utf-8", newline=""), strict=True))))'
     expect(readBy('brightspace', 'python3', '-c', script)).toEqual([

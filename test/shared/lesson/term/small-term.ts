@@ -13,7 +13,10 @@ import { termWords } from '#shared/lesson/term/words.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import type { ClassWork, HandedPiece, Item, MarkLevel } from '#shared/wire/work.ts'
 
-/** A term of two rounds, a sheet and a homework, small enough to be checked by hand; and its students on platforms. */
+/**
+ * A fixture that is small enough to check by hand: a term with two rounds, a worksheet and one homework, and its
+ * students' platform rosters.
+ */
 
 export const POINTS: Points = { 'not-yet': 0, minimum: 6, target: 7.5, excellent: 10 }
 const DUE_MS = 1_000
@@ -66,7 +69,7 @@ export const rounds: readonly SeatedRound[] = [
   { round: 2, scenario: 'heartbeat', clusters: [{ id: 'r2', name: 'Heron', seats: ['zoe', 'jose', 'zoe'] }] },
 ]
 
-/** Each seat as time played, and good decisions of all. */
+/** Each seat is [percentage played, sound decisions, all decisions]. */
 const figures = (earned: number, ...seats: [number, number, number][]): RoundFigures => ({
   level: 'L1',
   earned,
@@ -87,7 +90,7 @@ export const reckoned: Reckoned = {
 
 export const term = termOf(work, rounds, reckoned)
 
-/** Lists in the shapes that the platforms export. */
+/** Rosters in each platform's export format. */
 export const LISTS: { readonly [P in PlatformId]: string } = {
   moodle: [
     'Nombre,Apellido(s),"Número de ID",Institución,"Dirección de correo","Total del curso (Real)"',

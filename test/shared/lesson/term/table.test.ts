@@ -18,14 +18,14 @@ import { play } from '../../analysis/decisions.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { homework, naming, piece, POINTS, reckoned, rounds, sheet, term, work } from './small-term.ts'
 
-describe('the figures of a recording', () => {
+describe('computeRoundMetrics', () => {
   const mission = scenarios['election']!
   const played = (...more: Input[]) => play(mission, { seed: 4, level: 'L0', who: 'eager', minutes: 1, more }).recording
   const recording = played({ kind: 'seat', atMs: 45_000, seat: 0, playedBy: 'bot', reason: 'absent' })
   const replayed = replay(recording)
   const figures = figuresOf(encodeRecording(recording))
 
-  test('are those of its report; a seat that only a bot played has no time and no decisions', () => {
+  test("matches the report, and gives a bot's seat no time or decisions", () => {
     const report = reportOf(replayed, mission)
     const { offered = 0, agreed } = report.seats[0]?.quality ?? {}
     expect(offered).toBeGreaterThan(0)
@@ -36,7 +36,7 @@ describe('the figures of a recording', () => {
     ])
   })
 
-  test('a latecomer gets none of the time of who sat there before', () => {
+  test("does not credit a latecomer with the previous student's time", () => {
     const late = played(
       { kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot', reason: 'absent' },
       { kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
@@ -44,7 +44,7 @@ describe('the figures of a recording', () => {
     expect(figuresOf(encodeRecording(late))?.seats[0]?.played).toBe(10)
   })
 
-  test('a round that plays otherwise now is told from its kept facts, without decisions; damage is no figure', () => {
+  test('falls back to cached facts without decisions, and returns null for damaged input', () => {
     const { header } = recording
     const other = encodeRecording({
       ...recording,
@@ -59,13 +59,13 @@ describe('the figures of a recording', () => {
   })
 })
 
-describe('the table of the term', () => {
+describe('the term table', () => {
   const [jose, zoe, jan] = term.rows
 
-  test('absent is not zero: who had a seat and never played it, or had none, is in no mean', () => {
+  test('excludes absent students from means instead of counting zero', () => {
     expect(jan?.parts).toEqual([{ is: 'absent' }, { is: 'absent' }])
     expect(term.rows.slice(0, 3).map(row => summaryOf(row, POINTS))).toEqual([
-      // 19 of 20 decisions, and not the mean of 50% and 100%.
+      // 19 of 20 decisions, not the mean of 50% and 100%.
       { rounds: 2, quality: 95, handedIn: 2, marked: 2, pointsSum: 17.5, pointsMean: 8.75 },
       { rounds: 2, quality: 38, handedIn: 1, marked: 1, pointsSum: 0, pointsMean: 0 },
       { rounds: 0, quality: null, handedIn: 1, marked: 0, pointsSum: null, pointsMean: null },
@@ -76,22 +76,22 @@ describe('the table of the term', () => {
       )
   })
 
-  test('who was moved in a round has both seats', () => {
+  test('combines both seats of a student who was moved', () => {
     expect(zoe?.parts[1]).toMatchObject({ node: 'C', played: 90, decisions: { agreed: 3, offered: 4 }, par: 'pending' })
   })
 
-  test('what is not worked out yet, or cannot be known, is no absence', () => {
+  test('distinguishes pending and unknown rounds from absence', () => {
     const unseated = { round: 3, scenario: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
     const [row] = termOf(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
     expect(row?.parts.map(({ is }) => is)).toEqual(['unknown', 'pending', 'unknown'])
     expect(summaryOf(row!, POINTS).rounds).toBeNull()
   })
 
-  test('sheets of classes stand before homework, whichever came first', () => {
+  test('lists in-class worksheets before homework', () => {
     expect(term.items).toEqual([sheet, homework])
   })
 
-  test('a homework round has the level of its decisions; a mark holds', () => {
+  test('grades a homework round by decision quality, unless an instructor graded it', () => {
     const level = (agreed: number, offered: number) =>
       levelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, USUAL_THRESHOLDS)
     expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(MARK_LEVELS)
@@ -103,24 +103,24 @@ describe('the table of the term', () => {
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
   })
 
-  test('points are typed with either decimal sign', () => {
+  test('parses points with a decimal point or comma', () => {
     expect(['7,5', ' 7.25 ', '0', '1000'].map(typed => readPoints(typed))).toEqual([7.5, 7.25, 0, 1_000])
     for (const wrong of ['', '-1', '1e2', '1001', '1,000', 'ten']) expect(readPoints(wrong)).toBeNull()
   })
 })
 
-describe('the term as files', () => {
+describe('termCsv', () => {
   const lines = (table: TermTable, locale: string): string[] =>
     [...termCsv(table, term, POINTS, naming, dialectOf(locale))].join('').split('\r\n')
 
-  test('each file is one table, with as many cells in each row as it has different headings', () => {
+  test('writes rectangular tables with distinct headings', () => {
     for (const table of TERM_TABLES) {
       const [head = [], ...rows] = readCsv(lines(table, 'de').join('\r\n'), ';')
       expect([...new Set(rows.map(row => row.length))]).toEqual([new Set(head).size])
     }
   })
 
-  test('nothing is an empty cell and zero a 0; names are neither formulas nor dates', () => {
+  test('distinguishes missing from zero, and escapes names that look like formulas or dates', () => {
     expect(lines('students', 'de').slice(1)).toEqual([
       'José Ñúñez;2;95;2;2;17,5;8,75;7,5;10;50;100',
       'Zoë Müller;2;38;1;1;0;0;0;;0;75',
@@ -140,7 +140,7 @@ describe('the term as files', () => {
     ])
   })
 
-  test('only what a spreadsheet would change gets an apostrophe', () => {
+  test('escapes only text that a spreadsheet would convert', () => {
     for (const text of [
       'Julio 2',
       '2 Mrz',

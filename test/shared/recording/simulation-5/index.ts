@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 
 /**
- * Rounds as simulation 5 recorded them, whose refusals were sentences: `eager`, in which bots broke claims, and
- * `refused-in-spanish`, in which a student who played in Spanish was refused two clicks, with the facts that the server
- * kept beside it.
+ * Recordings from simulation version 5, which stored refusals as text. In `eager`, bots violated invariants. In
+ * `refused-in-spanish`, two actions of a student who played in Spanish were refused; its cached facts are included.
  */
 const textOf = (name: string): string => gunzipSync(readFileSync(new URL(name, import.meta.url))).toString('utf8')
 

@@ -23,7 +23,7 @@ interface Run {
 }
 type Play = (scenario: Scenario, seed: number, settings: Settings, inputs: readonly Input[]) => Run
 
-/** Nothing but the inputs moves the simulation. */
+/** Advances the simulation only by submitting inputs. */
 const leap: Play = (scenario, seed, settings, inputs) => {
   const facts: Fact[] = []
   const sim = start({ scenario, faults, sink: fact => facts.push(fact) }, seed, settings)
@@ -41,7 +41,7 @@ const steps: Play = (scenario, seed, settings, inputs) => {
   return { facts, digest: sim.digest(), world: JSON.stringify(sim.world) }
 }
 
-/** Goes on from a clone of the world at every event and every input. */
+/** Resumes from a clone of the world after every event and every input. */
 const clones: Play = (scenario, seed, settings, inputs) => {
   const facts: Fact[] = []
   const parts = {
@@ -66,7 +66,7 @@ const clones: Play = (scenario, seed, settings, inputs) => {
   return { facts, digest: sim.digest(), world: JSON.stringify(sim.world) }
 }
 
-/** Through the text of a recording and back. */
+/** Encodes and decodes the inputs as a recording first. */
 const recorded: Play = (scenario, seed, settings, inputs) => {
   const text = encodeRecording({
     header: headerOf(scenario, seed, settings, 'Heron', 1),
@@ -95,14 +95,14 @@ function optionsFor(seed: number, nodesMin = 3): WildOptions {
   }
 }
 
-/** What is not the same when the round of a seed is played in another way; null when all is. */
+/** Returns the first difference between the ways of playing this seed's round, or null if there is none. */
 function difference(scenario: Scenario, seed: number): string | null {
   const { settings, inputs, facts, digest } = playWild(scenario, seed, optionsFor(seed, scenario.nodes.min), sim => {
     const laws = physics(cloneJson(sim.world), sim.world.settings, faults)
     return fact => laws.watch(fact, sim.world)
   })
   const expected = JSON.stringify(facts)
-  // Who looks at a node winds its clock, so the round that was watched while it was played is no measure for the world.
+  // Inspecting a node may update its clock reading, so compare the final worlds only among the unobserved runs.
   let world: string | null = null
   for (const [name, play] of Object.entries({ leap, steps, clones, recorded })) {
     const run = play(scenario, seed, settings, inputs)
@@ -126,15 +126,15 @@ function firstDifference(scenario: Scenario, from: number, count: number): strin
   return null
 }
 
-/** The probe bends clocks and lets lies through, which missions may forbid. */
+/** The probe mission allows clock faults and undetected corruption, which others may forbid. */
 const missions: { readonly [id: string]: Scenario } = { ...engineMissions, probe: probe as unknown as Scenario }
 
 test.each(Object.entries(missions))(
-  `%s: ${SEEDS} rounds of random inputs are the same facts in one leap, in 37 ms steps, through a clone at every event, and from the recording`,
+  `%s: ${SEEDS} fuzzed rounds give the same facts in one go, in steps, via clones and via a recording`,
   (_id, scenario) => expect(firstDifference(scenario, 1, SEEDS)).toBeNull(),
 )
 
-test('a mission is found out that remembers beside the world how often a node was asked', () => {
+test('detects a mission that keeps state outside the world', () => {
   const serve = probe.rules['serve']! as unknown as Rule<Shape>
   const asked = new WeakMap<object, number>()
   const act: Rule<Shape>['act'] = (self, event, dice) => {

@@ -10,7 +10,7 @@ const election = scenarios['election']
 if (election === undefined) throw new Error('the mission election is gone')
 
 describe('the digest', () => {
-  test('does not depend on the order of keys, and does on every key and value', () => {
+  test('ignores key order but depends on every key and value', () => {
     const digest = mixValue(1, { side: ['A'], ms: 3, deep: { a: 1, b: 2 } })
     expect(mixValue(1, { deep: { b: 2, a: 1 }, ms: 3, side: ['A'] })).toBe(digest)
     for (const other of [
@@ -24,7 +24,7 @@ describe('the digest', () => {
     expect(mixValue(1, { a: undefined })).toBe(mixValue(1, {}))
   })
 
-  test('tells apart two lies that one and the same message was turned into', () => {
+  test('distinguishes two corruptions of the same message', () => {
     const digests = ['1', '2'].map(text => {
       const { sim, fault, act } = bench({ mission: { garble: message => ({ ...message, text }) } })
       fault(0, 'c', 'corrupt', { from: ['A'], to: ['B'], share: 100, damage: 'let through' }, null)
@@ -35,11 +35,10 @@ describe('the digest', () => {
     expect(digests[0]).not.toBe(digests[1])
   })
 
-  test('is written as sixteen digits, leading zeros included', () =>
-    expect(digestHex([0, 255])).toBe('00000000000000ff'))
+  test('is formatted as sixteen digits with leading zeros', () => expect(digestHex([0, 255])).toBe('00000000000000ff'))
 })
 
-test('who looks at a node changes nothing of the world', () => {
+test("reading a node's `self` does not change the world", () => {
   const make = () =>
     start({ scenario: election, faults }, 3, settingsFor(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']))
   const looked = make()

@@ -6,7 +6,7 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 
 const json = fc.jsonValue({ maxDepth: 2 }).map(value => cloneJson(value) as Json)
-/** Two disks of the same parts: a value, and a list of which some entries are in both. */
+/** Two disks with the same parts: a value, and a list that shares some entries. */
 const disks = fc
   .record({
     term: json,
@@ -21,7 +21,7 @@ const disks = fc
     { term: other, log: log.toSpliced(from, gone, ...added) },
   ])
 
-test('a change says all: with the disk before it, it is the disk after it; the same disk is no change', () => {
+test('applying a diff reproduces the new disk, and equal disks have an empty diff', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       expect(changedDisk(before, diskChange(before, now))).toEqual(now)
@@ -32,7 +32,7 @@ test('a change says all: with the disk before it, it is the disk after it; the s
   )
 })
 
-test('what is appended to a log of a thousand is told by itself, wherever it is filed', () => {
+test('the diff of an insertion into a long log contains only the new entry', () => {
   const log = Array.from({ length: 1_000 }, (_, n) => ({ n }))
   expect(diskChange({ log }, { log: cloneJson([...log, { n: 9_999 }]) })).toEqual({
     set: {},
@@ -44,7 +44,7 @@ test('what is appended to a log of a thousand is told by itself, wherever it is 
   })
 })
 
-test('a copy is the same as JSON would make, whatever it shares; and it shares what did not change', () => {
+test('a snapshot equals a deep copy and shares unchanged values with the previous snapshot', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       const kept = cloneJson(before)
@@ -62,11 +62,11 @@ test('a copy is the same as JSON would make, whatever it shares; and it shares w
   expect(
     (copy['log'] as object[]).map((entry, at) => entry === [earlier.log[0], undefined, earlier.log[1]][at]),
   ).toEqual([true, false, true])
-  // What a node goes on writing in is never shared.
+  // A snapshot never shares mutable entries with the live disk.
   expect((copy['log'] as object[]).some(entry => now.log.includes(entry as { n: number }))).toBe(false)
 })
 
-test('of a settled list the copy holds the very entries, and is the list before where nothing came', () => {
+test('a snapshot shares the entries of an immutable list, and reuses an unchanged list', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
       expect(copyDisk(now, cloneJson(before), Object.keys(now))).toEqual(now)
@@ -82,7 +82,7 @@ test('of a settled list the copy holds the very entries, and is the list before 
   expect((copyDisk({ log }, first, ['log'])['log'] as object[]).every((entry, at) => entry === log[at])).toBe(true)
 })
 
-test('the same is what JSON has as the same', () => {
+test('isDeepEqual agrees with comparing canonical JSON', () => {
   fc.assert(
     fc.property(json, json, (one, other) => {
       expect(isSame(one, other)).toBe(JSON.stringify(one, ordered) === JSON.stringify(other, ordered))

@@ -4,7 +4,7 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 import { pop, push } from '#shared/sim/engine/event-queue.ts'
 import type { Queued } from '#shared/sim/engine/event-queue.ts'
 
-test('the queue gives what a sorted list gives: by time, then by the order of scheduling, with clones in between', () => {
+test('pops by time and then by sequence number, like a sorted list, also across clones', () => {
   const step = fc.oneof(fc.record({ push: fc.nat(20) }), fc.constant('pop' as const), fc.constant('clone' as const))
   fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), steps => {
@@ -29,4 +29,4 @@ test('the queue gives what a sorted list gives: by time, then by the order of sc
   )
 })
 
-test('an empty queue gives nothing', () => expect(pop([])).toBeUndefined())
+test('popping an empty queue returns undefined', () => expect(pop([])).toBeUndefined())

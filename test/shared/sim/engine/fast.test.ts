@@ -14,9 +14,9 @@ import { hasFired, noteFired } from '#shared/sim/node/alarms.ts'
 import { bench } from '../probe.ts'
 import { runs } from '../../../draws.ts'
 
-/** Each fast path gives what its slow definition gives. */
+/** Checks each optimised path against its naive definition. */
 
-/** A text's hash by its definition, with nothing remembered. */
+/** Computes a string's hash without any cache. */
 function slowHash(text: string): number {
   let h = text.length
   for (const unit of text.split('')) h = mix(h, unit.charCodeAt(0))
@@ -24,7 +24,7 @@ function slowHash(text: string): number {
 }
 
 describe('hashes', () => {
-  test('remembered, taken a second time, of one letter or from parts: as by definition', () => {
+  test('cached, repeated, single-character and piecewise hashes match the definition', () => {
     fc.assert(
       fc.property(fc.array(fc.string({ maxLength: 40 }), { minLength: 1, maxLength: 8 }), texts => {
         for (const text of [...texts, ...texts, 'A', '']) {
@@ -41,7 +41,7 @@ describe('hashes', () => {
     )
   })
 
-  test("a message's identity is its parts, and its hash that of the whole", () => {
+  test('a message id is built from its parts and has the hash of the whole string', () => {
     const ids = ['A', 'B', 'C']
     const openings: Openings = ids.flatMap(() => ids.map(() => new Map()))
     for (const [from, to, kind, about, attempt] of [
@@ -67,7 +67,7 @@ describe('hashes', () => {
     ).toBe(4)
   })
 
-  test("a message and an action are digested as any other object, whatever their kind's keys were before", () => {
+  test('messages and actions hash like any object, whatever key layout is cached', () => {
     const value = fc.oneof(
       fc.boolean(),
       fc.integer(),
@@ -89,7 +89,7 @@ describe('hashes', () => {
     )
   })
 
-  test('values of different types are told apart, and so are all whole numbers', () => {
+  test('values of different types, and large integers, hash differently', () => {
     const values = [
       0,
       1,
@@ -121,13 +121,13 @@ describe('hashes', () => {
       { a: {} },
     ]
     expect(new Set(values.map(value => mixValue(1, value) >>> 0)).size).toBe(values.length)
-    // What one value adds is not what two smaller ones add.
+    // The two words of a large integer must not be confused with neighbouring values.
     expect(mixValue(1, [3 * 2 ** 32 + 1, 4, 5])).not.toBe(mixValue(1, [1, 4 * 2 ** 32 + 3, 5]))
   })
 })
 
-describe('attempts', () => {
-  test('are counted as in a map, as long as nothing is forgotten', () => {
+describe('attempt counters', () => {
+  test('count like a map while nothing is evicted', () => {
     const hash = fc.integer({ min: -40, max: 40 }).map(n => Math.imul(n, 0x9e3779b1))
     fc.assert(
       fc.property(fc.array(hash, { maxLength: 300 }), said => {
@@ -141,7 +141,7 @@ describe('attempts', () => {
     )
   })
 
-  test('take no more room than allowed, and what was said lately is known', () => {
+  test('stay within their size limit and retain recent messages', () => {
     const attempts = noAttempts()
     for (let n = 0; n < 5 * ATTEMPTS_MAX; n++) {
       expect(countAttempt(attempts, finish(n) | 0)).toBe(1)
@@ -151,7 +151,7 @@ describe('attempts', () => {
   })
 })
 
-test('dice that remember purposes throw what a draw gives', () => {
+test('a generator with cached purposes gives the same draws as drawBetween', () => {
   const dice = diceOf(7, 'C')
   for (const key of ['term 1', 'term 2', 'term 1', '']) {
     for (const purpose of ['timeout', 'rest', 'timeout'])
@@ -159,7 +159,7 @@ test('dice that remember purposes throw what a draw gives', () => {
   }
 })
 
-test('an alarm has gone off if its time is among those remembered', () => {
+test('hasFired is true exactly for the recorded due times', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { maxLength: FIRED_MAX }), dues => {
       const node = bench().sim.world.nodes[0]
@@ -174,13 +174,13 @@ test('an alarm has gone off if its time is among those remembered', () => {
   )
 })
 
-test('a letter is found where a search from the front finds it', () => {
+test('findInboxIndex agrees with a forward search', () => {
   const inbox = [3, 4, 5, 9].map(n => ({ n, from: 'A', message: { kind: 'x' }, atMs: 0, handled: false }))
   for (let n = 0; n < 12; n++) expect(placeOf(inbox, n)).toBe(inbox.findIndex(one => one.n === n))
   expect(placeOf([], 1)).toBe(-1)
 })
 
-test('the latest time of a majority is that of the sorted list', () => {
+test('latestOfMajority agrees with sorting', () => {
   const acks = fc.dictionary(fc.constantFrom('A', 'B', 'C', 'D', 'E', 'F'), fc.integer({ min: 0, max: 9 }))
   fc.assert(
     fc.property(acks, fc.integer({ min: 2, max: 4 }), (given, majority) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { draw, drawBetween, spread, threefry } from '#shared/sim/engine/random.ts'
 import { finish, hashOnce, hashText, hexOfText } from '#shared/sim/engine/hash.ts'
 
-/** The known answers of Random123 1.14 (`kat_vectors`, threefry2x32, 20 rounds): counter and key in, two words out. */
+/** The known-answer vectors of Random123 1.14 (`kat_vectors`, threefry2x32, 20 rounds). */
 const known = [
   { key: [0, 0], counter: [0, 0], words: [0x6b200159, 0x99ba4efe] },
   { key: [0xffffffff, 0xffffffff], counter: [0xffffffff, 0xffffffff], words: [0x1cb996fc, 0xbb002be7] },
@@ -29,7 +29,7 @@ test('a draw depends on each of seed, purpose, key and n, and on nothing else', 
   for (const one of [base, ...others]) expect(Number.isInteger(one) && one >= 0 && one < 2 ** 32).toBe(true)
 })
 
-test('draws keep to their range, reach both ends and favour neither half', () => {
+test('draws stay within their range, reach both ends and are uniform', () => {
   expect(spread(0, -5, 5)).toBe(-5)
   expect(spread(2 ** 32 - 1, -5, 5)).toBe(5)
   expect(spread(2 ** 32 - 1, 0, 2 ** 21 - 1)).toBe(2 ** 21 - 1)
@@ -47,7 +47,7 @@ test('neighbouring seeds do not give shifted copies of one stream', () => {
   expect(stream(2).filter(one => first.has(one))).toEqual([])
 })
 
-test('a hash is the same remembered or not, and after the memory was emptied', () => {
+test('hashes are the same with a warm, cold or evicted cache', () => {
   const texts = Array.from({ length: 10_000 }, (_, n) => `text ${n}`)
   const first = texts.map(text => hashText(text))
   expect(texts.map(text => hashText(text))).toEqual(first)

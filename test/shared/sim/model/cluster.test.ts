@@ -10,13 +10,13 @@ import { recordRound, stepsOf } from '#shared/recording/play-headless.ts'
 import { seedsTo } from '../../../draws.ts'
 import { madeUp } from './made-up-position.ts'
 
-/** What a mission may say of its whole cluster: roles, whom customers ask, where it begins, what all share. */
+/** Tests what a mission can define for the whole cluster: roles, contacted nodes, start positions and parameters. */
 
 const cast: NonNullable<Scenario['cast']> = (nodes, turn) =>
   Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'lock' : 'worker']))
 
 describe('a cluster', () => {
-  test('has its roles from the seed; each node knows its own, and claims know all', () => {
+  test('draws its roles from the seed; each node knows its own, and invariants know all', () => {
     let told: ClusterInfo | null = null
     const claim = {
       words: '',
@@ -42,7 +42,7 @@ describe('a cluster', () => {
     expect(bench().sim.world.nodes[0]?.self).not.toHaveProperty('role')
   })
 
-  test('is asked at the nodes that the mission names, and at all of them where it names none', () => {
+  test('receives requests at the nodes that the mission names, or at all by default', () => {
     const asked = (seats?: Scenario['workload']['seats']) => {
       const workload = { ...probe.workload, stickyPercent: 0, ...(seats === undefined ? {} : { seats }) }
       const plain = bench({ customers: true, mission: { cast, workload } as unknown as Partial<Scenario> })
@@ -53,7 +53,7 @@ describe('a cluster', () => {
     expect(asked(roles => Object.keys(roles).filter(id => roles[id] === 'worker')).size).toBe(2)
   })
 
-  test('may begin in the midst of things: disks hold what was written before, and the first facts say so', () => {
+  test('can begin in a start position, whose disks appear as the first facts', () => {
     const positions = {
       seven: madeUp({ state: (id, { memory }) => ({ disk: { value: id === 'A' ? 8 : 7 }, memory }) }),
     }
@@ -69,7 +69,7 @@ describe('a cluster', () => {
     )
   })
 
-  test('has numbers that all share: chosen before the round, and set for all by one', () => {
+  test('has cluster-wide parameters that are set before the round or by one node for all', () => {
     const choices = { size: { label: 'Size', least: 1, most: () => 9, usual: () => 3 } }
     const actions = {
       grow: {
@@ -99,7 +99,7 @@ describe('a cluster', () => {
 
 const heartbeat = scenarios['heartbeat'] as Scenario
 
-test('figures know the roles and the chosen numbers that the nodes have', () => {
+test('metrics receive the same roles and parameters as the nodes', () => {
   const mission = { ...(scenarios['quorum-store'] as Scenario), cast }
   const [name = ''] = Object.keys(mission.choices ?? {})
   const world = createWorld(
@@ -112,7 +112,7 @@ test('figures know the roles and the chosen numbers that the nodes have', () => 
   })
 })
 
-test('a start position brings its own faults, and stands in the recording', () => {
+test('a start position supplies its own fault plan and is stored in the recording', () => {
   const chaos = heartbeat.chaos.slice(0, 1)
   const mission = {
     ...heartbeat,
@@ -123,7 +123,7 @@ test('a start position brings its own faults, and stands in the recording', () =
   expect(recordRound(mission, plan).header.settings.position).toBe('late')
 })
 
-test('no clock begins further off than its mission says, and a recording in which one does is refused', () => {
+test("initial clock offsets stay within the mission's bound, and larger ones are rejected", () => {
   const mission: Scenario = { ...heartbeat, timings: level => ({ ...heartbeat.timings(level), clockErrorMs: 200 }) }
   const settingsAt = (seed: number) => settingsFor(mission, seed, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
   const furthestMs = Math.max(...seedsTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))

@@ -43,7 +43,7 @@ describe('time', () => {
     expect(facts[before - 1]?.kind).toBe('ended')
   })
 
-  test('the next event is announced: nothing happens a millisecond before it', () => {
+  test('nothing happens before the time that nextAtMs returns', () => {
     const { sim, facts } = bench({ customers: true, by: 'bot' })
     for (let n = 0; n < 50; n++) {
       const atMs = sim.nextAtMs()
@@ -56,7 +56,7 @@ describe('time', () => {
   })
 })
 
-describe('a click', () => {
+describe('a student action', () => {
   test.each<[string, { [name: string]: Json }, string]>([
     ['of no action', { kind: 'fly' }, 'There is no such action.'],
     ['of the prototype', { kind: 'hasOwnProperty' }, 'There is no such action.'],
@@ -69,7 +69,7 @@ describe('a click', () => {
     ['with half a number', { kind: 'wind', inMs: 0.5 }, 'inMs must be a whole number from 0 to 60000 ms.'],
     ['with a field too many', { kind: 'mark', more: 1 }, 'This action has no field "more".'],
     ['that is durable by text', { kind: 'write', value: 1, to: 'B', durable: 'yes' }, 'durable must be true or false.'],
-  ])('%s is refused in words', (_what, action, reason) => {
+  ])('%s is refused with an error message', (_what, action, reason) => {
     const { act, of, sim } = bench()
     const before = JSON.stringify(sim.world.nodes.map(node => node.self.memory))
     act(1_000, 0, { ...action, kind: String(action['kind']) })
@@ -78,7 +78,7 @@ describe('a click', () => {
     expect(JSON.stringify(sim.world.nodes.map(node => node.self.memory))).toBe(before)
   })
 
-  test('that a mission says physics does not allow is refused in its words', () => {
+  test("that the mission refuses is described with the mission's text", () => {
     const { act, of } = bench()
     act(1_000, 0, { kind: 'write', value: 99, to: 'B', durable: false })
     act(1_001, 0, { kind: 'mark' })
@@ -86,7 +86,7 @@ describe('a click', () => {
     expect(of('refused').map(fact => refusalWords(fact.reason, scenario))).toEqual(['The page is full: it has 99.'])
   })
 
-  test('names its letter by identity, and the fact says which one it answered', () => {
+  test('refers to its message by global id, which its fact records', () => {
     const { act, of, sim } = bench()
     act(1_000, 1, { kind: 'say', to: 'A', text: 'x' })
     act(1_000, 2, { kind: 'say', to: 'A', text: 'y' })
@@ -95,7 +95,7 @@ describe('a click', () => {
     expect(sim.self(0).inbox.map(letter => letter.handled)).toEqual([false, true])
   })
 
-  test('without a word on durability is durable', () => {
+  test('is durable by default', () => {
     expect(parseFields(probe.actions.write.fields, { value: 1, to: 'B' }, bench().sim.self(0))).toEqual({
       ok: true,
       value: { value: 1, to: 'B', durable: true },
@@ -116,7 +116,7 @@ describe('settings', () => {
     ['a belief nobody knows', { beliefs: { 0: 'flat-earth' } }],
     ['a belief of the prototype', { beliefs: { 0: 'constructor' } }],
     ['a belief on no seat', { beliefs: { 3: 'silent' } }],
-  ])('with %s are refused in words, and no world is made of them', (_what, change) => {
+  ])('with %s are rejected with an error message, and createWorld throws', (_what, change) => {
     const settings = { ...good, ...change }
     expect(wrongSettings(scenario, 1, settings)).toMatch(/^\w.* .*\.$/)
     expect(() => createWorld(scenario, 1, settings)).toThrow('')
@@ -125,13 +125,13 @@ describe('settings', () => {
   test.each([-1, 1.5, NaN, 2 ** 53])('the seed %s is refused', seed =>
     expect(wrongSettings(scenario, seed, good)).toMatch(/seed/),
   )
-  test('that are right are not', () => expect(wrongSettings(scenario, 2 ** 53 - 1, good)).toBeNull())
-  test('nodes are named by seat, without letters that read as something else', () =>
+  test('that are valid are accepted', () => expect(wrongSettings(scenario, 2 ** 53 - 1, good)).toBeNull())
+  test('nodes are named by seat, skipping H and I', () =>
     expect(nodeIds(9)).toEqual(['A', 'B', 'C', 'D', 'E', 'F', 'G', 'J', 'K']))
 })
 
 describe('a fork', () => {
-  test('has the same past and the same future, until one of the two is touched', () => {
+  test('has the same past and future until it receives other inputs', () => {
     const { sim, act, facts } = bench({ customers: true, by: 'bot' })
     act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     sim.runUntil(10_000)
@@ -171,7 +171,7 @@ describe('a fork', () => {
     }
   })
 
-  test('facts are given to who asks, and nobody has to', () => {
+  test('the sink is optional', () => {
     const sim = start({ scenario, faults }, 1, bench().sim.world.settings)
     sim.runUntil(1_000)
     expect(sim.digest()).toMatch(/^[0-9a-f]{16}$/)

@@ -4,7 +4,7 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 
 const text = (value: unknown): string | undefined => JSON.stringify(value)
 
-test("a copy is what JSON's own text gives back, and shares nothing", () => {
+test('a clone equals a JSON round trip and shares nothing with the original', () => {
   fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), value => {
       const copy = cloneJson(value)
@@ -20,14 +20,14 @@ test("a copy is what JSON's own text gives back, and shares nothing", () => {
   expect(nested).toEqual({ log: [{ stamp: [1, 2] }] })
 })
 
-test('what JSON drops or changes is dropped or changed', () => {
+test('drops undefined and normalises -0 as JSON does', () => {
   const odd = { gone: undefined, list: [undefined, -0], zero: -0 }
   expect(Object.keys(cloneJson(odd))).toEqual(['list', 'zero'])
   expect(cloneJson(odd)).toStrictEqual(JSON.parse(text(odd) ?? ''))
   expect(cloneJson(undefined)).toBeUndefined()
 })
 
-test('an operation may be called __proto__', () => {
+test('copies a key named __proto__ without changing the prototype', () => {
   const named = JSON.parse('{"__proto__":{"polluted":true},"constructor":1}') as object
   const copy = cloneJson(named)
   expect([text(copy), Object.getPrototypeOf(copy) === Object.prototype, 'polluted' in copy]).toEqual([

@@ -1,7 +1,7 @@
 import type { Position } from '#shared/sim/model/shown/position.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 
-/** A start position of three nodes that is the mission's beginning, but for what is given. */
+/** Returns a three-node start position that equals the mission's initial state, apart from the overrides. */
 export const madeUp = <S extends Shape = Shape>(own: Partial<Position<S>>): Position<S> => ({
   title: 'Made up',
   brief: 'Play.',

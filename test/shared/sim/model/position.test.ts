@@ -37,7 +37,7 @@ function factsOf(played: RoundPlan): Fact[] {
 }
 
 describe('a start position', () => {
-  test('has milestones, for which a halt waits; without the position it waits in vain', () => {
+  test('has milestones that a halt can wait for, which are never reached without the position', () => {
     const facts = factsOf(plan)
     const reachedMs = facts.find(fact => fact.kind === 'stored' && termOf(fact.disk as object) > 7)?.atMs ?? NaN
     const healedMs = facts.find(({ kind }) => kind === 'fault-ended')?.atMs ?? NaN
@@ -48,7 +48,7 @@ describe('a start position', () => {
     expect(factsOf({ ...plain, chaos: file }).filter(({ kind }) => kind === 'fault-ended')).toEqual([])
   })
 
-  test('a file keeps a halt that waits, and one that names no milestone of the mission is refused', () => {
+  test('lets a plan file name its milestones, and rejects unknown ones', () => {
     const file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
     expect(readPlan(encodePlan(file), { mission })).toEqual({ ok: true, plan: file })
     expect(readPlan(encodePlan(file), { mission: election })).toMatchObject({
@@ -63,11 +63,11 @@ describe('a start position', () => {
     [mission, 'late', 5, 'The start position late has 3 nodes, not 5.'],
     [mission, 'toString', 3, 'election has no start position toString. It has late.'],
     [election, 'late', 3, 'election has no start position late, nor any other.'],
-  ])('is refused where it is unknown or of another size (%#)', (of, id, nodes, said) => {
+  ])('is rejected if it is unknown or needs another cluster size (%#)', (of, id, nodes, said) => {
     expect(wrongPosition(of, id, nodes)).toBe(said)
   })
 
-  test('is where a misconception is played that shows nowhere else', () => {
+  test('is selected for a misconception that needs it', () => {
     const eager = { ...election.misconceptions['eager']!, position: 'late' }
     const held = { ...mission, misconceptions: { eager } }
     const { position: _none, ...plain } = { ...plan, nodes: 7 }
@@ -96,11 +96,11 @@ describe('a start position', () => {
       [null, null, null, null, null],
       [null, null, null, null, null],
     ],
-  ])('seats students at its best nodes, and moves nobody who is at one (%#)', (seats, seated) => {
+  ])('moves students to its preferred seats, except those already there (%#)', (seats, seated) => {
     expect(atBestSeats({ name: 'Oak', seats }, ['A', 'E']).seats).toEqual(seated)
   })
 
-  test('counts the clusters of a class by how they ended, the most common way first', () => {
+  test('counts clusters by outcome, the most common first', () => {
     const endings = ['Lost.', 'Kept.', 'Kept.'].map(verdict => ({ verdict, story: '', lostFrom: {} }))
     expect(verdictsOf(endings)).toEqual([
       { verdict: 'Kept.', rounds: 2 },

@@ -10,11 +10,11 @@ import { canDouble, inTheAir } from '#shared/sim/network/caught-messages.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
-/** One message that somebody catches while it is on its way. */
+/** Tests the manual interception of a message in flight. */
 
 const heartbeat = scenarios['heartbeat']!
 
-/** A round in which bots play, stopped a second after a message left that has more than two to go. */
+/** Runs a round of bots until one second after a message was sent that has more than two seconds left to travel. */
 function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; dueMs: number } {
   const facts: Fact[] = []
   const bots = ['bot', 'bot', 'bot'] as const
@@ -43,8 +43,8 @@ const caught = (how: CaughtHow) => {
   return { ...round, atMs, arrivedMs }
 }
 
-describe('a message that is caught by hand', () => {
-  test('is lost, late, early, or there twice', () => {
+describe('an intercepted message', () => {
+  test('is dropped, delayed, sped up or duplicated', () => {
     const lost = caught('lose')
     expect(lost.arrivedMs).toEqual([])
     expect(lost.facts.find(fact => fact.kind === 'lost')).toMatchObject({
@@ -59,7 +59,7 @@ describe('a message that is caught by hand', () => {
     expect(doubled.arrivedMs).toEqual([doubled.dueMs, doubled.dueMs + 2_000])
   })
 
-  test('one that is gone is not caught, nor a second one doubled again', () => {
+  test('cannot be intercepted after it has arrived, or duplicated twice', () => {
     const { sim, facts, sent, arrivedMs } = caught('double')
     const before = facts.length
     expect(inTheAir(sim.world, sent.message, 0)).toBeUndefined()
@@ -86,7 +86,7 @@ describe('a message that is caught by hand', () => {
     expect(again.facts.filter(({ kind }) => kind === 'caught')).toHaveLength(1)
   })
 
-  test('nobody but who sees everything can tell', () => {
+  test('produces a fact that no node observes', () => {
     const { facts } = caught('hold')
     expect(facts.filter(({ kind }) => kind === 'caught').map(({ node }) => node)).toEqual([null])
   })

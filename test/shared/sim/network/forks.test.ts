@@ -12,7 +12,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { draws } from '../../../draws.ts'
 import { engineMissions, thresholds } from '../../../missions.ts'
 
-/** What was decided about a message when it left, and which faults acted on its link then. */
+/** The outcome drawn for a message on sending, and the faults that were active on its link. */
 interface Fate {
   faults: string
   arrivals: string
@@ -30,7 +30,7 @@ function fatesOf(
   const fates = new Map<string, Fate>()
   const deliveries = new Map<string, SimMs>()
   const active = new Map<string, Set<string>>()
-  /** Faults whose effect depends on the second in which a message leaves, or on what else leaves on its link. */
+  /** Faults whose effect depends on the send time, and (below) on the other traffic on the link. */
   const weather = new Set<string>()
   const crowd = new Set<string>()
   const sink = (fact: Fact): void => {
@@ -61,7 +61,10 @@ function fatesOf(
 const SEEDS = draws({ test: 8, soak: 40 })
 const COMPARED_LEAST = 125 * SEEDS
 
-/** Takes one fault out of many rounds. `changed`: messages that it did not touch, and whose fate is another now. */
+/**
+ * Removes one fault from each of many rounds. `changed` lists the messages that it did not affect but whose outcome
+ * changed.
+ */
 function withoutOne(
   scenario: Scenario,
   registry: () => FaultRegistry = () => faults,
@@ -70,7 +73,7 @@ function withoutOne(
   let compared = 0
   let kept = 0
   let all = 0
-  // A mission that sends little takes more rounds for as many messages.
+  // A mission with little traffic needs more rounds for the same number of messages.
   for (let seed = 1; seed <= (compared > COMPARED_LEAST ? SEEDS : 4 * SEEDS); seed++) {
     const plan: RoundPlan = { seed, nodes: scenario.nodes.usual, durationMs: 240_000, rules: 'good', chaos: 'monkey' }
     const { inputs } = playRound(scenario, plan, () => {})
@@ -85,11 +88,11 @@ function withoutOne(
     )
     for (const [message, fate] of whole.fates) {
       const other = without.fates.get(message)
-      // The same faults on its link at its sending, the removed one not among them: then the same fate.
+      // Compare only messages that met the same faults in both runs, not including the removed one.
       if (other === undefined || other.faults !== fate.faults || fate.faults.split(' ').includes(removed.id)) continue
-      // Weather is a matter of the time of day: a message that now leaves at another time meets another.
+      // Under a time-dependent fault, a message sent at another time may have another outcome.
       if (fate.weather && other.atMs !== fate.atMs) continue
-      // What a full link drops is a matter of what else was sent.
+      // What a rate limit drops depends on the other traffic.
       if (fate.crowd) continue
       compared++
       if (other.arrivals !== fate.arrivals) changed.push(`seed ${seed} without ${removed.id}: ${message}`)
@@ -103,7 +106,7 @@ function withoutOne(
   return { changed, compared, keptShare: kept / all }
 }
 
-/** Every fault of a link also delays, by how often faults were asked before: as draws from one stream would. */
+/** Returns faults that add a delay based on the number of earlier calls, as draws from one sequential stream would. */
 function drawnInTurn(): FaultRegistry {
   let asked = 0
   return Object.fromEntries(
@@ -123,7 +126,7 @@ function drawnInTurn(): FaultRegistry {
 }
 
 describe.each(Object.entries(engineMissions))('%s', (_id, scenario) => {
-  test('a fault taken out of history leaves the fate of every message as it was that it did not touch', () => {
+  test('removing a fault does not change the outcome of messages that it did not affect', () => {
     const { changed, compared, keptShare } = withoutOne(scenario)
     expect(changed).toEqual([])
     expect(compared).toBeGreaterThan(COMPARED_LEAST)
@@ -131,7 +134,7 @@ describe.each(Object.entries(engineMissions))('%s', (_id, scenario) => {
     expect(keptShare).toBeGreaterThan(thresholds.unchangedMessageShareMin(scenario.id))
   })
 
-  test('a fault that touches nobody who speaks changes nothing at all', () => {
+  test('a fault that affects no link changes no delivery', () => {
     const plan: RoundPlan = {
       seed: 5,
       nodes: scenario.nodes.usual,
@@ -153,5 +156,5 @@ describe.each(Object.entries(engineMissions))('%s', (_id, scenario) => {
   })
 })
 
-test('a fault that draws in turn is found out', () =>
+test('the check detects faults that draw from a sequential stream', () =>
   expect(withoutOne(scenarios['election']!, drawnInTurn).changed.length).toBeGreaterThan(0))

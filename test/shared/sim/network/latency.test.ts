@@ -14,7 +14,7 @@ describe.each(shapes)('$shape', shape => {
   const most = shape.shape === 'constant' ? shape.ms : shape.mostMs
   const least = shape.shape === 'constant' ? shape.ms : shape.leastMs
 
-  test('gives whole ms within its range, at both ends of the draw as well', () => {
+  test('gives whole ms within its range, including for extreme draws', () => {
     for (const bits of [0, 1, 2 ** 31, 2 ** 32 - 2, 2 ** 32 - 1]) {
       const ms = latencyMs(shape, bits)
       expect(Number.isInteger(ms) && ms >= least && ms <= most, `${bits} gives ${ms}`).toBe(true)
@@ -23,7 +23,7 @@ describe.each(shapes)('$shape', shape => {
     expect(latencyMs(shape, 2 ** 32 - 1)).toBe(most)
   })
 
-  test('never falls when the draw rises: it is an inverse distribution function', () => {
+  test('is monotonic in the draw, as an inverse distribution function must be', () => {
     let last = -1
     for (let bits = 0; bits < 2 ** 32; bits += 999_983) {
       const ms = latencyMs(shape, bits)
@@ -33,7 +33,7 @@ describe.each(shapes)('$shape', shape => {
   })
 })
 
-test('the human latency has its median near 2.5 s and its tail where a log-normal has it', () => {
+test('the human-scale latency has a median near 2.5 s and log-normal tails', () => {
   const drawn = Array.from({ length: 20_000 }, (_, n) => latencyMs(human, draw(3, 'latency', 0, n))).toSorted(
     (a, b) => a - b,
   )
@@ -44,7 +44,7 @@ test('the human latency has its median near 2.5 s and its tail where a log-norma
   expect(Math.abs(at(0.9) - 2_500 * 1.6697)).toBeLessThan(80)
 })
 
-test('the table is the log-normal it says it is, and rises', () => {
+test('the quantile table is increasing and symmetric on a log scale', () => {
   expect(LOG_NORMAL_QUANTILES).toHaveLength(257)
   expect(LOG_NORMAL_QUANTILES[128]).toBe(4_096)
   for (let i = 1; i <= 256; i++) expect(LOG_NORMAL_QUANTILES[i]).toBeGreaterThan(LOG_NORMAL_QUANTILES[i - 1] ?? 0)

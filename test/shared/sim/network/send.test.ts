@@ -6,21 +6,21 @@ import type { Bench } from '../probe.ts'
 import { bench } from '../probe.ts'
 
 const all = ['A', 'B', 'C']
-/** A tells B something, `count` times from 1 s on, every 10 ms; then a minute passes. */
+/** Sends `count` messages from A to B, one every 10 ms from 1 s on, and runs until 60 s. */
 function chatter(one: Bench, count: number): void {
   for (let n = 0; n < count; n++) one.act(1_000 + 10 * n, 0, { kind: 'say', to: 'B', text: 'x' })
   one.sim.runUntil(60_000)
 }
 
-describe('identity', () => {
-  test('a message is named by sender, receiver, kind, what it is about, and which attempt', () => {
+describe('message ids', () => {
+  test('consist of sender, receiver, kind, subject and attempt', () => {
     const one = bench()
     chatter(one, 2)
     one.act(61_000, 0, { kind: 'say', to: 'C', text: 'x' })
     expect(one.of('sent').map(fact => fact.message)).toEqual(['A>B note x #1', 'A>B note x #2', 'A>C note x #1'])
   })
 
-  test('attempts are counted on through a crash, so that no identity comes twice', () => {
+  test('stay unique across a crash, because attempt counters survive it', () => {
     const one = bench()
     one.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     one.fault(2_000, 'c', 'crash', { nodes: ['A'] }, 100)
@@ -29,8 +29,8 @@ describe('identity', () => {
   })
 })
 
-describe('a cut', () => {
-  test('loses what is sent across it, and what is under way when it would arrive; the rest passes', () => {
+describe('a partition', () => {
+  test('drops messages sent across it or arriving during it, and no others', () => {
     const one = bench()
     one.act(950, 0, { kind: 'say', to: 'B', text: 'x' })
     one.fault(1_000, 'cut', 'partition', { side: ['A'] }, 500)
@@ -47,7 +47,7 @@ describe('a cut', () => {
     expect(one.of('delivered').map(fact => fact.message)).toEqual(['B>C note y #1', 'A>B note z #1'])
   })
 
-  test('that is over before it would arrive does a message under way no harm', () => {
+  test('does not affect a message in flight if it heals before the arrival', () => {
     const one = bench()
     one.act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     one.fault(1_010, 'cut', 'partition', { side: ['A'] }, 20)
@@ -55,7 +55,7 @@ describe('a cut', () => {
     expect(one.of('delivered').map(fact => fact.atMs)).toEqual([1_100])
   })
 
-  test('one way cuts one way', () => {
+  test('drops only one direction if it is one-way', () => {
     const one = bench()
     one.fault(1_000, 'cut', 'one-way', { from: ['A'], to: ['B'] }, null)
     one.act(1_100, 0, { kind: 'say', to: 'B', text: 'x' })
@@ -65,7 +65,7 @@ describe('a cut', () => {
     expect(one.of('delivered').map(fact => [fact.from, fact.node])).toEqual([['B', 'A']])
   })
 
-  test('names the fault that it lost to, as a reason and not as an order', () => {
+  test("appears in a loss's `because`, not in its `before`", () => {
     const one = bench()
     one.fault(1_000, 'cut', 'partition', { side: ['A'] }, null)
     one.act(1_100, 0, { kind: 'say', to: 'B', text: 'x' })
@@ -74,8 +74,8 @@ describe('a cut', () => {
   })
 })
 
-describe('loss, copies and delay', () => {
-  test('loss takes its share; two faults draw for themselves', () => {
+describe('loss, duplication and latency', () => {
+  test('two loss faults drop their shares independently', () => {
     const one = bench()
     one.fault(0, 'a', 'loss', { from: all, to: all, share: 20 }, null)
     one.fault(0, 'b', 'loss', { from: all, to: all, share: 50 }, null)
@@ -84,7 +84,7 @@ describe('loss, copies and delay', () => {
     expect(Math.abs(one.of('lost').length - 1_200)).toBeLessThan(131)
   })
 
-  test('a share of 100% loses all, and a fault on other links none', () => {
+  test('100% loss drops everything on its links and nothing on others', () => {
     const one = bench()
     one.fault(0, 'a', 'loss', { from: ['A'], to: ['C'], share: 100 }, null)
     chatter(one, 200)
@@ -93,7 +93,7 @@ describe('loss, copies and delay', () => {
     expect(one.of('lost')).toHaveLength(1)
   })
 
-  test('copies travel by themselves, four at most', () => {
+  test('copies have independent latencies, and there are at most four', () => {
     const one = bench({ latency: { shape: 'uniform', leastMs: 100, mostMs: 900 } })
     for (let n = 0; n < 6; n++) one.fault(0, `d${n}`, 'duplicate', { from: all, to: all, share: 100 }, null)
     chatter(one, 20)
@@ -103,7 +103,7 @@ describe('loss, copies and delay', () => {
     expect(one.of('delivered')).toHaveLength(80)
   })
 
-  test('a copy belongs to the fault that made it: one fault less moves no copy of another', () => {
+  test('removing one duplication fault does not change the copies of another', () => {
     const arrivals = (...ids: string[]): number[][] => {
       const one = bench({ latency: { shape: 'uniform', leastMs: 100, mostMs: 900 } })
       for (const id of ids) one.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)
@@ -115,7 +115,7 @@ describe('loss, copies and delay', () => {
     expect(none).toEqual(both.map(([original]) => [original]))
   })
 
-  test('what a damaged copy says is drawn for the copy: one fault less changes no lie about another', () => {
+  test('removing one duplication fault does not change how other copies are corrupted', () => {
     const lies = (...ids: string[]): string[] => {
       const one = bench({
         mission: { garble: (message, dice) => ({ ...message, text: `lie ${dice.between('lie', '', 0, 999_999)}` }) },
@@ -131,7 +131,7 @@ describe('loss, copies and delay', () => {
     expect(second).toEqual(both.filter((_, n) => n % 3 !== 1))
   })
 
-  test('each copy is a card of its own: a click on the second answers the second', () => {
+  test('each copy is a separate inbox message that can be answered on its own', () => {
     const one = bench()
     one.fault(0, 'd', 'duplicate', { from: all, to: all, share: 100 }, null)
     one.act(1_000, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -141,11 +141,11 @@ describe('loss, copies and delay', () => {
     expect(node.self.inbox.map(({ n }) => letterIdOf(node, n))).toEqual(['B>A note x #1', 'B>A note x #1 copy 1'])
     one.act(3_000, 0, { kind: 'answer', letter: letterIdOf(node, 2) ?? '' })
     expect(one.sim.self(0).inbox.map(letter => letter.handled)).toEqual([false, true])
-    // The fact names the message, of which both are copies.
+    // The fact has the message id that both copies share.
     expect(one.of('acted').at(-1)?.message).toBe('B>A note x #1')
   })
 
-  test('what is lost has no copy, what is cut is neither lost nor copied', () => {
+  test('a lost message has no copies', () => {
     const one = bench()
     one.fault(0, 'd', 'duplicate', { from: all, to: all, share: 100 }, null)
     one.fault(0, 'l', 'loss', { from: all, to: all, share: 100 }, null)
@@ -153,7 +153,7 @@ describe('loss, copies and delay', () => {
     expect(one.of('lost').map(fact => [fact.copy, fact.reason])).toEqual(Array.from({ length: 10 }, () => [0, 'loss']))
   })
 
-  test('extra latencies add up on the link, for the share of messages that they are for', () => {
+  test('extra latencies add up, each for its share of the messages', () => {
     const one = bench()
     one.fault(
       0,
@@ -175,7 +175,7 @@ describe('loss, copies and delay', () => {
     expect(Math.abs(times.filter(ms => ms === 8_100).length - 200)).toBeLessThan(60)
   })
 
-  test('a slower message is overtaken: links are no queues', () => {
+  test('a faster message overtakes a slower one: links are not FIFO', () => {
     const one = bench({ latency: { shape: 'uniform', leastMs: 100, mostMs: 5_000 } })
     chatter(one, 50)
     const order = one.of('delivered').map(fact => Number(fact.message.split('#')[1]))
@@ -199,7 +199,7 @@ describe('faults', () => {
     ['a crash too long', 'crash', { nodes: ['A'] }, 30_001],
     ['no time at all', 'crash', { nodes: ['A'] }, 0],
     ['half a millisecond', 'crash', { nodes: ['A'] }, 1.5],
-  ])('refuses %s in words and changes nothing', (_what, type, params, durationMs) => {
+  ])('refuses %s with an error message and changes nothing', (_what, type, params, durationMs) => {
     const one = bench()
     one.fault(1_000, 'f', type, params, durationMs)
     expect(one.of('fault-refused')).toHaveLength(1)
@@ -213,14 +213,14 @@ describe('faults', () => {
     expect(one.sim.world.faults).toEqual([])
   })
 
-  test('refuses a second one of the same name, and the thirty-third', () => {
+  test('refuses a duplicate id and a thirty-third active fault', () => {
     const one = bench()
     for (let n = 0; n < 33; n++) one.fault(1_000, `f${n}`, 'loss', { from: all, to: all, share: 1 }, null)
     one.fault(1_000, 'f1', 'loss', { from: all, to: all, share: 1 }, null)
     expect(one.of('fault-refused').map(fact => fact.fault)).toEqual(['f32', 'f1'])
   })
 
-  test('a heal ends one, a halt ends all in one step, and the end that was planned does nothing to a later one of the same name', () => {
+  test('heal ends one fault and halt ends all, and a stale end time does not affect a reused id', () => {
     const one = bench()
     one.fault(1_000, 'f', 'partition', { side: ['A'] }, 5_000)
     one.fault(1_000, 'g', 'pause', { nodes: ['B'] }, 5_000)

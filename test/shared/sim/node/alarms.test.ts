@@ -3,7 +3,7 @@ import { clockAt, trueAt, trueClock } from '#shared/sim/engine/clock.ts'
 import { FIRED_MAX } from '#shared/sim/model/limits.ts'
 import { bench } from '../probe.ts'
 
-test('a clock shows true time shifted by its offset, and back', () => {
+test('converts between true time and an offset clock in both directions', () => {
   for (const offsetMs of [-5_000, 0, 1, 5_000]) {
     for (const atMs of [0, 1, 299_999]) {
       expect(trueAt(trueClock(offsetMs), clockAt(trueClock(offsetMs), atMs))).toBe(atMs)
@@ -13,7 +13,7 @@ test('a clock shows true time shifted by its offset, and back', () => {
   expect(clockAt(trueClock(250), 1_000) - clockAt(trueClock(-250), 1_000)).toBe(500)
 })
 
-test('an alarm runs on the own clock: the same time of day comes earlier to a clock that is ahead', () => {
+test("a timer follows the node's clock, so it fires earlier on a clock that is ahead", () => {
   const { sim, act, of } = bench({ clockOffsetsMs: [3_000, 0, -3_000] })
   for (const seat of [0, 1, 2]) act(1_000, seat, { kind: 'aim', atMs: 20_000 })
   sim.runUntil(60_000)
@@ -24,7 +24,7 @@ test('an alarm runs on the own clock: the same time of day comes earlier to a cl
   ])
 })
 
-test('an alarm goes off once, whether anybody acts on it or not', () => {
+test('a timer fires once, whether or not an action responds to it', () => {
   const { sim, act, of } = bench()
   act(1_000, 0, { kind: 'wind', inMs: 2_000 })
   sim.runUntil(60_000)
@@ -33,14 +33,14 @@ test('an alarm goes off once, whether anybody acts on it or not', () => {
   expect(of('timer').map(fact => fact.atMs)).toEqual([3_000])
 })
 
-test('an alarm that is aimed into the past goes off at once', () => {
+test('a timer that is set for the past fires at once', () => {
   const { sim, act, of } = bench()
   act(50_000, 0, { kind: 'aim', atMs: 20_000 })
   sim.runUntil(50_000)
   expect(of('timer')).toMatchObject([{ atMs: 50_000, dueMs: 20_000 }])
 })
 
-test('what arrives in the very millisecond of an alarm is still in time', () => {
+test('a message that arrives in the same millisecond is handled before the timer', () => {
   const { sim, act, kinds } = bench()
   act(1_000, 0, { kind: 'wind', inMs: 1_000 })
   act(1_900, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -48,7 +48,7 @@ test('what arrives in the very millisecond of an alarm is still in time', () => 
   expect(kinds('A', 2_000)).toEqual(['delivered', 'timer'])
 })
 
-test('an alarm that is overdue on waking comes after all that arrives in that millisecond', () => {
+test('a timer that is overdue on resume fires after all messages of that millisecond', () => {
   const { sim, act, fault, kinds } = bench()
   act(1_000, 0, { kind: 'wind', inMs: 1_000 })
   fault(1_500, 'p', 'pause', { nodes: ['A'] }, 3_000)
@@ -57,7 +57,7 @@ test('an alarm that is overdue on waking comes after all that arrives in that mi
   expect(kinds('A', 4_500)).toEqual(['resumed', 'delivered', 'timer'])
 })
 
-test('after a restart the same time of day rings again: the memory of alarms is gone too', () => {
+test('after a restart, a timer fires again for the same due time', () => {
   const { sim, act, fault, of } = bench()
   act(1_000, 0, { kind: 'aim', atMs: 12_000 })
   fault(3_000, 'c', 'crash', { nodes: ['A'] }, 100)
@@ -66,7 +66,7 @@ test('after a restart the same time of day rings again: the memory of alarms is 
   expect(of('timer').map(fact => fact.atMs)).toEqual([2_000, 4_000])
 })
 
-test('rules that a level switches on are offered the alarm and the letters that nobody answered, once', () => {
+test('rules enabled by a level change run once on fired timers and unhandled messages', () => {
   const { sim, act, of } = bench()
   act(1_000, 0, { kind: 'wind', inMs: 1_000 })
   act(1_500, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -85,7 +85,7 @@ test('rules that a level switches on are offered the alarm and the letters that 
   expect(of('acted').filter(fact => fact.node === 'A' && fact.rule === 'answer')).toHaveLength(1)
 })
 
-test('a bot that takes a seat over answers what lies there, and plays on; given back, it keeps its hands off', () => {
+test('a bot that takes over a seat handles pending messages, and stops when the student returns', () => {
   const { sim, act, of } = bench({ customers: true })
   act(1_500, 1, { kind: 'say', to: 'A', text: 'x' })
   sim.submit({ kind: 'seat', atMs: 3_000, seat: 0, playedBy: 'bot' })
@@ -103,7 +103,7 @@ test('a bot that takes a seat over answers what lies there, and plays on; given 
   expect(of('acted').filter(fact => fact.node === 'A')).toHaveLength(before)
 })
 
-test('rules that were in force before are not offered again what they had their say on', () => {
+test('rules that were already active do not run again on a level change', () => {
   const { sim, act } = bench({ level: 'L1' })
   act(1_000, 0, { kind: 'wind', inMs: 1_000 })
   sim.runUntil(3_000)
@@ -113,7 +113,7 @@ test('rules that were in force before are not offered again what they had their 
   expect(started).toBe(2)
 })
 
-test('a bot that takes a seat over serves the customers who wait there', () => {
+test('a bot that takes over a seat serves its pending requests', () => {
   const { sim, of } = bench({ customers: true })
   sim.runUntil(2_000)
   const asked = of('requested')[0]
@@ -121,7 +121,7 @@ test('a bot that takes a seat over serves the customers who wait there', () => {
   expect(of('replied')).toMatchObject([{ request: asked?.request, node: asked?.node, atMs: 2_000 }])
 })
 
-test('a misconception that takes a rule away takes it from the bot, and only from its holder', () => {
+test('a misconception that removes a rule removes it only from the bot that holds it', () => {
   const { sim, act, of } = bench({ by: 'bot', beliefs: { 0: 'silent' } })
   act(1_000, 2, { kind: 'say', to: 'A', text: 'x' })
   act(1_000, 2, { kind: 'say', to: 'B', text: 'x' })
@@ -133,7 +133,7 @@ test('a misconception that takes a rule away takes it from the bot, and only fro
   ).toEqual(['B'])
 })
 
-test('an alarm that was moved away and back does not go off again', () => {
+test('a timer that is moved away and back does not fire again', () => {
   const { sim, act, of } = bench()
   for (const [atMs, aimMs] of [
     [1_000, 12_000],
@@ -151,10 +151,10 @@ test('an alarm that was moved away and back does not go off again', () => {
   ])
 })
 
-test('on a clock that was bent back the same time of day rings again when it is set anew, and not for an alarm that rang already', () => {
+test('after a clock is set back, a timer fires again for the same time only if it is set anew', () => {
   const { sim, act, fault, of } = bench()
   for (const seat of [0, 1]) act(1_000, seat, { kind: 'aim', atMs: 15_000 })
-  // A sets its alarm for another time, B leaves it as it is.
+  // A moves its timer to another time, and B leaves it unchanged.
   act(6_000, 0, { kind: 'aim', atMs: 30_000 })
   fault(7_000, 'f', 'clock-bump', { nodes: ['A', 'B'], byMs: -5_000 }, null)
   act(8_000, 0, { kind: 'aim', atMs: 15_000 })
@@ -166,7 +166,7 @@ test('on a clock that was bent back the same time of day rings again when it is 
   ])
 })
 
-test('an alarm that is aimed at a time before all that are remembered goes off once', () => {
+test('a timer set for a time before all remembered firings fires once', () => {
   const { sim, act, of } = bench()
   for (let n = 0; n < FIRED_MAX + 3; n++) act(1_000 + n * 1_000, 0, { kind: 'wind', inMs: 500 })
   act(50_000, 0, { kind: 'aim', atMs: 5_000 })

@@ -4,8 +4,8 @@ import { bench, probe } from '../probe.ts'
 import type { Bench } from '../probe.ts'
 
 /**
- * The probe's customer asks a second after its last request ended, waits 5 s, and, once it has been everywhere, goes
- * back to the node it knows.
+ * The probe's client sends a request one second after the last one ended, and times out after 5 s. Once it has tried
+ * every node, it returns to the one that last answered.
  */
 const lastRequest = (one: Bench): string => {
   const found = one.of('requested').at(-1)
@@ -13,7 +13,7 @@ const lastRequest = (one: Bench): string => {
   return found.request
 }
 
-test('a request that nobody answers ends at its deadline, in the very millisecond, and leaves the list of its node', () => {
+test('an unanswered request expires exactly at its deadline and is removed from its node', () => {
   const one = bench({ customers: true })
   one.sim.runUntil(6_500)
   const [asked, expired] = [one.of('requested')[0], one.of('expired')[0]]
@@ -22,7 +22,7 @@ test('a request that nobody answers ends at its deadline, in the very millisecon
   expect(one.sim.world.nodes.map(node => node.self.requests.length)).toEqual([0, 0, 0])
 })
 
-test('an answer in time ends it, says how long it took, and the customer, once it has asked each node, goes back to who answered', () => {
+test('a reply ends the request, and after trying every node the client stays with the last', () => {
   const one = bench({ customers: true, by: 'bot' })
   one.sim.runUntil(60_000)
   const replied = one.of('replied')
@@ -34,7 +34,7 @@ test('an answer in time ends it, says how long it took, and the customer, once i
   expect(new Set(replied.map(fact => fact.request)).size).toBe(replied.length)
 })
 
-test('whose turn it is does not depend on what was answered: in another history the customer goes the same round', () => {
+test('the round-robin order does not depend on whether requests were answered', () => {
   const asked = (by: 'bot' | 'student'): string[] => {
     const one = bench({
       customers: true,
@@ -53,7 +53,7 @@ test('whose turn it is does not depend on what was answered: in another history 
   expect(answered.filter((node, n) => node === answered[n - 1]).length).toBeGreaterThan(both / 4)
 })
 
-test('an answer that waits for the disk past the deadline reaches nobody', () => {
+test('a reply that waits for an fsync beyond the deadline is never delivered', () => {
   const one = bench({ customers: true, syncMs: 10_000 })
   one.sim.runUntil(2_000)
   const seat = one.sim.ids.indexOf(one.of('requested')[0]?.node ?? '')
@@ -66,7 +66,7 @@ test('an answer that waits for the disk past the deadline reaches nobody', () =>
   expect(one.of('expired')[0]).toMatchObject({ request: 'c0/1' })
 })
 
-test('a request that is sent on arrives there with what is left of its time, in the order of its session', () => {
+test('a redirected request keeps its deadline and follows the redirect causally', () => {
   const one = bench({ customers: true })
   one.sim.runUntil(2_000)
   const first = one.of('requested')[0]
@@ -80,7 +80,7 @@ test('a request that is sent on arrives there with what is left of its time, in 
   expect(one.sim.self(seat).requests).toEqual([])
 })
 
-test('a request that is sent round in circles ends with a fact after so many hops', () => {
+test('a redirect loop ends with an `unreached` fact after the maximum number of hops', () => {
   const one = bench({ customers: true })
   one.sim.runUntil(2_000)
   for (let n = 0; n <= HOPS_MAX; n++) {
@@ -106,7 +106,7 @@ test('a request that is sent round in circles ends with a fact after so many hop
   expect(lastRequest(one)).not.toBe('c0/1')
 })
 
-test('a crashed node is not reached, for the reason that crashed it; the customer rests and asks anew', () => {
+test('a request to a crashed node fails, blaming the crash, and the client tries again later', () => {
   const one = bench({ customers: true })
   one.fault(0, 'c', 'crash', { nodes: ['A', 'B', 'C'] }, 4_500)
   one.sim.runUntil(8_000)
@@ -115,7 +115,7 @@ test('a crashed node is not reached, for the reason that crashed it; the custome
   expect(one.of('requested')[0]).toMatchObject({ request: 'c0/5', atMs: 5_000 })
 })
 
-test('a request at a node that crashes waits for nothing: it expires where nobody sees it', () => {
+test('a request at a node that crashes expires without any node observing it', () => {
   const one = bench({ customers: true })
   one.sim.runUntil(2_000)
   const node = one.of('requested')[0]?.node ?? ''
@@ -126,7 +126,7 @@ test('a request at a node that crashes waits for nothing: it expires where nobod
   ])
 })
 
-test('a request that comes to a paused node is handled when it wakes, or not at all if it is over by then', () => {
+test('a request to a paused node is handled on resume, unless it has expired', () => {
   for (const [pauseMs, handled] of [
     [3_000, true],
     [7_000, false],
@@ -139,7 +139,7 @@ test('a request that comes to a paused node is handled when it wakes, or not at 
   }
 })
 
-test('who asks a paused node has asked before the node takes it up, and the facts say when', () => {
+test('a request to a paused node has one fact for its start and one for its acceptance', () => {
   const one = bench({ customers: true })
   one.fault(500, 'p', 'pause', { nodes: ['A', 'B', 'C'] }, 3_000)
   one.sim.runUntil(3_500)
@@ -154,7 +154,7 @@ test('who asks a paused node has asked before the node takes it up, and the fact
     deadlineAtMs: requested?.deadlineAtMs,
     before: [],
   })
-  // The node learns of it here: it asked before in the customer's session, too.
+  // The node learns of the request only now, but the earlier fact still precedes this one in the client's session.
   expect(requested).toMatchObject({
     atMs: 3_500,
     before: expect.arrayContaining([asked?.n]) as unknown,
@@ -163,21 +163,21 @@ test('who asks a paused node has asked before the node takes it up, and the fact
   expect(one.of('asked')).toHaveLength(1)
 })
 
-test('who gives up on a node that never woke gives up after having asked', () => {
+test('the expiry of a request that was never accepted follows its start fact', () => {
   const one = bench({ customers: true })
   one.fault(500, 'p', 'pause', { nodes: ['A', 'B', 'C'] }, 30_000)
   one.sim.runUntil(10_000)
   expect(one.of('expired')[0]).toMatchObject({ node: null, local: null, before: [one.of('asked')[0]?.n] })
 })
 
-test('who asks a node that can take it up has asked when it is taken up', () => {
+test('a request to a healthy node has no separate start fact', () => {
   const one = bench({ customers: true })
   one.sim.runUntil(60_000)
   expect(one.of('requested').length).toBeGreaterThan(5)
   expect(one.of('asked')).toEqual([])
 })
 
-test('a request that was on the list before a pause and expired meanwhile is gone on waking', () => {
+test('a pending request that expires during a pause is removed on resume', () => {
   const one = bench({ customers: true })
   one.sim.runUntil(2_000)
   const seat = one.sim.ids.indexOf(one.of('requested')[0]?.node ?? '')
@@ -189,7 +189,7 @@ test('a request that was on the list before a pause and expired meanwhile is gon
   expect(one.of('expired')[0]).toMatchObject({ request: 'c0/1', node: null })
 })
 
-test("its deadline is the customer's: a clock bent while its node stands still makes it neither longer nor shorter", () => {
+test('a deadline is in true time, so a clock jump during a pause does not move it', () => {
   for (const [byMs, pauseMs, waits] of [
     [-20_000, 10_000, false],
     [20_000, 1_000, true],
@@ -207,7 +207,7 @@ test("its deadline is the customer's: a clock bent while its node stands still m
   }
 })
 
-test('an alarm that waits for the list to be empty goes off when the last request expires', () => {
+test('a timer that waits for no pending requests fires when the last one expires', () => {
   const { sim, of } = bench({
     customers: true,
     mission: { alarms: self => ({ ring: self.requests.length > 0 ? null : 13_000 }) },

@@ -8,8 +8,8 @@ import type { Scenario } from '#shared/sim/model/scenario.ts'
 import { resume, start } from '#shared/sim/simulation.ts'
 import { bench, probe } from '../probe.ts'
 
-describe('a power cut', () => {
-  test('loses what was not synced, keeps what was, and wipes the memory', () => {
+describe('a power failure', () => {
+  test('loses unsynced writes and memory, and keeps synced writes', () => {
     const { sim, act, fault, of } = bench()
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     act(2_000, 0, { kind: 'write', value: 8, to: 'B', durable: false })
@@ -23,7 +23,7 @@ describe('a power cut', () => {
     expect(of('stored').map(fact => fact.disk)).toEqual([{ value: 7 }])
   })
 
-  test('of a node whose write is under way loses the write and what waited for it', () => {
+  test('during an fsync loses the write and the output that waited for it', () => {
     const { sim, act, fault, of } = bench({ syncMs: 500 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     fault(1_499, 'c', 'power-cut', { nodes: ['A'] }, 1)
@@ -33,7 +33,7 @@ describe('a power cut', () => {
     expect(of('sent')).toEqual([])
   })
 
-  test('ends the write that was under way: what its disk would have said does not complete a later one', () => {
+  test('cancels a pending fsync, whose completion does not count for a later one', () => {
     const { sim, act, fault, of } = bench({ syncMs: 500 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     fault(1_100, 'c', 'power-cut', { nodes: ['A'] }, 100)
@@ -42,7 +42,7 @@ describe('a power cut', () => {
     expect(of('stored').map(fact => [fact.atMs, fact.disk])).toEqual([[1_800, { value: 8 }]])
   })
 
-  test('of a process alone keeps what was written, synced or not: the machine has it', () => {
+  test('differs from a process crash, which keeps unsynced writes', () => {
     const { sim, act, fault, of } = bench({ syncMs: 500 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     act(1_100, 0, { kind: 'write', value: 8, to: 'B', durable: false })
@@ -50,7 +50,7 @@ describe('a power cut', () => {
     expect(sim.self(0)).toMatchObject({ disk: { value: 8 }, memory: {} })
     sim.runUntil(10_000)
     expect(sim.self(0)).toMatchObject({ disk: { value: 8 }, memory: { notes: [] } })
-    // What waited for the sync died with the process.
+    // The output that waited for the fsync was lost with the process.
     expect([of('stored'), of('sent')]).toEqual([[], []])
     fault(11_000, 'p', 'power-cut', { nodes: ['A'] }, 1_000)
     sim.runUntil(20_000)
@@ -58,7 +58,7 @@ describe('a power cut', () => {
     expect(of('crashed').map(fact => fact.lostWrite)).toEqual([false, true])
   })
 
-  test('of a process that keeps more than it stored: who has only the facts comes to the same digest', () => {
+  test('differs from a process crash, after which the digest still follows from the facts alone', () => {
     const { sim, act, fault, facts } = bench({ syncMs: 500 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     act(2_000, 0, { kind: 'write', value: 8, to: 'B', durable: false })
@@ -74,7 +74,7 @@ describe('a power cut', () => {
 })
 
 describe('a crash', () => {
-  test('loses what arrives meanwhile, and the alarm that was running', () => {
+  test('loses arriving messages and the running timer', () => {
     const { sim, act, fault, of } = bench()
     act(1_000, 0, { kind: 'wind', inMs: 2_000 })
     act(1_950, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -84,7 +84,7 @@ describe('a crash', () => {
     expect(of('timer')).toEqual([])
   })
 
-  test('refuses clicks, and says why by a code', () => {
+  test('refuses actions with the code `crashed`', () => {
     const { act, fault, of } = bench()
     fault(1_000, 'c', 'crash', { nodes: ['A'] }, 500)
     act(1_100, 0, { kind: 'mark' })
@@ -107,7 +107,7 @@ describe('a crash', () => {
     ])
   })
 
-  test('during a pause wakes nobody: the node restarts into the pause, and starts when that ends', () => {
+  test('during a pause restarts the node paused, and it starts when the pause ends', () => {
     const { sim, act, fault, kinds } = bench({ level: 'L1' })
     fault(1_000, 'p', 'pause', { nodes: ['A'] }, 5_000)
     act(1_200, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -119,7 +119,7 @@ describe('a crash', () => {
 })
 
 describe('a pause', () => {
-  test('holds everything back in order, and lets alarms go off last', () => {
+  test('queues everything in order, and fires timers last', () => {
     const { sim, act, fault, kinds, of } = bench({ level: 'L1' })
     act(500, 0, { kind: 'wind', inMs: 1_000 })
     fault(1_000, 'p', 'pause', { nodes: ['A'] }, 3_000)
@@ -131,11 +131,11 @@ describe('a pause', () => {
     sim.runUntil(4_000)
     expect(kinds('A', 4_000)).toEqual(['resumed', 'delivered', 'acted', 'sent', 'delivered', 'timer', 'acted'])
     expect(of('resumed')).toMatchObject([{ pausedMs: 3_000, heldCount: 3 }])
-    // On its own clock everything came at once: the node never noticed.
+    // On the node's own clock, all messages arrived at once.
     expect(sim.self(0).inbox.map(letter => letter.atMs)).toEqual([14_000, 14_000])
   })
 
-  test('keeps a write that was under way from completing before the node wakes', () => {
+  test('delays a pending fsync until the node resumes', () => {
     const { sim, act, fault, of } = bench({ syncMs: 500 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     fault(1_200, 'p', 'pause', { nodes: ['A'] }, 3_000)
@@ -145,7 +145,7 @@ describe('a pause', () => {
     expect([of('stored').length, of('sent').length]).toEqual([1, 1])
   })
 
-  test('does not call back what reached the machine before a cut began', () => {
+  test('keeps messages that reached the node before a partition began', () => {
     const { sim, act, fault, of } = bench()
     fault(1_000, 'p', 'pause', { nodes: ['A'] }, 3_000)
     act(1_100, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -156,7 +156,7 @@ describe('a pause', () => {
     expect(of('lost').map(fact => fact.reason)).toEqual(['cut'])
   })
 
-  test('has room for so much and no more', () => {
+  test('drops messages when the backlog is full', () => {
     const { sim, act, fault, of } = bench()
     fault(1_000, 'p', 'pause', { nodes: ['A'] }, 45_000)
     for (let n = 0; n < HELD_MAX + 5; n++) act(2_000 + n, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -167,7 +167,7 @@ describe('a pause', () => {
 })
 
 describe('a durable write', () => {
-  test('lets nothing leave before the disk has it, and keeps the order of what waits', () => {
+  test('holds output until the fsync completes, and preserves its order', () => {
     const { sim, act, of, kinds } = bench({ syncMs: 400 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     act(1_100, 0, { kind: 'say', to: 'C', text: 'y' })
@@ -187,7 +187,7 @@ describe('a durable write', () => {
     ])
   })
 
-  test('stores what was written when it was synced, not what came after', () => {
+  test('persists the disk as of the sync call, without later writes', () => {
     const { sim, act, fault } = bench({ syncMs: 400 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     act(1_100, 0, { kind: 'write', value: 8, to: 'B', durable: false })
@@ -196,7 +196,7 @@ describe('a durable write', () => {
     expect(sim.self(0).disk).toEqual({ value: 7 })
   })
 
-  test('completes at a node whose queue is full of clicks', () => {
+  test('completes even if the backlog is full of actions', () => {
     const { sim, act, fault, of } = bench({ syncMs: 5_000 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     fault(2_000, 'p', 'pause', { nodes: ['A'] }, 8_000)
@@ -207,7 +207,7 @@ describe('a durable write', () => {
     expect(of('sent').map(fact => [fact.node, fact.to])).toEqual([['A', 'B']])
   })
 
-  test('waits for the disk even where it takes no time', () => {
+  test('is asynchronous even if the fsync takes no time', () => {
     const { sim, act, kinds } = bench({ syncMs: 0 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     expect(kinds('A', 1_000)).toEqual(['acted'])
@@ -216,8 +216,8 @@ describe('a durable write', () => {
   })
 })
 
-describe('a seat that changes hands while its node stands still', () => {
-  test('is played by the bot when the node wakes up: first what waited before, then what came, then the alarms', () => {
+describe('a seat change during a pause', () => {
+  test('lets the bot handle pending messages, then the backlog, then timers on resume', () => {
     const { sim, act, fault, of } = bench()
     act(1_000, 0, { kind: 'wind', inMs: 500 })
     act(1_200, 1, { kind: 'say', to: 'A', text: 'x' })
@@ -238,7 +238,7 @@ describe('a seat that changes hands while its node stands still', () => {
     ])
   })
 
-  test('and back again before it wakes, is offered nothing', () => {
+  test('has no effect if it is reverted before the node resumes', () => {
     const { sim, act, fault, of } = bench()
     act(1_200, 1, { kind: 'say', to: 'A', text: 'x' })
     fault(2_000, 'p', 'pause', { nodes: ['A'] }, 3_000)
@@ -249,7 +249,7 @@ describe('a seat that changes hands while its node stands still', () => {
   })
 })
 
-test('clicks that queued at a node which then crashes are refused, not forgotten', () => {
+test('queued actions are refused when the node crashes', () => {
   const { sim, act, fault, of } = bench()
   fault(1_000, 'p', 'pause', { nodes: ['A'] }, 5_000)
   act(1_500, 0, { kind: 'say', to: 'B', text: 'x' })
@@ -261,7 +261,7 @@ test('clicks that queued at a node which then crashes are refused, not forgotten
   ])
 })
 
-test('a slow node that wakes up handles the first of what queued before it notices an alarm that it missed', () => {
+test('a slow node that resumes handles its first backlog item before a missed timer', () => {
   const { sim, act, fault, kinds, of } = bench()
   fault(500, 's', 'slow-node', { nodes: ['A'], workMs: 1_000 }, null)
   act(1_000, 0, { kind: 'wind', inMs: 1_500 })
@@ -272,7 +272,7 @@ test('a slow node that wakes up handles the first of what queued before it notic
   expect(of('timer').map(fact => fact.atMs)).toEqual([13_500])
 })
 
-test('a node that restarts slowly has no alarm before it has started, in a clone as little as in the original', () => {
+test('a slow node fires no timer before its start event, also in a clone', () => {
   const scenario = {
     ...(probe as unknown as Scenario),
     state: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: 1, started: 0 } }),
