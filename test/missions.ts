@@ -1,9 +1,9 @@
 // Which missions a test covers in each tier, and the exceptions that single missions need.
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { missionsOfSlice } from './tools/soak-slice.ts'
 
-type Missions = { readonly [id: string]: Scenario }
+type Missions = { readonly [id: string]: Mission }
 
 const only = (ids: readonly string[]): Missions =>
   Object.fromEntries(Object.entries(scenarios).filter(([id]) => ids.includes(id)))

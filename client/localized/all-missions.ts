@@ -1,4 +1,4 @@
 import { loadAll } from './missions.ts'
 
 /** All missions, for pages that offer a choice of them. */
-export const scenarios = await loadAll()
+export const allMissions = await loadAll()

@@ -1,23 +1,23 @@
 import { signal } from '@preact/signals'
 import { missions } from '#shared/missions/registry.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { language } from '../texts/language.ts'
 
 /** Loads missions on demand, in the page's language. */
 
-const loaded = signal<{ readonly [id: string]: Scenario }>({})
-const loading = new Map<string, Promise<Scenario | null>>()
+const loaded = signal<{ readonly [id: string]: Mission }>({})
+const loading = new Map<string, Promise<Mission | null>>()
 
-async function load(id: string): Promise<Scenario | null> {
-  const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
-  if (mission === undefined) return null
-  const scenario = await mission[language]()
-  loaded.value = { ...loaded.value, [id]: scenario }
-  return scenario
+async function load(id: string): Promise<Mission | null> {
+  const loaders = Object.hasOwn(missions, id) ? missions[id] : undefined
+  if (loaders === undefined) return null
+  const mission = await loaders[language]()
+  loaded.value = { ...loaded.value, [id]: mission }
+  return mission
 }
 
 /** Loads a mission, or resolves to null for an unknown id. Rejects on a network error, and can then be called again. */
-export function loadMission(id: string): Promise<Scenario | null> {
+export function loadMission(id: string): Promise<Mission | null> {
   const begun = loading.get(id) ?? load(id)
   loading.set(id, begun)
   begun.catch(() => loading.delete(id))
@@ -25,7 +25,7 @@ export function loadMission(id: string): Promise<Scenario | null> {
 }
 
 /** Returns a mission, or null while it starts loading. Components that call this re-render when it has loaded. */
-export function missionNow(id: string): Scenario | null {
+export function missionNow(id: string): Mission | null {
   const known = Object.hasOwn(loaded.value, id) ? (loaded.value[id] ?? null) : null
   if (known === null)
     loadMission(id).catch(() => {
@@ -49,7 +49,7 @@ const insist = (id: string): Promise<unknown> =>
 export const missionToCome = (id: string): Promise<unknown> | null => (missionNow(id) === null ? insist(id) : null)
 
 /** Loads all missions, keyed by id in registry order. */
-export async function loadAll(): Promise<{ readonly [id: string]: Scenario }> {
+export async function loadAll(): Promise<{ readonly [id: string]: Mission }> {
   const all = await Promise.all(Object.keys(missions).map(async id => [id, await loadMission(id)] as const))
-  return Object.fromEntries(all.flatMap(([id, scenario]) => (scenario === null ? [] : [[id, scenario]])))
+  return Object.fromEntries(all.flatMap(([id, mission]) => (mission === null ? [] : [[id, mission]])))
 }

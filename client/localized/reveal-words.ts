@@ -4,7 +4,7 @@ import type { Moment } from '#shared/reveal/moments.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { PeerSight, Sight } from '#shared/reveal/sight.ts'
 import type { Reveal } from '#shared/reveal/reveal.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { clockText, secondsText } from '#shared/i18n/format.ts'
 import { isClosed } from '#shared/reveal/truth.ts'
 
@@ -64,7 +64,7 @@ const verdictOf = ({ verdict, isByRule }: Extract<Moment, { kind: 'decision' }>)
   verdict !== null ? texts.verdict[verdict] : isByRule ? texts.moment.byRule : ''
 
 /** Describes what happened at a key moment and why it mattered. */
-export function momentWords(moment: Moment, scenario: Scenario): [what: string, why: string] {
+export function momentWords(moment: Moment, mission: Mission): [what: string, why: string] {
   const say = texts.moment
   const broke = moment.cost > 0 ? `${say.broke} ${say.cost(moment.cost)}` : say.broke
   switch (moment.kind) {
@@ -80,6 +80,6 @@ export function momentWords(moment: Moment, scenario: Scenario): [what: string, 
     case 'slump':
       return [say.slump(clockText(moment.untilMs, 'm:ss'), moment.points), say.unserved(moment.unserved, moment.here)]
     case 'breach':
-      return [breachSentence(moment.breach, scenario), broke]
+      return [breachSentence(moment.breach, mission), broke]
   }
 }

@@ -1,4 +1,4 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
@@ -11,7 +11,7 @@ export const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed 
 export const LENGTHS: readonly number[] = [2, 3, 5, 10]
 
 /** Parses a query string such as `?mission=heartbeat&seed=7`. Omits missing and invalid values. */
-export function choiceIn(search: string, missions: { readonly [id: string]: Scenario }): Partial<SoloChoice> {
+export function choiceIn(search: string, missions: { readonly [id: string]: Mission }): Partial<SoloChoice> {
   const asked = new URLSearchParams(search)
   const id = asked.get('mission') ?? ''
   const mission = Object.hasOwn(missions, id) ? missions[id] : undefined

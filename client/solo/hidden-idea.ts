@@ -6,7 +6,7 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId, PlayedBy, Seed, Settings } from '#shared/sim/model/types.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { hashText } from '#shared/sim/engine/hash.ts'
@@ -30,7 +30,7 @@ export interface Hidden {
 const IDEAS_LEAST = 2
 
 /** Returns the ids of the misconceptions that a single peer may hold in this mission. */
-export function ideasOf(mission: Scenario): string[] {
+export function ideasOf(mission: Mission): string[] {
   const all = Object.keys(mission.misconceptions)
   const own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, showsInOne }]) =>
     heldBy === 'one' || showsInOne === true ? id : [],
@@ -43,23 +43,23 @@ export const CLUES_LEAST = 2
 
 /** A practice round before a misconception is assigned. */
 export interface Undealt {
-  scenario: Scenario
+  mission: Mission
   seed: Seed
   settings: Settings
   steps: readonly PlanStep[]
 }
 
 /** Counts the clues in the first lap, with the player's seat played by a bot or by an idle student. */
-function cluesIn({ scenario, seed, settings, steps }: Undealt, { node, belief }: Hidden, player: PlayedBy): number {
-  const diaries = watchDiaries(scenario, 0)
-  const leaders = watchLeaders(scenario)
+function cluesIn({ mission, seed, settings, steps }: Undealt, { node, belief }: Hidden, player: PlayedBy): number {
+  const diaries = watchDiaries(mission, 0)
+  const leaders = watchLeaders(mission)
   const plan = new RunningPlan(steps)
   const untilMs = Math.min(settings.durationMs, LAP_MS)
   const sink = (fact: Fact): void => {
     leaders.take(fact)
     diaries.take(fact, sim)
   }
-  const sim: Simulation = start({ scenario, faults, sink, undigested: true }, seed, {
+  const sim: Simulation = start({ mission, faults, sink, undigested: true }, seed, {
     ...settings,
     beliefs: { [NODE_IDS.indexOf(node)]: belief },
     playedBy: settings.playedBy.with(0, player),
@@ -81,7 +81,7 @@ export function hiddenOf(round: Undealt): Hidden | null {
   const drawn = (name: string): number => drawBetween(round.seed, 'hidden idea', hashText(name), 0, 0, 1_000_000)
   const shuffled = (names: readonly string[]): string[] => names.toSorted((a, b) => drawn(a) - drawn(b))
   let barely: Hidden | null = null
-  for (const belief of shuffled(ideasOf(round.scenario)))
+  for (const belief of shuffled(ideasOf(round.mission)))
     for (const node of shuffled(nodeIds(round.settings.nodes).slice(1))) {
       const hidden = { node, belief }
       const played = cluesIn(round, hidden, 'bot')

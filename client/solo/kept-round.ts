@@ -1,5 +1,5 @@
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { keepInTab, keptInTab } from '../link/storage/tab.ts'
 import { choiceIn, searchOf } from './choice-address.ts'
 import { startSolo } from './solo-game.ts'
@@ -51,7 +51,7 @@ export function forgetRound(): void {
 /**
  * Resumes the round that this tab saved for this query string. Returns null if there is none or it cannot be restored.
  */
-export function resumeRound(search: string, missions: { readonly [id: string]: Scenario }): Solo | null {
+export function resumeRound(search: string, missions: { readonly [id: string]: Mission }): Solo | null {
   const [address, ...lines] = (keptInTab('practice') ?? '').split('\n')
   const { mission, minutes, chaos = false, hidden = false, role } = choiceIn(search, missions)
   if (address !== search || mission === undefined || minutes === undefined) return null

@@ -18,7 +18,7 @@ export function localGame(round: LocalRound, onFact: (fact: Fact) => void = () =
     alone: true,
     ownName: () => round.name,
     onWelcome: () => undefined,
-    missionOf: () => round.scenario,
+    missionOf: () => round.mission,
     link: hear => (made.link = localLink(round, hear, onFact)),
   })
   wearTheme(game)

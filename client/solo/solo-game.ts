@@ -11,7 +11,7 @@ import { foldScore, newScore, publicScoreOf } from '#shared/analysis/score.ts'
 import { watchTrials } from '#shared/analysis/trials.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
 import { texts } from '../texts/solo.ts'
@@ -28,7 +28,7 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 /** Solo practice: any mission against bots, one of which may hold a misconception. */
 
 export interface SoloChoice extends AloneChoice {
-  mission: Scenario
+  mission: Mission
   chaos: boolean
   hidden: boolean
   /** The score of the previous attempt with the same seed. */
@@ -63,7 +63,7 @@ export function undealtOf(choice: SoloChoice): Undealt {
   const { mission, seed, chaos, again } = choice
   const { settings, steps } = roundAlone(mission, choice, seatOf(choice))
   return {
-    scenario: mission,
+    mission: mission,
     seed,
     settings: again === undefined ? settings : { ...again.settings, playedBy: settings.playedBy },
     steps: again?.steps ?? (chaos ? steps : []),

@@ -1,7 +1,7 @@
 import { letter, peer } from '#shared/sim/model/fields.ts'
 import { placeOf } from '#shared/sim/engine/inbox.ts'
 import type { PeerView, StudentView } from '#shared/sim/model/shown/screen.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, NodeId, Self as AnySelf } from '#shared/sim/model/types.ts'
 import { texts } from '../texts/solo.ts'
 
@@ -113,7 +113,7 @@ function view(self: HelloSelf): StudentView {
   }
 }
 
-export const tutorialMission: Scenario<Hello> = {
+export const tutorialMission: Mission<Hello> = {
   id: 'tutorial',
   version: 1,
   title: say.title,

@@ -4,7 +4,7 @@ import { originOf } from '#shared/fork/run.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
 import type { ForkPlan } from '#shared/fork/change.ts'
 import { missions } from '#shared/missions/registry.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
 /** A worker that simulates the futures of forks. It receives a round once, then requests for batches of futures. */
 
@@ -20,10 +20,10 @@ export type FromWorker = { id: number; broken: string[][]; error: null } | { id:
 /** Requests for a few forks arrive interleaved and in small batches, so their runners are cached. */
 const READY_MAX = 8
 
-let round: { round: PlayedRound; mission: Promise<Scenario> } | null = null
+let round: { round: PlayedRound; mission: Promise<Mission> } | null = null
 const ready = new Map<string, (n: number) => string[]>()
 
-async function missionNamed(id: string): Promise<Scenario> {
+async function missionNamed(id: string): Promise<Mission> {
   const mission = missions[id]
   if (mission === undefined) throw new Error(`there is no mission ${id}`)
   return mission.en()

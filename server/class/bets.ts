@@ -26,7 +26,7 @@ export async function placeBet(
   if (at === null || round === null || cluster === undefined || cluster.ended) return 'No round is being played.'
   const counts = placedAt.get(cluster) ?? []
   const count = counts[at.seat] ?? 0
-  if (betOf(cluster.scenario, placed) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
+  if (betOf(cluster.mission, placed) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
   counts[at.seat] = count + 1
   placedAt.set(cluster, counts)
   await round.enter([cluster], atMs => ({ kind: 'bet', atMs, seat: at.seat, ...placed }), { author, seq })

@@ -19,7 +19,7 @@ export class ClusterFigures {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
-    this.#watch = watchFigures(cluster.scenario, cluster.header)
+    this.#watch = watchFigures(cluster.mission, cluster.header)
   }
 
   /**

@@ -99,9 +99,9 @@ export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
 
 /** Returns the roles of a cluster's nodes in the upcoming round. Empty outside the briefing. */
 function rolesToCome(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
-  const { scenario } = record.setUp
+  const { scenario: mission } = record.setUp
   if (record.phase !== 'briefing') return {}
-  return scenarios[scenario]?.cast?.(nodeIds(seats.length), nextTurn(record, scenario, seats)) ?? {}
+  return scenarios[mission]?.cast?.(nodeIds(seats.length), nextTurn(record, mission, seats)) ?? {}
 }
 
 /** Returns the clusters or, before the first briefing, a preview of how the connected students would be seated. */

@@ -78,8 +78,8 @@ export class RoundLifecycle {
       },
       broke: (cluster, error) => this.#class.failures.mistake(`Cluster ${cluster}`, error),
     }
-    const { scenario, level } = playing.setUp
-    const round = new Round(logged, scenarios[scenario]?.speed(level) ?? 1, ownPlanOf(playing), ports, replayer)
+    const { scenario: mission, level } = playing.setUp
+    const round = new Round(logged, scenarios[mission]?.speed(level) ?? 1, ownPlanOf(playing), ports, replayer)
     return round
   }
 
@@ -181,8 +181,8 @@ export class RoundLifecycle {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
-    const { scenario, position } = playing.setUp
-    const played = { round: playing.round, scenario, ...(position === undefined ? {} : { position }) }
+    const { scenario: mission, position } = playing.setUp
+    const played = { round: playing.round, mission, ...(position === undefined ? {} : { position }) }
     this.#class.connections.toHosts('recordings', { ...played, recordings: all })
     for (const [id, page] of this.#class.connections.students) {
       const at = seatOf(this.#class.record, id)

@@ -47,8 +47,8 @@ class Tally {
   constructor(cluster: Cluster) {
     this.#cluster = cluster
     this.#score = newScore(cluster.header.nodes)
-    this.#earned = watchEarned(cluster.scenario, cluster.header)
-    this.#trials = watchTrials(cluster.scenario, cluster.header)
+    this.#earned = watchEarned(cluster.mission, cluster.header)
+    this.#trials = watchTrials(cluster.mission, cluster.header)
   }
 
   /** Folds the facts up to index `end`, exclusive. */
@@ -59,14 +59,14 @@ class Tally {
   }
 
   #fold(fact: Fact): void {
-    foldScore(this.#score, fact, this.#cluster.scenario)
+    foldScore(this.#score, fact, this.#cluster.mission)
     this.#earned.take(fact)
     this.#trials.take(fact)
     if (fact.kind === 'replied')
       this.#note({
         request: fact.request,
         replied: fact.n,
-        outcome: serves(this.#cluster.scenario, fact) ? 'answered' : 'ran-out',
+        outcome: serves(this.#cluster.mission, fact) ? 'answered' : 'ran-out',
       })
     if (fact.kind === 'expired' || fact.kind === 'unreached')
       this.#note({ request: fact.request, replied: null, outcome: 'ran-out' })

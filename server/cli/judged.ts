@@ -2,7 +2,7 @@ import { breachSentence, factWords } from '#shared/describe/facts.ts'
 import { isVouched, versionsOf } from '#shared/recording/replay.ts'
 import type { Replayed, Versions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Figure } from '#shared/sim/model/figure.ts'
 import { figureText, indented, table } from './print.ts'
 import { clockText } from '#shared/i18n/format.ts'
@@ -48,17 +48,17 @@ export interface BreachReport {
 }
 
 /** Describes a violation and its witness. `facts` is indexed by fact number and must include at least the witness. */
-export function reportBreach(breach: FactOf<'breached'>, facts: readonly Fact[], scenario: Scenario): BreachReport {
+export function reportBreach(breach: FactOf<'breached'>, facts: readonly Fact[], mission: Mission): BreachReport {
   return {
     fact: breach.n,
     atMs: breach.atMs,
     claim: breach.claim,
     severity: breach.severity,
-    sentence: breachSentence(breach, scenario),
-    prevention: scenario.claims[breach.claim]?.prevention ?? '',
+    sentence: breachSentence(breach, mission),
+    prevention: mission.claims[breach.claim]?.prevention ?? '',
     witness: breach.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, words: factWords(fact, scenario) }]
+      return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, words: factWords(fact, mission) }]
     }),
   }
 }

@@ -3,7 +3,7 @@ import { recordRound, whereItShows } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -56,7 +56,7 @@ With --rules all: 0 good rules broke nothing and every misconception showed, 1 o
 
 /** The parsed options of `sim`. */
 export interface SimRequest {
-  scenario: Scenario
+  mission: Mission
   /** The plan for the first seed and the first rule set. */
   plan: RoundPlan
   /** The names of all rule sets to run. */
@@ -79,10 +79,10 @@ export interface SimRequest {
 }
 
 /** Returns the mission with this id. Throws `UsageError` if there is none. */
-export function missionNamed(id = 'election'): Scenario {
-  const scenario = scenarios[oneOf('scenario', id, Object.keys(scenarios))]
-  assert(scenario !== undefined, `mission ${id} is registered`)
-  return scenario
+export function missionNamed(id = 'election'): Mission {
+  const mission = scenarios[oneOf('scenario', id, Object.keys(scenarios))]
+  assert(mission !== undefined, `mission ${id} is registered`)
+  return mission
 }
 
 /** Parses the arguments of `sim`. Returns null for `--help`. Throws `UsageError`. */
@@ -111,18 +111,18 @@ export function requestOf(args: readonly string[]): SimRequest | null {
     0,
   )
   if (values.help) return null
-  const scenario = missionNamed(values.scenario)
+  const mission = missionNamed(values.scenario)
   const minutes = whole('minutes', values.minutes, 1, MINUTES_MAX)
   const { seed, seeds } = seedsOf(values.seeds, values.seed)
   const level = oneOf('level', values.level, LEVELS)
   const { position } = values
   const nodes =
     values.nodes === undefined
-      ? (positionOf(scenario, position)?.nodes ?? scenario.nodes.usual)
-      : whole('nodes', values.nodes, scenario.nodes.min, scenario.nodes.max)
-  const wrong = wrongPosition(scenario, position, nodes)
+      ? (positionOf(mission, position)?.nodes ?? mission.nodes.usual)
+      : whole('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
+  const wrong = wrongPosition(mission, position, nodes)
   if (wrong !== null) throw new UsageError(wrong)
-  const known = ['good', ...Object.keys(scenario.misconceptions)]
+  const known = ['good', ...Object.keys(mission.misconceptions)]
   const named = oneOf('rules', values.rules, [...known, 'all'])
   const rules = named === 'all' ? known : [named]
   if (values.out === '') throw new UsageError('--out must name a file, or be - for none.')
@@ -133,7 +133,7 @@ export function requestOf(args: readonly string[]): SimRequest | null {
       '--out names one file, and --rules all may write one for each misconception: leave it out, or say --no-out.',
     )
   return {
-    scenario,
+    mission,
     rules,
     level,
     seeds,
@@ -152,7 +152,7 @@ export function requestOf(args: readonly string[]): SimRequest | null {
       nodes,
       ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',
-      chaos: chaosOf(values.chaos, { mission: scenario, nodes, position: values.position ?? null }),
+      chaos: chaosOf(values.chaos, { mission: mission, nodes, position: values.position ?? null }),
     },
   }
 }
@@ -180,23 +180,23 @@ function seedsOf(text: string, seedText: string | undefined): { seed: number; se
  * Returns the plan for the first seed of a rule set. With `--rules all`, a misconception gets the start position that
  * it needs.
  */
-export function planOf({ scenario, plan, rules: all }: SimRequest, rules: string): RoundPlan {
-  return all.length > 1 ? whereItShows(scenario, { ...plan, rules }) : { ...plan, rules }
+export function planOf({ mission, plan, rules: all }: SimRequest, rules: string): RoundPlan {
+  return all.length > 1 ? whereItShows(mission, { ...plan, rules }) : { ...plan, rules }
 }
 
 /** Returns the shell command that reproduces one round. */
 export function commandFor(request: SimRequest, seed: number, rules = request.plan.rules): string {
-  const { scenario, minutes, chaos } = request
+  const { mission, minutes, chaos } = request
   const plan = planOf(request, rules)
-  return `npm run -s netsplit -- sim --scenario ${scenario.id} --seed ${seed} --rules ${rules} --chaos ${shellWord(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
+  return `npm run -s netsplit -- sim --scenario ${mission.id} --seed ${seed} --rules ${rules} --chaos ${shellWord(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** Summarises the options in one line. */
-export function titleOf({ scenario, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
-  return `${scenario.title} (${scenario.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${count(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
+export function titleOf({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
+  return `${mission.title} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${count(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
 }
 
 /** Runs one round and returns its encoded recording. */
-export function recordingText(scenario: Scenario, plan: RoundPlan): string {
-  return encodeRecording(recordRound(scenario, plan))
+export function recordingText(mission: Mission, plan: RoundPlan): string {
+  return encodeRecording(recordRound(mission, plan))
 }

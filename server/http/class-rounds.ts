@@ -77,11 +77,11 @@ function roundsFor(recordings: readonly NewRecording[], record: ClassRecord | nu
   for (const one of recordings) {
     if (asker.role === 'anyone' || (asker.role === 'student' && !satIn(one, asker.id))) continue
     // The cast is safe because only this program writes the store.
-    const { scenario, cluster } = one.header as Header
+    const { scenario: mission, cluster } = one.header as Header
     const { clusters } = rounds.get(one.round) ?? { clusters: [] }
     rounds.set(one.round, {
       round: one.round,
-      scenario,
+      mission,
       clusters: [...clusters, { id: one.recordingId, name: cluster }],
     })
   }

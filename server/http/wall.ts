@@ -34,13 +34,17 @@ export function wallOf(session: ClassSession, handedIn: number | null = null): W
   const { record, round, here, scores } = session
   const { title, code, phase, paused, readback, speed, elapsedMs, durationMs } = lobbyFields(session)
   // During the debrief, show the finished round's settings, even if the next mission has already been chosen.
-  const { scenario, level, position } = (phase === 'debrief' ? record.playing?.setUp : undefined) ?? record.setUp
+  const {
+    scenario: mission,
+    level,
+    position,
+  } = (phase === 'debrief' ? record.playing?.setUp : undefined) ?? record.setUp
   return {
     title,
     code,
     phase,
     round: record.round,
-    scenario,
+    mission,
     ...(position === undefined ? {} : { position }),
     level,
     paused,

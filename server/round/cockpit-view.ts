@@ -159,5 +159,5 @@ export class CockpitView {
 function badgeOf(cluster: Cluster, seat: number): Badge {
   const node = cluster.sim.world.nodes[seat]
   if (node === undefined) throw new RangeError(`cluster ${cluster.index} has no seat ${seat}`)
-  return cluster.scenario.badge(node.self, node.self)
+  return cluster.mission.badge(node.self, node.self)
 }

@@ -25,14 +25,14 @@ export interface OwnedClass {
 /** Returns the header of each cluster's recording. The headers depend only on the class record. */
 export function headersOf(playing: Playing): Header[] {
   const { scenario: id, level, clusterSize, chosen, position } = playing.setUp
-  const scenario = scenarios[id]
-  assert(scenario !== undefined, `there is no mission ${id}`)
+  const mission = scenarios[id]
+  assert(mission !== undefined, `there is no mission ${id}`)
   return playing.clusters.map(({ seed, name, playedBy, turn }) =>
     headerOf(
-      scenario,
+      mission,
       seed,
       {
-        ...settingsFor(scenario, seed, clusterSize, playing.durationMs, level, playedBy, {}, chosen),
+        ...settingsFor(mission, seed, clusterSize, playing.durationMs, level, playedBy, {}, chosen),
         ...(turn === undefined ? {} : { turn }),
         ...(position === undefined ? {} : { position }),
       },

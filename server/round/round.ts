@@ -71,7 +71,7 @@ export class Round {
   constructor(logged: readonly Logged[], speed: number, plan: OwnPlan, ports: RoundPorts, replayer?: Replayer) {
     this.#ports = ports
     assert(logged[0] !== undefined, 'a round has a cluster')
-    const { round, scenario, settings } = logged[0].header
+    const { round, scenario: mission, settings } = logged[0].header
     this.number = round
     this.#log = new RoundLog(ports.log, this.number)
     this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))
@@ -98,7 +98,7 @@ export class Round {
       return made
     })
     this.#speed = this.clusters[0]?.pace.speed ?? speed
-    this.#cockpit = new CockpitView(this.clusters, { round, scenario, level: settings.level })
+    this.#cockpit = new CockpitView(this.clusters, { round, mission, level: settings.level })
     this.#pump = new ClusterPump(this.seatPages, {
       now: () => ports.now(),
       mayMove: () => this.#state.is === 'running' || this.#state.is === 'still',

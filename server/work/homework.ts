@@ -11,7 +11,7 @@ import { checkSteps, foundIn } from '#shared/lesson/homework/check.ts'
 import type { Found } from '#shared/lesson/homework/result.ts'
 import { isFilledBy, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import type { ExerciseChange, Pass } from '#shared/wire/homework.ts'
@@ -30,7 +30,7 @@ export const newExerciseId = (): string => randomBytes(5).toString('hex')
 export const passOf = ({ tokenHash }: Student, { id }: Exercise): Pass =>
   createHmac('sha256', tokenHash).update(`netsplit homework ${id}`).digest().readUInt32BE()
 
-const missionNamed = (id: string): Scenario | undefined => (Object.hasOwn(scenarios, id) ? scenarios[id] : undefined)
+const missionNamed = (id: string): Mission | undefined => (Object.hasOwn(scenarios, id) ? scenarios[id] : undefined)
 
 /** Adds an exercise to the record, or refuses if its settings are not valid for the mission. */
 export function withExercise(record: ClassRecord, id: string, wanted: WantedExercise): Change {

@@ -1,6 +1,6 @@
 import { WRONG_COSTS } from '../sim/model/limits.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
 import { figureFold } from './figures.ts'
 import { serves } from './score.ts'
@@ -31,7 +31,7 @@ export interface EarnedWatch {
 }
 
 /** Returns the penalty for a wrong answer: the class's setting, or else the mission's default. */
-export const wrongCostsIn = (mission: Pick<Scenario, 'pay'>, { chosen }: Pick<Settings, 'chosen'>): number =>
+export const wrongCostsIn = (mission: Pick<Mission, 'pay'>, { chosen }: Pick<Settings, 'chosen'>): number =>
   chosen?.[WRONG_COSTS] ?? mission.pay.wrongCosts
 
 interface Seat {
@@ -50,7 +50,7 @@ function forfeitedBy(seats: readonly Seat[], right: number, nowMs: SimMs): numbe
   return idleMs <= 0 ? 0 : Math.round((right * idleMs) / (seats.length * nowMs))
 }
 
-export function watchEarned(mission: Scenario, round: RoundStart): EarnedWatch {
+export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
   const wrongCosts = wrongCostsIn(mission, round.settings)
   const id = mission.pay.figure
   const figure = id === undefined ? undefined : mission.figures[id]
@@ -123,7 +123,7 @@ export const COURSE_STEPS = 60
 
 /** Samples the total over a round that ends at `endMs`. Call `result` only at the end. */
 export function watchCourse(
-  mission: Scenario,
+  mission: Mission,
   round: RoundStart,
   endMs: SimMs,
 ): { take(fact: Fact): void; result(): Earned & { course: number[] } } {

@@ -1,5 +1,5 @@
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Figure } from '../sim/model/figure.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 import { clusterOf } from '../sim/create.ts'
@@ -11,13 +11,13 @@ export interface FigureFold {
   state: object
 }
 
-export function figureFold(scenario: Scenario, id: string, figure: Figure, round: RoundStart): FigureFold {
-  return { id, figure, state: figure.init(clusterOf(scenario, round)) }
+export function figureFold(mission: Mission, id: string, figure: Figure, round: RoundStart): FigureFold {
+  return { id, figure, state: figure.init(clusterOf(mission, round)) }
 }
 
 /** Creates a fold for each metric of a mission. */
-export function figureFolds(scenario: Scenario, round: RoundStart): FigureFold[] {
-  return Object.entries(scenario.figures).map(([id, figure]) => figureFold(scenario, id, figure, round))
+export function figureFolds(mission: Mission, round: RoundStart): FigureFold[] {
+  return Object.entries(mission.figures).map(([id, figure]) => figureFold(mission, id, figure, round))
 }
 
 export function foldFigures(folds: readonly FigureFold[], fact: Fact): void {

@@ -1,6 +1,6 @@
 import type { Fact } from '../sim/model/facts.ts'
 import { INBOX_MAX } from '../sim/model/limits.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
 import { serves } from './score.ts'
 
@@ -31,7 +31,7 @@ export interface LoadState {
 }
 
 /** The parts of a mission that load metrics need. */
-export type Measured = Pick<Scenario, 'messages' | 'behind' | 'outcome'>
+export type Measured = Pick<Mission, 'messages' | 'behind' | 'outcome'>
 
 export function newLoad(nodes: readonly NodeId[]): LoadState {
   const none = (): { [node: NodeId]: number } => Object.fromEntries(nodes.map(id => [id, 0]))

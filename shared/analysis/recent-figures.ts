@@ -1,5 +1,5 @@
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Sums } from '../sim/model/figure.ts'
 import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
 import { figureFolds, figureValues, foldFigures } from './figures.ts'
@@ -30,11 +30,11 @@ const less = (sums: Sums, before: Sums = {}): Sums =>
  * Tracks a mission's metrics for students. They need recent values, because late in a round a parameter change barely
  * moves the overall mean.
  */
-export function watchFigures(scenario: Scenario, round: RoundStart): FiguresWatch {
-  const folds = figureFolds(scenario, round)
+export function watchFigures(mission: Mission, round: RoundStart): FiguresWatch {
+  const folds = figureFolds(mission, round)
   /** The sums of every metric at each step of the window, oldest first. */
   const marks: (Sums | undefined)[][] = []
-  const { chart } = scenario
+  const { chart } = mission
   const charted = chart?.init() ?? {}
   let nextMs = 0
   const markUntil = (nowMs: SimMs): void => {

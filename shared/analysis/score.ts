@@ -2,7 +2,7 @@ import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
 import type { Steps } from '../missions/percentiles.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
-import type { Need, Scenario } from '../sim/model/scenario.ts'
+import type { Need, Mission } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import type { EarnedSum, Score as PublicScore } from './public-figures.ts'
 
@@ -79,11 +79,11 @@ export function newScore(nodes: readonly NodeId[]): ScoreState {
 }
 
 /** Returns true if the mission counts the reply as a success. */
-export const serves = ({ outcome }: Pick<Scenario, 'outcome'>, { reply }: FactOf<'replied'>): boolean =>
+export const serves = ({ outcome }: Pick<Mission, 'outcome'>, { reply }: FactOf<'replied'>): boolean =>
   outcome === undefined || outcome(reply) === 'served'
 
 /** Folds in the next fact. */
-export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Scenario, 'outcome' | 'needs'>): void {
+export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 'outcome' | 'needs'>): void {
   switch (fact.kind) {
     case 'asked':
       wait(state, fact, fact.to, mission)
@@ -154,7 +154,7 @@ function wait(
   state: ScoreState,
   { request, customer, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
   node: NodeId,
-  mission: Pick<Scenario, 'needs'>,
+  mission: Pick<Mission, 'needs'>,
 ): void {
   const before = state.waiting[customer]
   if (before?.request === request) return

@@ -1,7 +1,7 @@
 import type { Folds, Judge, Trials, Tried } from '../sim/model/claim.ts'
 import { clusterOf } from '../sim/create.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 
 /**
@@ -35,8 +35,8 @@ interface Watched {
 }
 
 /** Tracks the coverage of all invariants from the start of a round. */
-export function watchTrials(scenario: Scenario, round: RoundStart): TrialsWatch {
-  const cluster = clusterOf(scenario, round)
+export function watchTrials(mission: Mission, round: RoundStart): TrialsWatch {
+  const cluster = clusterOf(mission, round)
   const watched = new Map<string, Watched>()
   const folds = new Map<string, ((fact: Fact) => void)[]>()
   let factMs = 0
@@ -48,7 +48,7 @@ export function watchTrials(scenario: Scenario, round: RoundStart): TrialsWatch 
     breach: () => undefined,
     checkAt: () => undefined,
   }
-  for (const [id, { trials, severity }] of Object.entries(scenario.claims)) {
+  for (const [id, { trials, severity }] of Object.entries(mission.claims)) {
     const state = trials.init(cluster)
     watched.set(id, { trials, state, isSafety: severity !== 'liveness', broken: 0 })
     for (const [kind, fold] of Object.entries(trials.folds) as [string, NonNullable<Folds<Tried>[Fact['kind']]>][]) {

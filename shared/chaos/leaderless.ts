@@ -1,6 +1,6 @@
 import { watchLeaders } from './leaders.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** An interval without a leader. */
@@ -10,7 +10,7 @@ export interface Leaderless {
 }
 
 /** Tracks the longest interval without a leader, as a topic for class discussion. */
-export function watchLeaderless(mission: Pick<Scenario, 'leading'>): {
+export function watchLeaderless(mission: Pick<Mission, 'leading'>): {
   /** Must be called with every fact of the run, in order. */
   take(fact: Fact): void
   /**

@@ -1,5 +1,5 @@
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
 /** The node that last acquired the lock. `isInCriticalSection` is true between its read and its write. */
@@ -23,7 +23,7 @@ export interface Leaders {
  * leader: a node's on-screen label is display text and depends on the locale. A mission without `leading` never has a
  * leader.
  */
-export function watchLeaders({ leading, locking }: Pick<Scenario, 'leading' | 'locking'>): Leaders {
+export function watchLeaders({ leading, locking }: Pick<Mission, 'leading' | 'locking'>): Leaders {
   const led = leading?.init() ?? {}
   const locked = locking?.init() ?? {}
   return {

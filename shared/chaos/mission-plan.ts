@@ -2,7 +2,7 @@
 
 import { drawBetween } from '../sim/engine/random.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { lapsOf } from './repeat-plan.ts'
 import { positionOf } from '../sim/model/shown/position.ts'
@@ -13,7 +13,7 @@ const NOTICED_MS = 20_000
 /** Returns whether the round leaves enough time to react to a step at `atMs`. A step at time 0 always fits. */
 export const fitsRound = (atMs: SimMs, durationMs: SimMs): boolean => atMs === 0 || atMs + NOTICED_MS <= durationMs
 
-type Planning = Pick<Scenario, 'chaos' | 'positions'>
+type Planning = Pick<Mission, 'chaos' | 'positions'>
 
 /**
  * Returns the steps for a round of this length, each at its earliest time. A start position's own plan is returned

@@ -50,8 +50,8 @@ function waiting(begun: { [field: string]: Json }, when: PlanCondition | undefin
 }
 
 /** Serializes a plan as canonical JSON with one line per step. Equal plans produce the same text. */
-export function encodePlan({ format, title, scenario, seed, steps }: ChaosPlan): string {
-  const head = Object.entries({ format, title, scenario, seed }).map(
+export function encodePlan({ format, title, scenario: mission, seed, steps }: ChaosPlan): string {
+  const head = Object.entries({ format, title, scenario: mission, seed }).map(
     ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,
   )
   return [

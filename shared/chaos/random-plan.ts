@@ -4,7 +4,7 @@ import { assert } from '../sim/model/assert.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { Fault, FaultField } from '../sim/model/fault.ts'
 import { wrongParams } from '../sim/fault-check.ts'
-import type { ChaosLimits, Scenario } from '../sim/model/scenario.ts'
+import type { ChaosLimits, Mission } from '../sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import { registry } from '../faults/index.ts'
 
@@ -107,6 +107,6 @@ export function monkeyPlan(
 }
 
 /** Generates the random faults for a round of this length. They end after 60% of the round. */
-export function monkeySteps(scenario: Scenario, seed: Seed, nodes: number, durationMs: SimMs): PlanStep[] {
-  return monkeyPlan(seed, scenario.chaosLimits, nodeIds(nodes), 5_000, Math.floor(durationMs * 0.6))
+export function monkeySteps(mission: Mission, seed: Seed, nodes: number, durationMs: SimMs): PlanStep[] {
+  return monkeyPlan(seed, mission.chaosLimits, nodeIds(nodes), 5_000, Math.floor(durationMs * 0.6))
 }

@@ -1,5 +1,5 @@
 import { isSame } from '../sim/engine/disk.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { monkeySteps } from './random-plan.ts'
@@ -35,7 +35,7 @@ export function lapsOf(durationMs: SimMs, stepsOf: (lap: number) => readonly Mis
 }
 
 /** Generates the random faults for one lap. */
-export const monkeyLap = (mission: Scenario, seed: Seed, nodes: number): PlanStep[] =>
+export const monkeyLap = (mission: Mission, seed: Seed, nodes: number): PlanStep[] =>
   monkeySteps(mission, seed, nodes, LAP_MS)
 
 /**
@@ -44,7 +44,7 @@ export const monkeyLap = (mission: Scenario, seed: Seed, nodes: number): PlanSte
  */
 export function chosenSteps(
   { seed, steps }: { readonly seed: Seed | null; readonly steps: readonly PlanStep[] },
-  mission: Scenario,
+  mission: Mission,
   nodes: number,
   durationMs: SimMs,
 ): readonly PlanStep[] {

@@ -15,7 +15,7 @@ import { nodeIds } from '../sim/create.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
 import { notAllowed, wrongDuration, wrongParams } from '../sim/fault-check.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import type { FaultRefusal } from '../sim/model/refusals.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
@@ -27,7 +27,7 @@ export type ReadPlan = { ok: true; plan: ChaosPlan } | { ok: false; error: PlanE
  * value of it.
  */
 export interface PlanUse {
-  mission?: Scenario
+  mission?: Mission
   nodes?: number
   /** The id of the round's start position, or null if it has none. */
   position?: string | null
@@ -120,9 +120,9 @@ function parsed(text: string): { ok: true; value: unknown } | { ok: false; error
 
 /** Validates a plan that matches the schema against its intended use. Returns the first error, or null. */
 export function wrongPlan(plan: ChaosPlan, use: PlanUse = {}): PlanError | null {
-  const { scenario, steps } = plan
-  const made = scenario === null ? undefined : Object.hasOwn(scenarios, scenario) ? scenarios[scenario] : null
-  if (made === null) return must(['scenario'], { code: 'one-of-or-null', options: Object.keys(scenarios) }, scenario)
+  const { scenario: missionId, steps } = plan
+  const made = missionId === null ? undefined : Object.hasOwn(scenarios, missionId) ? scenarios[missionId] : null
+  if (made === null) return must(['scenario'], { code: 'one-of-or-null', options: Object.keys(scenarios) }, missionId)
   if (made !== undefined && use.mission !== undefined && made.id !== use.mission.id)
     return { code: 'other-mission', madeFor: made.id, mission: use.mission.id }
   const chars = JSON.stringify(plan).length
@@ -172,7 +172,7 @@ function circle(steps: readonly PlanStep[], names: readonly string[]): PlanError
 function wrongStep(
   step: PlannedFault,
   path: Path,
-  mission: Scenario | undefined,
+  mission: Mission | undefined,
   nodes: number | undefined,
 ): PlanError | null {
   const fault = Object.hasOwn(registry, step.type) ? registry[step.type] : undefined
@@ -199,12 +199,7 @@ function wrongStep(
  * Checks that each node parameter is a node id or a selector. Role selectors are valid only in a mission with that
  * role. These errors do not depend on the cluster size.
  */
-function wrongWord(
-  fault: Fault,
-  { params }: PlannedFault,
-  path: Path,
-  mission: Scenario | undefined,
-): PlanError | null {
+function wrongWord(fault: Fault, { params }: PlannedFault, path: Path, mission: Mission | undefined): PlanError | null {
   const words = targetWordsWith(Object.keys(mission?.lesson.roles ?? {}))
   const expected: PlanExpected = { code: 'node-or-word', words }
   const known = (one: unknown): boolean => words.some(word => word === one) || NODE_IDS.includes(one as NodeId)
@@ -238,7 +233,7 @@ function wrongCondition(
   path: Path,
   steps: readonly PlanStep[],
   place: number,
-  mission: Scenario | undefined,
+  mission: Mission | undefined,
   position: PlanUse['position'],
 ): PlanError | null {
   switch (when.kind) {

@@ -18,18 +18,18 @@ import { positionOf, wrongPosition } from '../sim/model/shown/position.ts'
  */
 export function setUp(record: ClassRecord, wanted: SetUp): Change {
   if (record.phase === 'round' || record.phase === 'closed') return no('The mission can be chosen between rounds.')
-  const scenario = Object.hasOwn(scenarios, wanted.scenario) ? scenarios[wanted.scenario] : undefined
-  if (scenario === undefined) return no('There is no such mission.')
-  const least = Math.max(CLUSTER_SIZE_MIN, scenario.nodes.min)
-  const most = Math.min(CLUSTER_SIZE_MAX, scenario.nodes.max)
+  const mission = Object.hasOwn(scenarios, wanted.scenario) ? scenarios[wanted.scenario] : undefined
+  if (mission === undefined) return no('There is no such mission.')
+  const least = Math.max(CLUSTER_SIZE_MIN, mission.nodes.min)
+  const most = Math.min(CLUSTER_SIZE_MAX, mission.nodes.max)
   if (wanted.clusterSize < least || wanted.clusterSize > most)
     return no(`A cluster of this mission has ${least} to ${most} nodes.`)
-  const longest = minutesMost(scenario, wanted.level)
+  const longest = minutesMost(mission, wanted.level)
   if ((wanted.minutes ?? MINUTES_USUAL) > longest)
     return no(`At ${wanted.level} a round of this mission lasts at most ${longest} minutes.`)
   const wrong =
-    wrongPosition(scenario, wanted.position, wanted.clusterSize) ??
-    wrongChoice(scenario, wanted.clusterSize, wanted.chosen)
+    wrongPosition(mission, wanted.position, wanted.clusterSize) ??
+    wrongChoice(mission, wanted.clusterSize, wanted.chosen)
   if (wrong !== null) return no(wrong)
   return yes({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setUp: { ...wanted } })
 }
@@ -49,14 +49,14 @@ export function choosePlan(record: ClassRecord, plan: ChaosPlan | null): Change 
 export function brief(record: ClassRecord, here: readonly string[]): Change {
   if (record.phase !== 'lobby' && record.phase !== 'debrief')
     return no('The briefing comes after the lobby or a debrief.')
-  const { clusterSize, scenario, position } = record.setUp
+  const { clusterSize, scenario: missionId, position } = record.setUp
   const clusters = formClusters(here, clusterSize, record.clusters)
   if (clusters === null)
     return no(
       `${here.length} students do not fit into ${CLUSTERS_MAX} clusters of ${clusterSize}. Choose larger clusters.`,
     )
   const { question: _asked, shown: _shown, ...rest } = record
-  const best = positionOf(scenarios[scenario], position)?.seats ?? []
+  const best = positionOf(scenarios[missionId], position)?.seats ?? []
   return yes({ ...rest, phase: 'briefing', clusters: clusters.map(one => atBestSeats(one, best)) })
 }
 
@@ -73,16 +73,16 @@ export function startRound(
   if (record.phase !== 'briefing') return no('A round starts from the briefing.')
   const round = record.round + 1
   const { scenario: id, level, minutes = MINUTES_USUAL } = record.setUp
-  const scenario = scenarios[id]
-  if (scenario === undefined) return no('There is no such mission.')
+  const mission = scenarios[id]
+  if (mission === undefined) return no('There is no such mission.')
   const turns =
-    scenario.cast === undefined
+    mission.cast === undefined
       ? undefined
       : { scenario: id, seats: record.clusters.map(({ seats }) => nextTurn(record, id, seats)) }
   const playing: Playing = {
     round,
     setUp: record.setUp,
-    durationMs: simulatedMs(scenario, level, minutes),
+    durationMs: simulatedMs(mission, level, minutes),
     chaos,
     ...(record.plan === undefined ? {} : { plan: record.plan }),
     clusters: record.clusters.map(({ name, seats }, index) => {

@@ -100,11 +100,11 @@ export function seatingOf({ seatings, earlierSeatings: earlier }: Seated, round:
  */
 export function nextTurn(
   { seatings = [] }: Pick<Seated, 'seatings'>,
-  scenario: string,
+  mission: string,
   seats: readonly (string | null)[],
 ): number {
   const holders = seatings.flatMap(({ clusters, turns }) =>
-    turns?.scenario === scenario ? [turns.seats.map((seat, cluster) => clusters[cluster]?.[seat])] : [],
+    turns?.scenario === mission ? [turns.seats.map((seat, cluster) => clusters[cluster]?.[seat])] : [],
   )
   const students = seats.filter(who => who !== null)
   const lastHad = (student: string): number => holders.findLastIndex(round => round.includes(student))

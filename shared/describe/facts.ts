@@ -5,7 +5,7 @@ import type { Words } from '../i18n/catalogue.ts'
 import type { Fact, FactOf, LossReason } from '../sim/model/facts.ts'
 import type { CaughtHow } from '../sim/model/inputs.ts'
 import type { FaultParams, FaultRegistry } from '../sim/model/fault.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Json } from '../sim/model/types.ts'
 import { capital, secondsText } from '../i18n/format.ts'
 import * as refusals from './refusals.ts'
@@ -100,58 +100,58 @@ export type FactCatalogue = Words<typeof english>
 /** Formatters for facts in one language. */
 export interface Telling {
   /** Describes a fact with the mission's own text if it has any, otherwise with the generic text. */
-  factWords(fact: Fact, scenario: Scenario, breach?: FactOf<'breached'>): string
+  factWords(fact: Fact, mission: Mission, breach?: FactOf<'breached'>): string
   /** Explains a violation, using the values recorded in the fact. */
-  breachSentence(fact: Pick<FactOf<'breached'>, 'claim' | 'values'>, scenario: Scenario): string
+  breachSentence(fact: Pick<FactOf<'breached'>, 'claim' | 'values'>, mission: Mission): string
   /** Returns the title of a fault type, as shown in the fault palette. */
   faultTitle(type: string): string
 }
 
-const messageName = (scenario: Scenario, body: { readonly kind: string }): string =>
-  (scenario.messages as { readonly [kind: string]: { name: string } | undefined })[body.kind]?.name ?? body.kind
+const messageName = (mission: Mission, body: { readonly kind: string }): string =>
+  (mission.messages as { readonly [kind: string]: { name: string } | undefined })[body.kind]?.name ?? body.kind
 /** Formats cluster-wide parameters as a list of labels and values. */
-const chosenWords = (values: FactOf<'chosen'>['values'], { choices }: Scenario): string =>
+const chosenWords = (values: FactOf<'chosen'>['values'], { choices }: Mission): string =>
   Object.entries(values)
     .map(([name, value]) => `${choices?.[name]?.label ?? name} ${value}`)
     .join(', ')
-const operationWords = (scenario: Scenario, operation: FactOf<'requested'>['operation']): string =>
-  scenario.tellOperation?.(operation as never) ?? bodyWords(operation)
+const operationWords = (mission: Mission, operation: FactOf<'requested'>['operation']): string =>
+  mission.tellOperation?.(operation as never) ?? bodyWords(operation)
 
 /** Creates the formatters for a catalogue. `registry` and `refusalDescriber` must be in the same language. */
 export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusing: Refusing): Telling {
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
-  const breachSentence: Telling['breachSentence'] = (fact, scenario) =>
-    scenario.claims[fact.claim]?.sentence(fact.values) ?? words.broke(fact.claim)
+  const breachSentence: Telling['breachSentence'] = (fact, mission) =>
+    mission.claims[fact.claim]?.sentence(fact.values) ?? words.broke(fact.claim)
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ??
     words.faultBegins(type)
   /** A request with a cause arrived earlier, while the node was paused or busy, and is only being handled now. */
-  const requested = ({ node, customer, because, hop, operation }: FactOf<'requested'>, scenario: Scenario): string =>
+  const requested = ({ node, customer, because, hop, operation }: FactOf<'requested'>, mission: Mission): string =>
     because.length > 0
-      ? words.takesUp(node, words.customer(customer), operationWords(scenario, operation))
-      : (hop === 0 ? words.asks : words.asksAgain)(words.customer(customer), node, operationWords(scenario, operation))
+      ? words.takesUp(node, words.customer(customer), operationWords(mission, operation))
+      : (hop === 0 ? words.asks : words.asksAgain)(words.customer(customer), node, operationWords(mission, operation))
 
-  function general(fact: Fact, scenario: Scenario): string {
+  function general(fact: Fact, mission: Mission): string {
     switch (fact.kind) {
       case 'asked':
-        return words.waits(words.customer(fact.customer), fact.to, operationWords(scenario, fact.operation))
+        return words.waits(words.customer(fact.customer), fact.to, operationWords(mission, fact.operation))
       case 'requested':
-        return requested(fact, scenario)
+        return requested(fact, mission)
       case 'unreached':
         return words.unreached(words.customer(fact.customer), fact.to)
       case 'sent':
-        return words.sends(fact.node, messageName(scenario, fact.body), fact.to)
+        return words.sends(fact.node, messageName(mission, fact.body), fact.to)
       case 'delivered':
-        return words.reaches(messageName(scenario, fact.body), fact.from, fact.node)
+        return words.reaches(messageName(mission, fact.body), fact.from, fact.node)
       case 'lost':
         return words.message(fact.from, fact.to, words.lost[fact.reason])
       case 'acted':
         return words.decides(fact.node, fact.action.kind.replaceAll('-', ' '))
       case 'chosen':
-        return words.chosen(fact.node, fact.by, chosenWords(fact.values, scenario))
+        return words.chosen(fact.node, fact.by, chosenWords(fact.values, mission))
       case 'refused':
-        return words.refused(fact.node, refusing.refusalWords(fact.reason, scenario))
+        return words.refused(fact.node, refusing.refusalWords(fact.reason, mission))
       case 'stored':
         return words.stored(fact.node)
       case 'timer':
@@ -161,7 +161,7 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
           fact.node,
           words.customer(fact.customer),
           words.seconds(fact.tookMs),
-          scenario.tellReply(fact.reply),
+          mission.tellReply(fact.reply),
         )
       case 'redirected':
         return words.redirects(fact.node, words.customer(fact.customer), fact.to)
@@ -198,7 +198,7 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
       case 'level-changed':
         return words.level(fact.node, fact.level)
       case 'breached':
-        return breachSentence(fact, scenario)
+        return breachSentence(fact, mission)
       case 'ended':
         return words.ends
       default:
@@ -209,8 +209,8 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
   return {
     faultTitle,
     breachSentence,
-    factWords(fact, scenario, breach) {
-      const said = scenario.tellFact?.(fact, breach) ?? general(fact, scenario)
+    factWords(fact, mission, breach) {
+      const said = mission.tellFact?.(fact, breach) ?? general(fact, mission)
       return fact.kind === 'delivered' && fact.copy > 0 ? `${said} ${words.secondCopy}` : said
     },
   }

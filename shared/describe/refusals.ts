@@ -1,7 +1,7 @@
 import type { Sentence } from '../sim/model/facts.ts'
 import type { FaultRegistry } from '../sim/model/fault.ts'
 import type { ActionRefusal, Expected, FaultRefusal, Refusal, Sentences } from '../sim/model/refusals.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 
 /**
  * Formats the reasons why an action or a fault was rejected. The student page loads this module, so it contains only
@@ -65,7 +65,7 @@ export interface Refusing {
    * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
    * text.
    */
-  refusalWords(refusal: Refusal | Sentence, mission: Pick<Scenario, 'refusals'> | null): string
+  refusalWords(refusal: Refusal | Sentence, mission: Pick<Mission, 'refusals'> | null): string
   /** Formats a rejected fault or a generic action rejection. `registry` must be in the same language. */
   faultRefusalWords(refusal: FaultRefusal | ActionRefusal | Sentence, registry: FaultRegistry): string
 }

@@ -1,6 +1,6 @@
 import { factWords } from '../describe/facts.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { clockText } from '../i18n/format.ts'
 import { csvParts, dialectOf } from './csv-dialect.ts'
 import type { Cell, Dialect } from './csv-dialect.ts'
@@ -9,14 +9,14 @@ import type { Format } from './format.ts'
 export const csv: Format = {
   title: 'a table for spreadsheets, one fact a row',
   byKey: false,
-  write({ facts, scenario }, { locale = 'en' }) {
+  write({ facts, mission }, { locale = 'en' }) {
     const dialect = dialectOf(locale)
-    return { ok: true, parts: csvParts(rows(facts, scenario, dialect), dialect) }
+    return { ok: true, parts: csvParts(rows(facts, mission, dialect), dialect) }
   },
 }
 
 /** The columns in order, each with the function that computes its cell. */
-const columns: { readonly [name: string]: (fact: Fact, scenario: Scenario, dialect: Dialect) => Cell } = {
+const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect: Dialect) => Cell } = {
   fact: ({ n }) => n,
   at_ms: ({ atMs }) => atMs,
   time: ({ atMs }, _, { point }) => clockText(atMs, 'mm:ss.ttt').replace('.', point),
@@ -28,7 +28,7 @@ const columns: { readonly [name: string]: (fact: Fact, scenario: Scenario, diale
   message: fact => ('message' in fact ? fact.message : null),
   request: fact => ('request' in fact ? fact.request : null),
   customer: fact => ('customer' in fact ? fact.customer + 1 : null),
-  words: (fact, scenario) => factWords(fact, scenario),
+  words: (fact, mission) => factWords(fact, mission),
   before: ({ before }) => before.join(' '),
   because: ({ because }) => because.join(' '),
 }
@@ -71,7 +71,7 @@ function whatOf(fact: Fact): Cell {
   }
 }
 
-function* rows(facts: readonly Fact[], scenario: Scenario, dialect: Dialect): Generator<Cell[], void, void> {
+function* rows(facts: readonly Fact[], mission: Mission, dialect: Dialect): Generator<Cell[], void, void> {
   yield Object.keys(columns)
-  for (const fact of facts) yield Object.values(columns).map(cell => cell(fact, scenario, dialect))
+  for (const fact of facts) yield Object.values(columns).map(cell => cell(fact, mission, dialect))
 }

@@ -32,7 +32,7 @@ export interface EdnReading {
 
 /** Yields the lines of a round's history. Operations that are still open when the round ends complete with `:info`. */
 export function* ednLines(round: Round, reading: EdnReading): Generator<string, void, void> {
-  const customers = round.scenario.workload.customers(round.header.settings.nodes, round.header.settings.level)
+  const customers = round.mission.workload.customers(round.header.settings.nodes, round.header.settings.level)
   const clients = customers + (reading.setUp.length > 0 ? 1 : 0)
   const processes = Array.from({ length: clients }, (_, client) => client)
   const processOf = (customer: number): string => String(processes[customer])

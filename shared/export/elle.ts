@@ -18,11 +18,11 @@ export const elle: Format = {
   title: "Jepsen's history in EDN, with a transaction for each operation, for Elle's rw-register",
   byKey: false,
   write(round) {
-    const { history } = round.scenario
+    const { history } = round.mission
     if (history === undefined)
       return {
         ok: false,
-        error: `The customers of ${round.scenario.id} act on no object, so Elle has nothing to judge.`,
+        error: `The customers of ${round.mission.id} act on no object, so Elle has nothing to judge.`,
       }
     const error = wrongFor(round, history)
     return error === null ? { ok: true, parts: partsOf(ednLines(round, readingOf(history))) } : { ok: false, error }

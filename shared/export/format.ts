@@ -1,12 +1,12 @@
 import type { Header } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** A replayed round, ready for export. */
 export interface Round {
   header: Header
-  scenario: Scenario
+  mission: Mission
   facts: readonly Fact[]
   /** The simulated time at which the replay ended. */
   endMs: SimMs

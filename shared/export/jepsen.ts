@@ -21,7 +21,7 @@ export const jepsen: Format = {
   title: "Jepsen's history in EDN, for Knossos",
   byKey: true,
   write(round, choice) {
-    const { history } = round.scenario
+    const { history } = round.mission
     if (history !== undefined) {
       const keys = keysOf(round, history)
       if (choice.key !== null && !keys.includes(choice.key))
@@ -37,7 +37,7 @@ export const jepsen: Format = {
     if (choice.key !== null)
       return {
         ok: false,
-        error: `The customers of ${round.scenario.id} act on no object, so there is no key to choose.`,
+        error: `The customers of ${round.mission.id} act on no object, so there is no key to choose.`,
       }
     return { ok: true, parts: partsOf(ednLines(round, plainReading)) }
   },

@@ -12,8 +12,8 @@ const FACTS_FORMAT = 'netsplit-facts/1'
 
 const sourceOf = ({ header, endMs, damage }: Round): object => ({
   program: 'netsplit',
-  scenario: header.scenario,
-  scenarioVersion: header.scenarioVersion,
+  mission: header.scenario,
+  missionVersion: header.scenarioVersion,
   simVersion: header.simVersion,
   seed: header.seed,
   cluster: header.cluster,
@@ -49,7 +49,7 @@ function* faultTexts(facts: readonly Fact[]): Generator<string, void, void> {
   }
 }
 
-function* historyLines(round: Round, spec: NonNullable<Round['scenario']['history']>): Generator<string, void, void> {
+function* historyLines(round: Round, spec: NonNullable<Round['mission']['history']>): Generator<string, void, void> {
   const { model, operations } = historyOf(round.facts, spec)
   yield '{'
   yield `"format":${plainJson(HISTORY_FORMAT)},`
@@ -96,7 +96,7 @@ export const json: Format = {
     "what the customers did, as `check` reads it (history/1); where a mission's customers act on no object, its facts",
   byKey: false,
   write: (round, choice) => {
-    const { history } = round.scenario
+    const { history } = round.mission
     return history === undefined
       ? facts.write(round, choice)
       : { ok: true, parts: partsOf(historyLines(round, history)) }

@@ -22,14 +22,14 @@ export const shiviz: Format = {
 /** ShiViz's default regular expression for parsing a log. */
 export const SHIVIZ_PARSER = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`
 
-function* shivizLines({ facts, scenario, header }: Round): Generator<string, void, void> {
+function* shivizLines({ facts, mission, header }: Round): Generator<string, void, void> {
   const clocks = new VectorClocks(facts, header.nodes)
   yield SHIVIZ_PARSER
   yield ''
   for (const fact of facts) {
     if (fact.node === null) continue
     // Replace braces, which ShiViz could mistake for a vector clock.
-    const words = onOneLine(factWords(fact, scenario)).replaceAll('{', '(').replaceAll('}', ')')
+    const words = onOneLine(factWords(fact, mission)).replaceAll('{', '(').replaceAll('}', ')')
     const clock = clocks.of(fact.n)
     const known = header.nodes.flatMap((node, seat) => ((clock[seat] ?? 0) === 0 ? [] : [[node, clock[seat]] as const]))
     yield `${clockText(fact.atMs, 'mm:ss.ttt')} ${words} Fact ${fact.n}.`

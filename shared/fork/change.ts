@@ -6,7 +6,7 @@ import { wrongBelief } from '../sim/create.ts'
 import { wrongStart } from '../sim/fault-check.ts'
 import type { FaultRegistry } from '../sim/model/fault.ts'
 import type { Input, RecordedAction } from '../sim/model/inputs.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** A 0-based index into the inputs of a recording. */
@@ -31,7 +31,7 @@ export interface ForkPlan {
 
 /** Validates a fork of a recording. Returns an error message, or null if it is valid. */
 export function wrongFork(
-  scenario: Scenario,
+  mission: Mission,
   recording: Recording,
   endMs: SimMs,
   { atMs, changes }: ForkPlan,
@@ -40,14 +40,14 @@ export function wrongFork(
     return `A fork is at a whole number of ms from 0 to ${endMs}, not at ${atMs}.`
   const inputs = inputsOf(recording)
   for (const change of changes) {
-    const wrong = wrongChange(scenario, recording, inputs, atMs, change)
+    const wrong = wrongChange(mission, recording, inputs, atMs, change)
     if (wrong !== null) return wrong
   }
   return null
 }
 
 function wrongChange(
-  scenario: Scenario,
+  mission: Mission,
   { header: { nodes } }: Recording,
   inputs: readonly Input[],
   atMs: SimMs,
@@ -62,7 +62,7 @@ function wrongChange(
       if (beginsMs < atMs) return `The new fault begins at ${beginsMs} ms, before the fork at ${atMs} ms.`
       if (fault === undefined) return `There is no fault ${type}.`
       if (inputs.some(one => one.kind === 'fault' && one.id === id)) return `There is a fault ${id} already.`
-      const refusal = wrongStart(fault, params, durationMs, nodes, scenario)
+      const refusal = wrongStart(fault, params, durationMs, nodes, mission)
       return refusal === null ? null : faultRefusalWords(refusal, faults)
     }
     case 'withdraw':
@@ -74,6 +74,6 @@ function wrongChange(
     case 'play':
       if (change.seat < 0 || change.seat >= nodes.length)
         return `There is no seat ${change.seat} in a cluster of ${nodes.length}.`
-      return change.belief === null ? null : wrongBelief(scenario, change.belief)
+      return change.belief === null ? null : wrongBelief(mission, change.belief)
   }
 }

@@ -14,7 +14,7 @@ import type { Seed, SimMs } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Refusal } from '../sim/model/refusals.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { cloneJson } from '../sim/model/json.ts'
 import { resume } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -29,7 +29,7 @@ import { Watch } from './watch.ts'
  * - `preparedWorld`: the precomputed world at the fork time, for running many forks from there. Each fork clones it.
  */
 export interface Origin {
-  scenario: Scenario
+  mission: Mission
   header: Header
   inputs: readonly Input[]
   checkpoint: Checkpoint
@@ -42,16 +42,12 @@ export interface Origin {
 export type PlayedRound = Pick<Replayed, 'recording' | 'checkpoints' | 'endMs'> & { facts: Replayed['facts'] | null }
 
 /** Returns the origin for forks at `atMs`, with the latest checkpoint that precedes them. */
-export function originOf(
-  scenario: Scenario,
-  { recording, checkpoints, endMs, facts }: PlayedRound,
-  atMs: SimMs,
-): Origin {
+export function originOf(mission: Mission, { recording, checkpoints, endMs, facts }: PlayedRound, atMs: SimMs): Origin {
   const inputs = inputsOf(recording)
   const from = pastOf(inputs, atMs)
   const checkpoint = checkpoints.findLast(one => one.atMs <= atMs && one.inputs <= from)
   assert(checkpoint !== undefined, 'a replay that was played has a checkpoint at 0')
-  return { scenario, header: recording.header, inputs, checkpoint, endMs, facts }
+  return { mission, header: recording.header, inputs, checkpoint, endMs, facts }
 }
 
 /**
@@ -140,8 +136,8 @@ const pastOf = (inputs: readonly Input[], atMs: SimMs): number => inputs.findLas
 const brokenIn = ({ broken }: World): string[] => Object.keys(broken).filter(claim => (broken[claim]?.length ?? 0) > 0)
 
 /** Resumes from the checkpoint, submits the inputs before index `until`, and advances to `atMs`. */
-function simAt({ scenario, inputs, checkpoint }: Origin, until: InputNo, atMs: SimMs): Simulation {
-  const sim = resume({ scenario, faults }, JSON.parse(checkpoint.world) as World)
+function simAt({ mission, inputs, checkpoint }: Origin, until: InputNo, atMs: SimMs): Simulation {
+  const sim = resume({ mission, faults }, JSON.parse(checkpoint.world) as World)
   for (const input of inputs.slice(checkpoint.inputs, until)) sim.submit(input)
   sim.runUntil(Math.max(atMs, sim.world.nowMs))
   return sim
@@ -186,7 +182,7 @@ class ForkRun {
   readonly #withdrawn = new Set<InputNo>()
 
   constructor(origin: Origin, { atMs, changes }: ForkPlan, { sink, luck, undigested, aim }: ForkOptions) {
-    const { scenario, inputs, endMs, facts } = origin
+    const { mission, inputs, endMs, facts } = origin
     const from = pastOf(inputs, atMs)
     this.#recorded = inputs
     this.#endMs = endMs
@@ -194,7 +190,7 @@ class ForkRun {
     this.forked = { inputs: inputs.slice(0, from), dropped: [], takenOver: [], kept: 0 }
     const sim = (this.#sim = resume(
       {
-        scenario,
+        mission,
         faults,
         ...(undigested === undefined ? {} : { undigested }),
         sink: fact => {

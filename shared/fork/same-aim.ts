@@ -3,12 +3,12 @@
 
 import { foremost, watchLeaders } from '../chaos/leaders.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 import type { FaultInput } from './run.ts'
 
 /** Maps each fault's id to the leader or lock holder at the time it started. Omits the fault if there was neither. */
-export function leadersAtFaults(mission: Scenario, facts: readonly Fact[]): ReadonlyMap<string, NodeId> {
+export function leadersAtFaults(mission: Mission, facts: readonly Fact[]): ReadonlyMap<string, NodeId> {
   const leaders = watchLeaders(mission)
   const led = new Map<string, NodeId>()
   for (const fact of facts) {

@@ -1,8 +1,8 @@
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { missions, stops } from './registry.ts'
 
 /** All missions, loaded, in the order of the registry. */
-export const scenarios: { readonly [id: string]: Scenario } = Object.fromEntries(
+export const scenarios: { readonly [id: string]: Mission } = Object.fromEntries(
   await Promise.all(Object.entries(missions).map(async ([id, mission]) => [id, await mission.en()])),
 )
 

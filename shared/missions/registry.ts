@@ -1,4 +1,4 @@
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { place as cap } from './cap/place.ts'
 import { place as election } from './election/place.ts'
 import { place as exactlyOnce } from './exactly-once/place.ts'
@@ -13,9 +13,9 @@ import { place as sharding } from './sharding/place.ts'
 import type { Place, Stop } from './place.ts'
 
 /** A mission in the words of each language, loaded when it is asked for. Its place in the course is always here. */
-export interface Mission {
-  en(): Promise<Scenario>
-  es(): Promise<Scenario>
+export interface MissionEntry {
+  en(): Promise<Mission>
+  es(): Promise<Mission>
   place: Place
 }
 
@@ -24,12 +24,12 @@ const mission = <Words>(
   load: () => Promise<{ mission: unknown; missionIn(words: Words): unknown }>,
   words: () => Promise<{ spanish: Words }>,
   place: Place,
-): Mission => ({
+): MissionEntry => ({
   place,
-  en: async () => (await load()).mission as Scenario,
+  en: async () => (await load()).mission as Mission,
   async es() {
     const [{ missionIn }, { spanish }] = await Promise.all([load(), words()])
-    return missionIn(spanish) as Scenario
+    return missionIn(spanish) as Mission
   },
 })
 
@@ -37,7 +37,7 @@ const mission = <Words>(
  * All missions, each loaded when it is asked for: a student's page takes the one that it plays, in its own language.
  * A mission is one folder and one line here.
  */
-export const missions: { readonly [id: string]: Mission } = {
+export const missions: { readonly [id: string]: MissionEntry } = {
   heartbeat: mission(
     () => import('./heartbeat/index.ts'),
     () => import('./heartbeat/words/es.ts'),

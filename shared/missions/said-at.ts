@@ -1,33 +1,33 @@
 import { secondsText } from '../i18n/format.ts'
 import { fail } from '../sim/model/assert.ts'
 import type { Timed } from '../sim/model/shown/screen.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Level } from '../sim/model/types.ts'
 
 /**
  * A text of a mission as it reads at a level: the durations that it names are those of a round there. Throws on a name
  * that the mission's timings do not have.
  */
-export function saidAt(text: Timed, { id, timings }: Pick<Scenario, 'id' | 'timings'>, level: Level): string {
+export function saidAt(text: Timed, { id, timings }: Pick<Mission, 'id' | 'timings'>, level: Level): string {
   if (typeof text === 'string') return text
   const durations = timings(level)
   return text(name => secondsText(durations[name] ?? fail(`${id} has no duration named ${name}`)))
 }
 
 /** The rules of a mission's card as they read at a level. */
-export const rulesAt = (scenario: Scenario, level: Level): { strong: string; rest: string }[] =>
-  scenario.lesson.ruleCard.rules.map(({ strong, rest }) => ({
-    strong: saidAt(strong, scenario, level),
-    rest: saidAt(rest, scenario, level),
+export const rulesAt = (mission: Mission, level: Level): { strong: string; rest: string }[] =>
+  mission.lesson.ruleCard.rules.map(({ strong, rest }) => ({
+    strong: saidAt(strong, mission, level),
+    rest: saidAt(rest, mission, level),
   }))
 
 /** A mission as the player of a role reads it: with the card of that role, and none of the rules of another. */
-export function inRole(scenario: Scenario, role: string | undefined): Scenario {
-  const own = scenario.lesson.roles?.[role ?? '']
-  if (own === undefined) return scenario
+export function inRole(mission: Mission, role: string | undefined): Mission {
+  const own = mission.lesson.roles?.[role ?? '']
+  if (own === undefined) return mission
   return {
-    ...scenario,
-    lesson: { ...scenario.lesson, ruleCard: own.ruleCard },
-    rules: Object.fromEntries(Object.entries(scenario.rules).filter(([, rule]) => (rule.role ?? role) === role)),
+    ...mission,
+    lesson: { ...mission.lesson, ruleCard: own.ruleCard },
+    rules: Object.fromEntries(Object.entries(mission.rules).filter(([, rule]) => (rule.role ?? role) === role)),
   }
 }

@@ -1,6 +1,6 @@
 import type { ClaimWords } from '../sim/model/claim.ts'
 import type { Timed } from '../sim/model/shown/screen.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Shape } from '../sim/model/types.ts'
 
 /** Words that every mission's catalogue has for its rules, claims and figures. */
@@ -18,9 +18,9 @@ type Worded = 'rules' | 'claims' | 'figures' | 'misconceptions'
  * Rules, claims, figures and misconceptions of a mission, in the words of a language. What they do stays what it is.
  */
 export function wordedIn<S extends Shape>(
-  { rules, claims, figures, misconceptions }: Pick<Scenario<S>, Worded>,
+  { rules, claims, figures, misconceptions }: Pick<Mission<S>, Worded>,
   words: CommonWords,
-): Pick<Scenario<S>, Worded> {
+): Pick<Mission<S>, Worded> {
   const each = <T extends object>(
     parts: { readonly [id: string]: T },
     add: (id: string, part: T) => Partial<T>,

@@ -2,7 +2,7 @@ import { missionOf } from './replay.ts'
 import type { Replayed } from './replay.ts'
 import { Runner } from './seek.ts'
 import type { Badge } from '../sim/model/shown/screen.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
 
@@ -29,9 +29,9 @@ export interface Cursor {
  * Creates an independent cursor over `replayed`. Times outside the round are clamped. `badgeSource` supplies localised
  * badges and defaults to the recording's mission.
  */
-export function cursorOf(replayed: Replayed, told?: Pick<Scenario, 'badge'>): Cursor {
+export function cursorOf(replayed: Replayed, told?: Pick<Mission, 'badge'>): Cursor {
   if (replayed.fromCache) return cacheCursor(replayed)
-  const scenario = missionOf(replayed.recording.header)
+  const mission = missionOf(replayed.recording.header)
   const runner = new Runner(replayed)
   let badges: Badge[] = []
   let badgesOfWorld: World | null = null
@@ -42,7 +42,7 @@ export function cursorOf(replayed: Replayed, told?: Pick<Scenario, 'badge'>): Cu
       const sim = runner.to(ms)
       const { world } = sim
       if (badgesOfWorld !== world || badgesFacts !== world.facts) {
-        badges = allBadges(told ?? scenario, world)
+        badges = allBadges(told ?? mission, world)
         badgesOfWorld = world
         badgesFacts = world.facts
       }
@@ -77,6 +77,6 @@ function cacheCursor(replayed: Replayed): Cursor {
   }
 }
 
-function allBadges(scenario: Pick<Scenario, 'badge'>, world: World): Badge[] {
-  return world.nodes.map(node => scenario.badge(node.self, node.self))
+function allBadges(mission: Pick<Mission, 'badge'>, world: World): Badge[] {
+  return world.nodes.map(node => mission.badge(node.self, node.self))
 }

@@ -1,6 +1,6 @@
 import { drawBetween } from '../sim/engine/random.ts'
 import { clockErrorMs, nodeIds, timingsOf } from '../sim/create.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'
 import { RECORDING_FORMAT } from './format.ts'
@@ -8,7 +8,7 @@ import type { Header } from './format.ts'
 
 /** Builds the settings of a round. Clock offsets are drawn from the seed, within the mission's clock error bound. */
 export function settingsFor(
-  scenario: Scenario,
+  mission: Mission,
   seed: Seed,
   nodes: number,
   durationMs: number,
@@ -17,7 +17,7 @@ export function settingsFor(
   beliefs: Settings['beliefs'] = {},
   chosen?: Settings['chosen'],
 ): Settings {
-  const errorMs = clockErrorMs(timingsOf(scenario, level, nodes, chosen))
+  const errorMs = clockErrorMs(timingsOf(mission, level, nodes, chosen))
   return {
     nodes,
     level,
@@ -26,7 +26,7 @@ export function settingsFor(
     playedBy,
     customers: true,
     syncMs: 30,
-    latency: scenario.latency,
+    latency: mission.latency,
     ...(chosen === undefined ? {} : { chosen }),
     clockOffsetsMs: Array.from({ length: nodes }, (_, seat) =>
       drawBetween(seed, 'clock offset', seat, 0, -errorMs, errorMs),
@@ -34,12 +34,12 @@ export function settingsFor(
   }
 }
 
-export function headerOf(scenario: Scenario, seed: Seed, settings: Settings, cluster: string, round: number): Header {
+export function headerOf(mission: Mission, seed: Seed, settings: Settings, cluster: string, round: number): Header {
   return {
     format: RECORDING_FORMAT,
     simVersion: SIM_VERSION,
-    scenario: scenario.id,
-    scenarioVersion: scenario.version,
+    scenario: mission.id,
+    scenarioVersion: mission.version,
     seed,
     settings,
     nodes: nodeIds(settings.nodes),

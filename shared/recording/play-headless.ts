@@ -2,7 +2,7 @@ import { drawBetween } from '../sim/engine/random.ts'
 import type { Level, RoundStart, Seed, Settings } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import { start } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -55,25 +55,25 @@ export const startOf = ({
  * Returns `plan` with a start position and that position's node count. The position is the plan's own, or else the one
  * that its misconception needs in order to show. Returns `plan` unchanged if there is neither.
  */
-export function whereItShows(scenario: Scenario, plan: RoundPlan): RoundPlan {
-  const position = plan.position ?? scenario.misconceptions[plan.rules]?.position
+export function whereItShows(mission: Mission, plan: RoundPlan): RoundPlan {
+  const position = plan.position ?? mission.misconceptions[plan.rules]?.position
   return position === undefined
     ? plan
-    : { ...plan, position, nodes: positionOf(scenario, position)?.nodes ?? plan.nodes }
+    : { ...plan, position, nodes: positionOf(mission, position)?.nodes ?? plan.nodes }
 }
 
 /**
  * Returns the settings of a round that only bots play. A misconception applies either to all seats or to one seat drawn
  * from the seed.
  */
-export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
+export function botSettings(mission: Mission, plan: RoundPlan): Settings {
   const { seed, nodes, position, chosen } = plan
-  const belief = scenario.misconceptions[plan.rules]
+  const belief = mission.misconceptions[plan.rules]
   const holder = drawBetween(seed, 'who believes it', 0, 0, 0, nodes - 1)
   const seats =
     belief === undefined ? [] : belief.heldBy === 'all' ? Array.from({ length: nodes }, (_, seat) => seat) : [holder]
   const settings = settingsFor(
-    scenario,
+    mission,
     seed,
     nodes,
     plan.durationMs,
@@ -86,12 +86,12 @@ export function botSettings(scenario: Scenario, plan: RoundPlan): Settings {
 
 /** Resolves the `chaos` option to the steps of a fault plan. */
 export function stepsOf(
-  scenario: Scenario,
+  mission: Mission,
   { chaos, seed, nodes, durationMs, position }: RoundPlan,
 ): readonly PlanStep[] {
   if (chaos === 'none') return []
-  if (chaos === 'default') return missionSteps(scenario, seed, durationMs, position)
-  return chaos === 'monkey' ? monkeySteps(scenario, seed, nodes, durationMs) : chaos.steps
+  if (chaos === 'default') return missionSteps(mission, seed, durationMs, position)
+  return chaos === 'monkey' ? monkeySteps(mission, seed, nodes, durationMs) : chaos.steps
 }
 
 /**
@@ -99,15 +99,15 @@ export function stepsOf(
  * round would contain.
  */
 export function playRound(
-  scenario: Scenario,
+  mission: Mission,
   plan: RoundPlan,
   sink: (fact: Fact) => void,
 ): { sim: Simulation; inputs: Input[]; settings: Settings } {
-  const settings = botSettings(scenario, plan)
-  const leaders = watchLeaders(scenario)
+  const settings = botSettings(mission, plan)
+  const leaders = watchLeaders(mission)
   const sim = start(
     {
-      scenario,
+      mission,
       faults,
       sink: fact => {
         leaders.take(fact)
@@ -118,7 +118,7 @@ export function playRound(
     settings,
   )
   const inputs: Input[] = []
-  const running = new RunningPlan(stepsOf(scenario, plan), {
+  const running = new RunningPlan(stepsOf(mission, plan), {
     seed: typeof plan.chaos === 'string' ? null : plan.chaos.seed,
   })
   const submit = (input: Input): void => {
@@ -132,14 +132,14 @@ export function playRound(
 }
 
 /** Runs a round and returns its recording, including digests. */
-export function recordRound(scenario: Scenario, plan: RoundPlan, sink: (fact: Fact) => void = () => {}): Recording {
-  const { inputs, settings } = playRound(scenario, plan, sink)
-  return recordInputs(scenario, plan.seed, settings, inputs)
+export function recordRound(mission: Mission, plan: RoundPlan, sink: (fact: Fact) => void = () => {}): Recording {
+  const { inputs, settings } = playRound(mission, plan, sink)
+  return recordInputs(mission, plan.seed, settings, inputs)
 }
 
 /** Builds a recording from `inputs`, running them to compute the digests. `cluster` is the cluster's name. */
 export function recordInputs(
-  scenario: Scenario,
+  mission: Mission,
   seed: Seed,
   settings: Settings,
   inputs: readonly Input[],
@@ -148,7 +148,7 @@ export function recordInputs(
   const entries: Entry[] = []
   const sim = start(
     {
-      scenario,
+      mission,
       faults,
       sink: fact => {
         if ((fact.n + 1) % FACTS_PER_DIGEST === 0) entries.push({ t: 'digest', fact: fact.n, digest: sim.digest() })
@@ -164,5 +164,5 @@ export function recordInputs(
     sim.submit(input)
   }
   entries.push({ t: 'closed', atMs: sim.world.nowMs, facts: sim.world.facts, digest: sim.digest() })
-  return { header: headerOf(scenario, seed, settings, cluster, 1), entries }
+  return { header: headerOf(mission, seed, settings, cluster, 1), entries }
 }

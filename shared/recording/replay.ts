@@ -9,7 +9,7 @@ import { entryCheck, wrongHeader } from './validate.ts'
 import { scenarios } from '../missions/index.ts'
 import { assert, AssertionFailed } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { runThrough } from './run-steps.ts'
 import { SIM_VERSION, start } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -87,10 +87,10 @@ export function readRecording(text: string): ReadRecording {
 }
 
 /** Returns the mission of a validated header. Throws if the mission is unknown. */
-export function missionOf(header: Pick<Header, 'scenario'>): Scenario {
-  const scenario = Object.hasOwn(scenarios, header.scenario) ? scenarios[header.scenario] : undefined
-  assert(scenario !== undefined, `there is no mission ${header.scenario}`)
-  return scenario
+export function missionOf(header: Pick<Header, 'scenario'>): Mission {
+  const mission = Object.hasOwn(scenarios, header.scenario) ? scenarios[header.scenario] : undefined
+  assert(mission !== undefined, `there is no mission ${header.scenario}`)
+  return mission
 }
 
 /** The simulation and mission versions of a recording and of this program. */
@@ -169,11 +169,11 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
   const breaches: FactOf<'breached'>[] = []
   let checkpoints: Checkpoint[] = []
   const digests = new Digests(entries)
-  const scenario = missionOf(header)
+  const mission = missionOf(header)
   const recordedMs = endOf(recording)
   const sim: Simulation = start(
     {
-      scenario,
+      mission,
       faults,
       sink: fact => {
         // Checked for each fact and not for each slice, because any number of facts can occur at one instant.

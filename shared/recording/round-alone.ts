@@ -2,7 +2,7 @@ import { missionSteps } from '../chaos/mission-plan.ts'
 import { simulatedMs } from '../classroom/round-length.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { settingsFor } from './header.ts'
 
@@ -20,7 +20,7 @@ export interface AloneChoice {
 
 /** Returns the settings of a solo round with the student at `seat`, and the mission's default fault plan for it. */
 export function roundAlone(
-  mission: Scenario,
+  mission: Mission,
   { level, nodes, minutes, seed, role, position }: AloneChoice,
   seat: number,
 ): { settings: Settings; steps: readonly PlanStep[] } {

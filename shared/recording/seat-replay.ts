@@ -104,7 +104,7 @@ export class SeatReplay {
     const sim = fromMs < 0 ? this.#runner.rewind() : this.#runner.to(fromMs)
     const { past, clockLeastMs } = this.#until(fromMs)
     const seen = past.map(one => one.seen)
-    const view = new SeatView({ header, scenario: missionOf(header), sim }, this.#seat, seen)
+    const view = new SeatView({ header, mission: missionOf(header), sim }, this.#seat, seen)
     page.at(Math.max(0, fromMs))
     // A snapshot has only the latest facts. Substitute all that a continuously connected student would have seen.
     view.tellAll({

@@ -66,7 +66,7 @@ export class Runner {
   #from(checkpoint: Checkpoint): Place {
     // Seeking verifies nothing, so skip computing the digest.
     const parts = {
-      scenario: missionOf(this.#replayed.recording.header),
+      mission: missionOf(this.#replayed.recording.header),
       faults,
       undigested: true as const,
       sink: (fact: Fact) => {

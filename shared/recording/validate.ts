@@ -65,8 +65,8 @@ const settings = z.strictObject({
 const header = z.strictObject({
   format: z.literal(RECORDING_FORMAT),
   simVersion: z.int(),
-  scenario: z.string().max(80),
-  scenarioVersion: z.int(),
+  mission: z.string().max(80),
+  missionVersion: z.int(),
   seed,
   settings,
   nodes: z.array(z.string().max(2)).max(NODES_MAX),
@@ -168,13 +168,13 @@ export function wrongHeader(value: unknown): string | null {
   }
   const parsed = header.safeParse(value)
   if (!parsed.success) return `the header is wrong (${firstWrong(parsed.error)}).`
-  const { scenario: id, seed, settings: given, nodes } = parsed.data
-  const scenario = Object.hasOwn(scenarios, id) ? scenarios[id] : undefined
-  if (scenario === undefined)
+  const { mission: id, seed, settings: given, nodes } = parsed.data
+  const mission = Object.hasOwn(scenarios, id) ? scenarios[id] : undefined
+  if (mission === undefined)
     return `there is no mission ${JSON.stringify(id)} here; there is ${Object.keys(scenarios).join(', ')}.`
   const { latency: shape } = given
   if ('leastMs' in shape && shape.leastMs > shape.mostMs) return 'the shortest latency is longer than the longest.'
-  const wrong = wrongSettings(scenario, seed, given satisfies Settings)
+  const wrong = wrongSettings(mission, seed, given satisfies Settings)
   if (wrong !== null) return wrong
   return nodes.join() === nodeIds(given.nodes).join()
     ? null

@@ -63,7 +63,7 @@ function clusterRows(all: readonly Named[], title: string, words: ReportWords): 
       words.seats.level,
       withUnit(head.length, 'ms'),
       ...figures([first]).map(({ label, unit }) => withUnit(label, unit)),
-      ...first.mission.flatMap(one => missionHead(one, words)),
+      ...first.missionMetrics.flatMap(one => missionHead(one, words)),
     ],
     ...reports.map(report => [
       report.cluster,
@@ -73,7 +73,7 @@ function clusterRows(all: readonly Named[], title: string, words: ReportWords): 
       report.level,
       report.endMs,
       ...cells(figures([report])),
-      ...report.mission.flatMap(one => [plain(one.value), metWord(one, words)]),
+      ...report.missionMetrics.flatMap(one => [plain(one.value), metWord(one, words)]),
     ]),
     ...(reports.length > 1
       ? [[words.wholeClass, title, first.round, null, first.level, null, ...cells(figures(reports))]]

@@ -8,7 +8,7 @@ import { watchEarned } from '../analysis/earned.ts'
 import { foldScore, inTimeShare, newScore, scoreOf } from '../analysis/score.ts'
 import { worstFirst } from '../analysis/worst-first.ts'
 import { watchTrials } from '../analysis/trials.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { runThrough } from '../recording/run-steps.ts'
 import { watchBurdens } from './burdens.ts'
 import { watchPower } from './power.ts'
@@ -25,35 +25,35 @@ const FACTS_PER_SLICE = 2_000
 type Words = Pick<Telling, 'breachSentence'>
 
 /**
- * Builds the report of a replayed round incrementally. `mission` must be localised to the report's language. A replay
+ * Builds the report of a replayed round incrementally. `missionMetrics` must be localised to the report's language. A replay
  * from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
  */
 export function* reportSteps(
   replayed: Replayed,
-  scenario: Scenario,
+  mission: Mission,
   words: Words = { breachSentence },
 ): Generator<void, Report, void> {
   const { recording, facts, endMs, fromCache } = replayed
   const { header } = recording
   const { nodes, settings } = header
-  const requests = watchRequests(nodes, scenario)
-  const burdens = watchBurdens(nodes, scenario)
-  const power = watchPower(nodes, scenario)
+  const requests = watchRequests(nodes, mission)
+  const burdens = watchBurdens(nodes, mission)
+  const power = watchPower(nodes, mission)
   const skew = watchSkew(nodes, settings.clockOffsetsMs)
   const seats = watchSeats(recording, facts)
   const score = newScore(nodes)
-  const earned = watchEarned(scenario, recording.header)
-  const trials = watchTrials(scenario, recording.header)
-  const folds = figureFolds(scenario, recording.header)
+  const earned = watchEarned(mission, recording.header)
+  const trials = watchTrials(mission, recording.header)
+  const folds = figureFolds(mission, recording.header)
   for (const [at, fact] of facts.entries()) {
     for (const watch of [requests, burdens, power, skew, seats]) watch.take(fact)
-    foldScore(score, fact, scenario)
+    foldScore(score, fact, mission)
     earned.take(fact)
     trials.take(fact)
     foldFigures(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
-  const quality = fromCache ? [] : yield* qualitySteps(recording, scenario, endMs)
+  const quality = fromCache ? [] : yield* qualitySteps(recording, mission, endMs)
   const asked = requests.result(endMs)
   const burden = burdens.result(endMs)
   const powers = power.result(endMs)
@@ -61,15 +61,15 @@ export function* reportSteps(
   const doings = seats.result(endMs)
   const scored = scoreOf(score, trials.isSafetyTried())
   const { missed, excused } = scored
-  const mission = folds.map(({ id, figure, state }): MissionFigure => {
+  const missionMetrics = folds.map(({ id, figure, state }): MissionFigure => {
     const value = figure.value(state, endMs)
     return { id, title: figure.title, unit: figure.unit, value, objective: figure.objective, met: meets(figure, value) }
   })
-  const without = folds.find(({ id }) => id === scenario.leading?.timeWithout)
+  const without = folds.find(({ id }) => id === mission.leading?.timeWithout)
   const withoutMs = without?.figure.sums?.at(without.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,
-    scenario: header.scenario,
+    missionId: header.scenario,
     cluster: header.cluster,
     round: header.round,
     seed: header.seed,
@@ -83,7 +83,7 @@ export function* reportSteps(
     damage: replayed.damage,
     figures: {
       customers:
-        settings.customers && scenario.workload.customers(settings.nodes, settings.level) > 0
+        settings.customers && mission.workload.customers(settings.nodes, settings.level) > 0
           ? { ...asked.all, missed, excused, inTimeShare: inTimeShare(scored.served, missed) }
           : null,
       earned: earned.result(endMs),
@@ -93,16 +93,16 @@ export function* reportSteps(
       ...(withoutMs === null ? {} : { leaderless: { ms: withoutMs, share: endMs === 0 ? 0 : withoutMs / endMs } }),
       skewMs: clocks.skewMs,
     },
-    mission,
-    promises: Object.keys(scenario.claims).map(claim => ({ claim, ...trials.standing(claim, endMs) })),
+    missionMetrics,
+    promises: Object.keys(mission.claims).map(claim => ({ claim, ...trials.standing(claim, endMs) })),
     breaches: worstFirst(replayed.breaches).map((breach): BreachTold => ({
       fact: breach.n,
       atMs: breach.atMs,
       claim: breach.claim,
       severity: breach.severity,
       witness: breach.because,
-      sentence: words.breachSentence(breach, scenario),
-      prevention: scenario.claims[breach.claim]?.prevention ?? '',
+      sentence: words.breachSentence(breach, mission),
+      prevention: mission.claims[breach.claim]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
       const did = doings[node]
@@ -129,5 +129,5 @@ export function* reportSteps(
 }
 
 /** Builds the report synchronously. */
-export const reportOf = (replayed: Replayed, scenario: Scenario, words?: Words): Report =>
-  runThrough(reportSteps(replayed, scenario, words))
+export const reportOf = (replayed: Replayed, mission: Mission, words?: Words): Report =>
+  runThrough(reportSteps(replayed, mission, words))

@@ -10,7 +10,7 @@ import { leadersAtFaults, withSwapped } from '../fork/same-aim.ts'
 import { foremost, watchLeaders } from '../chaos/leaders.ts'
 import { clusterOf, createWorld } from '../sim/create.ts'
 import type { Recording } from '../recording/format.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 
 /**
  * Computes the reference score: what correct bots score from the start of the round under the same faults at the same
@@ -44,14 +44,14 @@ type ParRound = Earned & { course?: readonly number[] }
  * that the mission leaves to be improved.
  */
 function startOfPar(origin: Origin): Origin {
-  const { scenario, header } = origin
-  const { parTimings } = scenario
+  const { mission, header } = origin
+  const { parTimings } = mission
   if (parTimings !== undefined) {
-    const tuned: Scenario = { ...scenario, timings: level => ({ ...scenario.timings(level), ...parTimings(level) }) }
+    const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...parTimings(level) }) }
     return { ...origin, ready: createWorld(tuned, header.seed, header.settings) }
   }
-  return scenario.isSafeWith?.(clusterOf(scenario, header)) === false
-    ? { ...origin, ready: createWorld(scenario, header.seed, { ...header.settings, chosen: {} }) }
+  return mission.isSafeWith?.(clusterOf(mission, header)) === false
+    ? { ...origin, ready: createWorld(mission, header.seed, { ...header.settings, chosen: {} }) }
     : broughtTo(origin, 0)
 }
 
@@ -61,12 +61,12 @@ function startOfPar(origin: Origin): Origin {
 export function parRounds(origin: Origin): (n: number) => ParRound {
   const { nodes, seed, settings } = origin.header
   // Nodes of a start position have different initial states, so faults are not redirected.
-  const led = leadersAtFaults(origin.scenario, settings.position === undefined ? (origin.facts ?? []) : [])
+  const led = leadersAtFaults(origin.mission, settings.position === undefined ? (origin.facts ?? []) : [])
   const near = { ...startOfPar(origin), facts: null }
   const plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
   return n => {
-    const earned = watchCourse(origin.scenario, origin.header, origin.endMs)
-    const leaders = watchLeaders(origin.scenario)
+    const earned = watchCourse(origin.mission, origin.header, origin.endMs)
+    const leaders = watchLeaders(origin.mission)
     runFork(near, plan, {
       luck: luckOf(seed, n),
       undigested: true,
@@ -92,7 +92,7 @@ export function* parSteps(origin: Origin): Generator<void, Par | null, void> {
 }
 
 /** Replays a recording made by this version, and then plays all runs. */
-export function* parStepsOf(mission: Scenario, recording: Recording): Generator<unknown, Par | null, void> {
+export function* parStepsOf(mission: Mission, recording: Recording): Generator<unknown, Par | null, void> {
   return yield* parSteps(originOf(mission, yield* replaySteps(recording), 0))
 }
 

@@ -1,5 +1,5 @@
 import { watchLeaders } from '../chaos/leaders.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { ClusterFigures, SeatReport } from './report.ts'
 import { OverTime } from './watch.ts'
@@ -11,7 +11,7 @@ interface Powers {
 }
 
 /** Measures how long nodes were crashed or paused and, if the mission has leaders, how long no leader was running. */
-export function watchPower(nodes: readonly NodeId[], scenario: Pick<Scenario, 'leading'>): Watch<Powers> {
+export function watchPower(nodes: readonly NodeId[], mission: Pick<Mission, 'leading'>): Watch<Powers> {
   const power = new Map(
     nodes.map(id => [id, { up: true, paused: false, upMs: new OverTime(), runningMs: new OverTime() }]),
   )
@@ -19,7 +19,7 @@ export function watchPower(nodes: readonly NodeId[], scenario: Pick<Scenario, 'l
     one.upMs.set(1, 0)
     one.runningMs.set(1, 0)
   }
-  const leaders = watchLeaders(scenario)
+  const leaders = watchLeaders(mission)
   const leaderless = new OverTime()
   leaderless.set(1, 0)
   const runs = (node: NodeId): boolean => {
@@ -57,7 +57,7 @@ export function watchPower(nodes: readonly NodeId[], scenario: Pick<Scenario, 'l
         all: {
           upShare: sum(({ upMs }) => upMs),
           runningShare: sum(({ runningMs }) => runningMs),
-          leaderless: scenario.leading === undefined ? null : { ms: noneMs, share: endMs === 0 ? 0 : noneMs / endMs },
+          leaderless: mission.leading === undefined ? null : { ms: noneMs, share: endMs === 0 ? 0 : noneMs / endMs },
         },
         at: Object.fromEntries(
           [...power].map(([node, { upMs, runningMs }]) => [

@@ -16,7 +16,7 @@ export const REPORT_FORMAT = 'netsplit-report/1'
 
 export interface Report {
   format: typeof REPORT_FORMAT
-  scenario: string
+  missionId: string
   cluster: string
   round: number
   seed: number
@@ -34,7 +34,7 @@ export interface Report {
   /** A description of any damage to the recording. */
   damage: string | null
   figures: ClusterFigures
-  mission: readonly MissionFigure[]
+  missionMetrics: readonly MissionFigure[]
   /** The outcome of each invariant. */
   promises: readonly ({ claim: string } & Standing)[]
   /** Most severe first. */

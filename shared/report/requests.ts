@@ -1,5 +1,5 @@
 import { serves } from '../analysis/score.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
 import type { RequestFigures, SeatReport } from './report.ts'
 import { latenciesOf } from './watch.ts'
@@ -14,7 +14,7 @@ const ascending = (values: readonly number[]): number[] => values.toSorted((a, b
  */
 export function watchRequests(
   nodes: readonly NodeId[],
-  mission: Pick<Scenario, 'outcome'>,
+  mission: Pick<Mission, 'outcome'>,
 ): Watch<{ all: Omit<RequestFigures, 'missed' | 'excused' | 'inTimeShare'>; at: { [node: NodeId]: AtNode } }> {
   const asked = new Set<RequestId>()
   const tookMs: number[] = []

@@ -1,7 +1,7 @@
 import { watchEarned } from '../analysis/earned.ts'
 import { endOf, inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Served } from '../sim/model/shown/counterfactual.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Settings } from '../sim/model/types.ts'
@@ -16,13 +16,13 @@ import { playAgain } from './play-again.ts'
 const isOfTheWorld = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
 
 function* served(
-  scenario: Scenario,
+  mission: Mission,
   recording: Recording,
   settings: Settings,
   inputs: readonly Input[],
 ): Generator<void, Served, void> {
-  const earned = watchEarned(scenario, recording.header)
-  yield* playAgain(scenario, recording, [earned], { settings, inputs })
+  const earned = watchEarned(mission, recording.header)
+  yield* playAgain(mission, recording, [earned], { settings, inputs })
   const { right, wrong } = earned.result(endOf(recording))
   return { right, wrong }
 }
@@ -34,8 +34,8 @@ const sum = (one: Served, other: Served): Served => ({ right: one.right + other.
  * often.
  */
 export function* counterfactualSteps(
-  mission: Scenario,
-  other: Scenario,
+  mission: Mission,
+  other: Mission,
   recordings: readonly Recording[],
 ): Generator<void, { round: Served; fork: Served }, void> {
   let round: Served = { right: 0, wrong: 0 }

@@ -1,7 +1,7 @@
 import type { DiaryLine } from '../sim/model/shown/screen.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 
 /**
@@ -24,7 +24,7 @@ const CLUE_APART_MS = 25_000
  * `entries`.
  */
 export function watchDiaries(
-  scenario: Scenario,
+  mission: Mission,
   seat: number,
 ): { take(fact: Fact, sim: Simulation): void; entries: readonly DiaryEntry[] } {
   const entries: DiaryEntry[] = []
@@ -36,7 +36,7 @@ export function watchDiaries(
       const at = sim.ids.indexOf(fact.node)
       // A node that has just started running again has not caught up yet.
       if (fact.atMs === sim.world.nodes[at]?.runsSinceMs) return
-      const line = scenario.diary?.(sim.self(at), fact.kind === 'acted' ? fact.action : null) ?? null
+      const line = mission.diary?.(sim.self(at), fact.kind === 'acted' ? fact.action : null) ?? null
       if (line === null) return
       // Take turns, so that the number of its lines does not give a peer away.
       if (!line.isClue && entries.slice(-(sim.ids.length >> 1)).some(({ node }) => node === fact.node)) return

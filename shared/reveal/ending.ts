@@ -1,13 +1,13 @@
 import type { Recording } from '../recording/format.ts'
 import type { Closing, Ending } from '../sim/model/shown/position.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { playAgain } from './play-again.ts'
 
 /**
  * Replays rounds that began at a start position and returns their endings, in the order of `recordings`. Yields often.
  */
 export function* endingSteps(
-  mission: Scenario,
+  mission: Mission,
   closing: Closing,
   recordings: readonly Recording[],
 ): Generator<void, Ending[], void> {

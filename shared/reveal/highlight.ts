@@ -3,7 +3,7 @@ import { endOf } from '../recording/format.ts'
 import type { Fact, FactKind, FactOf } from '../sim/model/facts.ts'
 import type { NodeId, Shape, SimMs } from '../sim/model/types.ts'
 import type { Recording } from '../recording/format.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Sight } from './sight.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { TrueMap } from './truth.ts'
@@ -32,18 +32,18 @@ export type Highlight = { map: TrueMap } & (
   | { why: 'blind'; node: NodeId; sight: Sight }
 )
 
-function* mapAt(scenario: Scenario, recording: Recording, atMs: SimMs): Generator<void, TrueMap, void> {
+function* mapAt(mission: Mission, recording: Recording, atMs: SimMs): Generator<void, TrueMap, void> {
   const maps: TrueMap[] = []
   const look = (sim: Simulation): void => {
-    if (sim.world.nowMs === atMs) maps.push(mapOf(scenario, sim))
+    if (sim.world.nowMs === atMs) maps.push(mapOf(mission, sim))
   }
-  yield* playAgain(scenario, recording, [{ alsoAtMs: [atMs], look }])
+  yield* playAgain(mission, recording, [{ alsoAtMs: [atMs], look }])
   return maps[0] ?? fail(`the round has no moment ${atMs}`)
 }
 
-function* factsOf(scenario: Scenario, recording: Recording): Generator<void, Fact[], void> {
+function* factsOf(mission: Mission, recording: Recording): Generator<void, Fact[], void> {
   const facts: Fact[] = []
-  yield* playAgain(scenario, recording, [{ take: fact => facts.push(fact) }])
+  yield* playAgain(mission, recording, [{ take: fact => facts.push(fact) }])
   return facts
 }
 
@@ -58,12 +58,12 @@ function arrowsOf(witness: readonly Fact[], facts: readonly Fact[]): Arrow[] {
   return [...new Map(arrows.map(one => [[one.from, one.to].toSorted().join(), one])).values()].slice(-ARROWS_MAX)
 }
 
-function* blindest(scenario: Scenario, recording: Recording): Generator<void, Highlight | null, void> {
+function* blindest(mission: Mission, recording: Recording): Generator<void, Highlight | null, void> {
   const watches = recording.header.nodes.map((node, seat) => ({
     node,
-    ...watchSight(scenario, seat, endOf(recording)),
+    ...watchSight(mission, seat, endOf(recording)),
   }))
-  yield* playAgain(scenario, recording, watches)
+  yield* playAgain(mission, recording, watches)
   const [first] = watches
     .map(({ node, result }) => ({ node, sight: result().worst ?? result().last }))
     .toSorted((a, b) => (b.sight.error?.weight ?? 0) - (a.sight.error?.weight ?? 0))
@@ -75,13 +75,13 @@ function* blindest(scenario: Scenario, recording: Recording): Generator<void, Hi
  * else the greatest belief error in the first cluster. Returns null if there are no recordings.
  */
 export function* highlightSteps(
-  scenario: Scenario,
+  mission: Mission,
   recordings: readonly Recording[],
 ): Generator<void, Highlight | null, void> {
   const played: Played[] = []
   for (const [cluster, recording] of recordings.entries()) {
-    const facts = yield* factsOf(scenario, recording)
-    const leaderless = watchLeaderless(scenario)
+    const facts = yield* factsOf(mission, recording)
+    const leaderless = watchLeaderless(mission)
     for (const fact of facts) leaderless.take(fact)
     played.push({
       cluster,
@@ -93,8 +93,8 @@ export function* highlightSteps(
   const worth = worthShowing(played)
   const recording = recordings[worth?.cluster ?? 0]
   if (recording === undefined) return null
-  if (worth === null || worth.why === 'par') return yield* blindest(scenario, recording)
-  const facts = yield* factsOf(scenario, recording)
+  if (worth === null || worth.why === 'par') return yield* blindest(mission, recording)
+  const facts = yield* factsOf(mission, recording)
   if (worth.why === 'leaderless') {
     const { atMs: fromMs, forMs } = worth
     const count = (kind: FactKind): number =>
@@ -105,7 +105,7 @@ export function* highlightSteps(
       forMs,
       sent: count('sent'),
       unserved: count('expired') + count('unreached'),
-      map: yield* mapAt(scenario, recording, fromMs + Math.floor(forMs / 2)),
+      map: yield* mapAt(mission, recording, fromMs + Math.floor(forMs / 2)),
     }
   }
   const breach = facts[worth.n]
@@ -116,6 +116,6 @@ export function* highlightSteps(
     breach,
     arrows: arrowsOf(witness, facts),
     witness,
-    map: yield* mapAt(scenario, recording, breach.atMs),
+    map: yield* mapAt(mission, recording, breach.atMs),
   }
 }

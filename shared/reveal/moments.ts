@@ -4,7 +4,7 @@ import type { FactNo, Level, RoundStart, Self, Shape, SimMs } from '../sim/model
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { Onlooker } from './play-again.ts'
 import type { Review } from '../sim/model/shown/screen.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { eventOf } from '../analysis/decisions/offers.ts'
 import { openQuestions } from '../analysis/decisions/open-questions.ts'
@@ -71,7 +71,7 @@ const isTold = (moments: readonly Moment[], what: string, atMs: SimMs): boolean 
   moments.some(one => one.kind === 'passed' && one.what === what && atMs - one.atMs < 30_000)
 
 /** Returns the label of an action's button. For a choice, it is the label of the chosen option. */
-function keyOf({ actions }: Scenario, self: Self, action: Shape['action']): string {
+function keyOf({ actions }: Mission, self: Self, action: Shape['action']): string {
   const spec = actions[action.kind]
   const [, word] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
   return (word === undefined ? undefined : spec?.option?.(self, String(word)).label) ?? spec?.label(self) ?? ''
@@ -79,7 +79,7 @@ function keyOf({ actions }: Scenario, self: Self, action: Shape['action']): stri
 
 /** Emits a moment for each client that times out at a seat. */
 function watchLeft(
-  scenario: Scenario,
+  mission: Mission,
   seat: number,
   tell: (moment: Moment) => void,
 ): Required<Pick<Onlooker, 'take' | 'look'>> {
@@ -91,13 +91,13 @@ function watchLeft(
       const self = sim.self(seat)
       if (node?.up !== true || node.playedBy !== 'student') return tickets.clear()
       if (self.requests.length === 0) return
-      const actions = openQuestions(scenario, node.level, self).flatMap(({ action }) => action ?? [])
+      const actions = openQuestions(mission, node.level, self).flatMap(({ action }) => action ?? [])
       for (const request of self.requests) {
         const action = actions.find(one => one.request === request.n)
-        const key = action !== undefined && node.pausedAtMs === null ? keyOf(scenario, self, action) : null
+        const key = action !== undefined && node.pausedAtMs === null ? keyOf(mission, self, action) : null
         const before = tickets.get(request.n)
         tickets.set(request.n, {
-          ...scenario.tellRequest(self, request),
+          ...mission.tellRequest(self, request),
           key,
           sinceMs: before?.key === key ? before.sinceMs : sim.world.nowMs,
         })
@@ -113,7 +113,7 @@ function watchLeft(
         atMs: fact.atMs,
         verdict: key === null ? null : 'mistake',
         cost: 0,
-        price: scenario.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
+        price: mission.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
         command: ticket.command,
         hold,
         isByRule: sim.world.nodes[seat]?.level === 'L3',
@@ -127,7 +127,7 @@ function watchLeft(
  * Detects a wrong action that was tempting for a long time. `result` returns the first such moment, unless the student
  * took the action later.
  */
-function watchRestraint({ hindsight }: Scenario, seat: number) {
+function watchRestraint({ hindsight }: Mission, seat: number) {
   let sinceMs: SimMs | null = null
   let resisted: Decided | null = null
   return {
@@ -153,13 +153,13 @@ function watchRestraint({ hindsight }: Scenario, seat: number) {
 }
 
 /** Collects all moments of a seat. Call `result` once, at the end. It returns them in chronological order. */
-export function watchMoments(scenario: Scenario, round: RoundStart, seat: number): Onlooker & { result(): Moment[] } {
+export function watchMoments(mission: Mission, round: RoundStart, seat: number): Onlooker & { result(): Moment[] } {
   let running: Simulation
   let others: Moment[] = []
-  const quality = watchQuality(scenario, () => running)
-  const earned = watchEarned(scenario, round)
-  const left = watchLeft(scenario, seat, moment => others.push(moment))
-  const restraint = watchRestraint(scenario, seat)
+  const quality = watchQuality(mission, () => running)
+  const earned = watchEarned(mission, round)
+  const left = watchLeft(mission, seat, moment => others.push(moment))
+  const restraint = watchRestraint(mission, seat)
   const decided = new Map<FactNo, Decided>()
   /** The time of each of the node's facts, and the prompts of those that called for an action. */
   const timesMs = new Map<FactNo, SimMs>()
@@ -192,16 +192,14 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
     if (fact.kind === 'timer' && level !== 'L3') restraint.atAlarm(fact.atMs, sim)
     // At L3 the rules act with the student's parameters.
     if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
-      const review = scenario.hindsight?.review(self, fact.action, truthOf(sim)) ?? null
+      const review = mission.hindsight?.review(self, fact.action, truthOf(sim)) ?? null
       if (review !== null)
         decided.set(fact.n, {
           kind: 'decision',
           atMs: fact.atMs,
           // A parameter change is evaluated by the metrics instead.
           verdict:
-            fact.rule === null && scenario.actions[fact.action.kind]?.now === undefined
-              ? verdictOf(true, review)
-              : null,
+            fact.rule === null && mission.actions[fact.action.kind]?.now === undefined ? verdictOf(true, review) : null,
           isByRule: fact.rule !== null,
           cost: 0,
           action: fact.action.kind,
@@ -209,7 +207,7 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
           broke: null,
         })
     }
-    const asked = askedBy(scenario, level, self, fact)
+    const asked = askedBy(mission, level, self, fact)
     if (asked !== null) said.set(fact.n, asked)
   }
   return {
@@ -243,16 +241,16 @@ export function watchMoments(scenario: Scenario, round: RoundStart, seat: number
 /**
  * Returns the on-screen text of a fact that calls for an action, and the label of that action's button. Otherwise null.
  */
-function askedBy(scenario: Scenario, level: Level, self: Self, fact: Fact): { what: string; key: string } | null {
+function askedBy(mission: Mission, level: Level, self: Self, fact: Fact): { what: string; key: string } | null {
   const event = eventOf(self, fact)
   if (event === null) return null
-  const action = waitingActs(scenario, level, self, event).find(({ kind }) => scenario.actions[kind]?.key !== undefined)
+  const action = waitingActs(mission, level, self, event).find(({ kind }) => mission.actions[kind]?.key !== undefined)
   if (action === undefined) return null
-  const key = keyOf(scenario, self, action)
+  const key = keyOf(mission, self, action)
   const request = self.requests.find(({ n }) => n === action.request)
-  if (request !== undefined) return { what: scenario.tellRequest(self, request).command, key }
+  if (request !== undefined) return { what: mission.tellRequest(self, request).command, key }
   return {
-    what: event.on === 'message' ? scenario.tellLetter(self, event.letter).text : (scenario.view(self).now ?? key),
+    what: event.on === 'message' ? mission.tellLetter(self, event.letter).text : (mission.view(self).now ?? key),
     key,
   }
 }

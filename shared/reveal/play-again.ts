@@ -4,7 +4,7 @@ import { endOf, inputsOf } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Recording } from '../recording/format.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Settings, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 
@@ -23,7 +23,7 @@ export interface Onlooker {
  * last argument overrides the recording's settings and inputs.
  */
 export function* playAgain(
-  scenario: Scenario,
+  mission: Mission,
   recording: Recording,
   onlookers: readonly Onlooker[],
   { settings, inputs }: { settings: Settings; inputs: readonly Input[] } = {
@@ -42,7 +42,7 @@ export function* playAgain(
   const sink = (fact: Fact): void => {
     for (const one of onlookers) one.take?.(fact, sim)
   }
-  const sim: Simulation = start({ scenario, faults, sink, undigested: true }, seed, settings)
+  const sim: Simulation = start({ mission, faults, sink, undigested: true }, seed, settings)
   let next = 0
   for (const atMs of [...times].toSorted((a, b) => a - b)) {
     for (let input = inputs[next]; input !== undefined && input.atMs <= atMs; input = inputs[++next]) sim.submit(input)

@@ -10,7 +10,7 @@ import type { Moment } from './moments.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { PlannedFault } from '../sim/model/plan.ts'
 import type { Recording } from '../recording/format.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { SettledBet } from './settled-bets.ts'
 import type { Sight } from './sight.ts'
 import { fail } from '../sim/model/assert.ts'
@@ -38,14 +38,14 @@ export interface Reveal {
 }
 
 /** Builds a seat's debrief by replaying a finished round incrementally. The recording must be from this version. */
-export function* revealSteps(scenario: Scenario, recording: Recording, seat: number): Generator<void, Reveal, void> {
+export function* revealSteps(mission: Mission, recording: Recording, seat: number): Generator<void, Reveal, void> {
   const { header } = recording
   const endMs = endOf(recording)
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
-  const sight = watchSight(scenario, seat, endMs)
-  const moments = watchMoments(scenario, header, seat)
-  const bets = watchSettled(scenario, inputsOf(recording), seat)
-  const course = watchCourse(scenario, header, endMs)
+  const sight = watchSight(mission, seat, endMs)
+  const moments = watchMoments(mission, header, seat)
+  const bets = watchSettled(mission, inputsOf(recording), seat)
+  const course = watchCourse(mission, header, endMs)
   const post = { sent: 0, lost: 0 }
   const unserved: Fact[] = []
   const faults: PlannedFault[] = []
@@ -68,7 +68,7 @@ export function* revealSteps(scenario: Scenario, recording: Recording, seat: num
     const healed = fact.kind === 'fault-ended' ? faults.findLast(({ id }) => id === fact.fault) : undefined
     if (healed !== undefined) healed.durationMs = Math.max(1, fact.atMs - healed.atMs)
   }
-  yield* playAgain(scenario, recording, [sight, moments, bets, { take }])
+  yield* playAgain(mission, recording, [sight, moments, bets, { take }])
   return {
     node,
     endMs,

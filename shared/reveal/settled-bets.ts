@@ -1,6 +1,6 @@
 import type { Input } from '../sim/model/inputs.ts'
 import type { Onlooker } from './play-again.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 import { betOf } from '../seat/bet.ts'
 import { truthOf } from './truth.ts'
@@ -15,7 +15,7 @@ export interface SettledBet {
 
 /** Settles a seat's bets during a replay. Skips bets that the mission does not define. */
 export function watchSettled(
-  scenario: Scenario,
+  mission: Mission,
   inputs: readonly Input[],
   seat: number,
 ): Onlooker & { result(): SettledBet[] } {
@@ -25,7 +25,7 @@ export function watchSettled(
   )
   const placed = inputs.slice(from + 1).flatMap(input => {
     if (input.kind !== 'bet' || input.seat !== seat) return []
-    const bet = betOf(scenario, input)
+    const bet = betOf(mission, input)
     const askedMs = Math.max(0, input.atMs - input.agoMs)
     if (bet === null) return []
     const told: SettledBet = {

@@ -2,7 +2,7 @@ import type { NodeId, Self, SimMs } from '../sim/model/types.ts'
 import type { FactOf } from '../sim/model/facts.ts'
 import type { Onlooker } from './play-again.ts'
 import type { PeerView, Surprise, Truth } from '../sim/model/shown/screen.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { TrueMap } from './truth.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
 import { fail } from '../sim/model/assert.ts'
@@ -43,7 +43,7 @@ export interface Sight extends TrueMap {
 }
 
 function errorOf(
-  scenario: Scenario,
+  mission: Mission,
   self: Self,
   truth: Truth,
   cutForMs: number,
@@ -55,9 +55,9 @@ function errorOf(
   const deaf = felt.filter(peer => truth.link(self.id, peer) !== 'open')
   const dead = nodesWhere(
     truth,
-    node => node.state === 'crashed' && scenario.view(self).peers[node.self.id]?.belief === 'alive',
+    node => node.state === 'crashed' && mission.view(self).peers[node.self.id]?.belief === 'alive',
   )
-  const own = scenario.hindsight?.surprise(self, truth, breaches) ?? null
+  const own = mission.hindsight?.surprise(self, truth, breaches) ?? null
   const all: Blindness[] = own === null || own.weight < ERROR_WEIGHT ? [] : [{ kind: 'mission', ...own }]
   if (hidden.length > 1 && hidden.length === living.length) all.push({ kind: 'alone', nodes: hidden, weight: 95 })
   else if (hidden.length > 0) all.push({ kind: 'hidden', nodes: hidden, weight: 50 })
@@ -72,13 +72,13 @@ const sceneOf = (error: Blindness | null): Surprise['scene'] => (error?.kind ===
 const worthOf = ({ error, cut }: Pick<Sight, 'error' | 'cut'>): number =>
   (error?.weight ?? 0) + (cut === null && sceneOf(error) === undefined ? 0 : 10)
 
-function peersOf(scenario: Scenario, self: Self, truth: Truth, error: Blindness | null): PeerSight[] {
-  const { peers } = scenario.view(self)
+function peersOf(mission: Mission, self: Self, truth: Truth, error: Blindness | null): PeerSight[] {
+  const { peers } = mission.view(self)
   return truth.nodes.flatMap(({ self: peer, state }) => {
     const believed = peers[peer.id]
     if (believed === undefined) return []
     const held =
-      sceneOf(error)?.peers[peer.id] ?? (state === 'crashed' ? undefined : scenario.hindsight?.peer(self, peer))
+      sceneOf(error)?.peers[peer.id] ?? (state === 'crashed' ? undefined : mission.hindsight?.peer(self, peer))
     return [
       {
         id: peer.id,
@@ -97,7 +97,7 @@ function peersOf(scenario: Scenario, self: Self, truth: Truth, error: Blindness 
  * that the first snapshot of a scene wins.
  */
 export function watchSight(
-  scenario: Scenario,
+  mission: Mission,
   seat: number,
   endMs: SimMs,
 ): Onlooker & { result(): { last: Sight; worst: Sight | null } } {
@@ -132,14 +132,14 @@ export function watchSight(
         peer => truth.link(peer, self.id) !== 'open' || truth.link(self.id, peer) !== 'open',
       )
       cut = isCut ? (cut ?? { sinceMs: nowMs, lost: 0 }) : null
-      const error = runs ? errorOf(scenario, self, truth, nowMs - (cut?.sinceMs ?? nowMs), breaches) : null
+      const error = runs ? errorOf(mission, self, truth, nowMs - (cut?.sinceMs ?? nowMs), breaches) : null
       // Prefer errors made while the student played: one made by a stand-in bot would only confuse them.
       const worth = worthOf({ error, cut }) / (sim.world.nodes[seat]?.playedBy === 'student' ? 1 : 10)
       const isWorst =
         error !== null &&
         (worst === null || worth > worstWorth || (worth === worstWorth && sceneOf(error) === undefined))
       if (!isWorst && nowMs < endMs) return
-      last = { ...mapOf(scenario, sim), peers: runs ? peersOf(scenario, self, truth, error) : [], error, cut }
+      last = { ...mapOf(mission, sim), peers: runs ? peersOf(mission, self, truth, error) : [], error, cut }
       if (!isWorst) return
       worst = last
       worstWorth = worth

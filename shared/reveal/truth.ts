@@ -1,6 +1,6 @@
 import type { Badge, TrueNode, Truth } from '../sim/model/shown/screen.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
 
@@ -34,12 +34,12 @@ export interface TrueMap {
 }
 
 /** Returns a snapshot of the cluster that stays valid when the simulation advances. */
-export function mapOf(scenario: Scenario, sim: Simulation): TrueMap {
+export function mapOf(mission: Mission, sim: Simulation): TrueMap {
   const truth = truthOf(sim)
   return {
     atMs: sim.world.nowMs,
     nodes: truth.nodes.map(({ self, state }, seat) => ({
-      ...scenario.badge(self, self),
+      ...mission.badge(self, self),
       id: self.id,
       state,
       isBot: sim.world.nodes[seat]?.playedBy === 'bot',

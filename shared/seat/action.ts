@@ -18,9 +18,9 @@ export type SentAction = { kind: string; [field: string]: Json | undefined }
  * a crashed node is refused here and not recorded. Automatically filled fields are omitted, to be computed when the
  * node processes the action.
  */
-export function actionOf(cluster: Pick<Played, 'scenario' | 'sim'>, seat: number, sent: SentAction): ReadAction {
+export function actionOf(cluster: Pick<Played, 'mission' | 'sim'>, seat: number, sent: SentAction): ReadAction {
   const node = cluster.sim.world.nodes[seat]
-  const actions: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = cluster.scenario.actions
+  const actions: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = cluster.mission.actions
   const spec = Object.hasOwn(actions, sent.kind) ? actions[sent.kind] : undefined
   if (node === undefined || spec === undefined) return no({ code: 'unknown-action' })
   if (!node.up) return no({ code: 'crashed' })

@@ -1,9 +1,9 @@
 import type { Bet } from '../sim/model/shown/screen.ts'
 import type { PlacedBet } from '../sim/model/inputs.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 
 /** Returns the mission's bet that was answered, or null if the bet or the answer does not exist. */
-export function betOf({ bets = {} }: Pick<Scenario, 'bets'>, { bet, answer }: PlacedBet): Bet | null {
+export function betOf({ bets = {} }: Pick<Mission, 'bets'>, { bet, answer }: PlacedBet): Bet | null {
   const found = Object.hasOwn(bets, bet) ? bets[bet] : undefined
   return found?.answers[answer] === undefined ? null : found
 }

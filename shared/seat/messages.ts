@@ -4,7 +4,7 @@ import type { Seen } from './visibility.ts'
 
 export interface SelfSnapshot {
   round: number
-  scenario: string
+  mission: string
   level: Level
   self: Self
   /** The most recent facts at this node, oldest first. */

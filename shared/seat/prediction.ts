@@ -1,7 +1,7 @@
 import type { Input } from '../sim/model/inputs.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
 import type { PlateValue } from '../sim/model/shown/screen.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Self } from '../sim/model/types.ts'
 
@@ -39,14 +39,14 @@ export const CRASH_QUESTIONS_FROM = 1_000
  * exist. The text is in English, like all text that the program writes into a recording.
  */
 export function foreseen(
-  { scenario, sim }: { scenario: Scenario; sim: Simulation },
+  { mission, sim }: { mission: Mission; sim: Simulation },
   seat: number,
   told: Self,
   { option, confidence }: { option: number; confidence: number },
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
   if (node === undefined || node.up) return null
-  const asked = predictionOf(scenario.view(told).plate)
+  const asked = predictionOf(mission.view(told).plate)
   const answer = asked?.options[option]
   if (asked === null || answer === undefined) return null
   return {

@@ -5,7 +5,7 @@ import type { Disk } from '../sim/engine/disk.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { LEAST } from '../sim/engine/dice.ts'
 import { cloneJson } from '../sim/model/json.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { Letter, Self, Shape } from '../sim/model/types.ts'
@@ -18,7 +18,7 @@ import { localise } from '../sim/node/student-action.ts'
 /** A cluster that is being played, on the server or locally in the browser. */
 export interface Played {
   readonly header: { readonly round: number; readonly scenario: string }
-  readonly scenario: Scenario
+  readonly mission: Mission
   readonly sim: Simulation
 }
 /** The recipient of a seat's updates. */
@@ -147,7 +147,7 @@ export class SeatView {
     const node = this.#node
     return {
       round: header.round,
-      scenario: header.scenario,
+      mission: header.scenario,
       level: node.level,
       self: this.#selfNow(),
       seen: this.#seen.slice(-SEEN_KEPT),
@@ -171,7 +171,7 @@ export class SeatView {
     }
     return {
       ...self,
-      disk: copyDisk(self.disk as Disk, (told?.disk ?? {}) as Disk, this.#cluster.scenario.settled),
+      disk: copyDisk(self.disk as Disk, (told?.disk ?? {}) as Disk, this.#cluster.mission.settled),
       memory: copyDisk(self.memory as Disk, (told?.memory ?? {}) as Disk),
       inbox: copyList(self.inbox.map(letter), told?.inbox),
       requests: copyList(self.requests, told?.requests),
@@ -188,7 +188,7 @@ export class SeatView {
     const self = this.#copyOf(node.self, before)
     if (node.up) return self
     // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
-    const { memory } = this.#cluster.scenario.state(self.id, self.peers, self.clockMs, self.timings, true, LEAST)
+    const { memory } = this.#cluster.mission.state(self.id, self.peers, self.clockMs, self.timings, true, LEAST)
     return { ...self, memory: cloneJson(memory) }
   }
 

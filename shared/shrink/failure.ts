@@ -5,7 +5,7 @@ import { assert } from '../sim/model/assert.ts'
 import type { Seed, Settings, SimMs } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { start } from '../sim/simulation.ts'
 
 /** Everything needed to reproduce a run, apart from its mission. */
@@ -43,12 +43,12 @@ const SLICE_MS = 1_000
 
 /** Runs a round in slices. Calls `shouldStop` after each slice and each input, and stops when it returns true. */
 function play(
-  scenario: Scenario,
+  mission: Mission,
   { seed, settings, inputs }: Round,
   sink: (fact: Fact) => void,
   look: (nowMs: SimMs, inputs: number) => boolean,
 ): void {
-  const sim = start({ scenario, faults, sink }, seed, settings)
+  const sim = start({ mission, faults, sink }, seed, settings)
   let applied = 0
   const ranTo = (atMs: SimMs): boolean => {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
@@ -65,12 +65,12 @@ function play(
   ranTo(settings.durationMs)
 }
 
-function claimShown(scenario: Scenario, round: Round, claim: string): Shown | null {
+function claimShown(mission: Mission, round: Round, claim: string): Shown | null {
   let atMs = -1
   let facts = 0
   let shown: Shown | null = null
   play(
-    scenario,
+    mission,
     round,
     fact => {
       if (atMs < 0 || fact.atMs === atMs) facts++
@@ -85,15 +85,11 @@ function claimShown(scenario: Scenario, round: Round, claim: string): Shown | nu
 }
 
 /** Samples a metric at the end of every slice, with the numbers of inputs and facts so far. */
-function valuesOf(
-  scenario: Scenario,
-  round: Round,
-  { figure, state }: FigureFold,
-): (Shown & { value: number | null })[] {
+function valuesOf(mission: Mission, round: Round, { figure, state }: FigureFold): (Shown & { value: number | null })[] {
   const values: (Shown & { value: number | null })[] = []
   let facts = 0
   play(
-    scenario,
+    mission,
     round,
     fact => {
       facts++
@@ -108,11 +104,11 @@ function valuesOf(
   return values
 }
 
-function figureShown(scenario: Scenario, round: Round, id: string): Shown | null {
-  const figure = scenario.figures[id]
-  assert(figure !== undefined, `mission ${scenario.id} has no figure ${id}`)
+function figureShown(mission: Mission, round: Round, id: string): Shown | null {
+  const figure = mission.figures[id]
+  assert(figure !== undefined, `mission ${mission.id} has no figure ${id}`)
   const values = (of: Round): ReturnType<typeof valuesOf> =>
-    valuesOf(scenario, of, figureFold(scenario, id, figure, round))
+    valuesOf(mission, of, figureFold(mission, id, figure, round))
   const wrong = values(round).filter(({ value }) => meets(figure, value) === false)
   if (wrong.length === 0) return null
   const met = new Set(
@@ -128,8 +124,8 @@ const believingNothing = (round: Round): Round => ({ ...round, settings: { ...ro
  * Runs a round and returns where the failure first appears, or null if it does not. Propagates `AssertionFailed` from
  * the simulation.
  */
-export function shownIn(scenario: Scenario, round: Round, failure: Failure): Shown | null {
-  return failure.kind === 'claim' ? claimShown(scenario, round, failure.id) : figureShown(scenario, round, failure.id)
+export function shownIn(mission: Mission, round: Round, failure: Failure): Shown | null {
+  return failure.kind === 'claim' ? claimShown(mission, round, failure.id) : figureShown(mission, round, failure.id)
 }
 
 /** Returns the round truncated at the point where the failure appeared. */

@@ -5,7 +5,7 @@ import type { FaultParams } from '../sim/model/fault.ts'
 import type { Fields } from '../sim/model/fields.ts'
 import type { Input, RecordedAction } from '../sim/model/inputs.ts'
 import { wrongParams } from '../sim/fault-check.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 
 /** The new id of each remaining node. */
@@ -17,7 +17,7 @@ type Renamed = ReadonlyMap<NodeId, NodeId>
  * removed. So are the inputs of removed seats and the actions that refer to their nodes or messages. The caller must
  * check that the mission allows the smaller cluster.
  */
-export function withoutSeats(scenario: Scenario, { seed, settings, inputs }: Round, dropped: readonly number[]): Round {
+export function withoutSeats(mission: Mission, { seed, settings, inputs }: Round, dropped: readonly number[]): Round {
   const ids = nodeIds(settings.nodes)
   const kept = ids.map((_, seat) => seat).filter(seat => !dropped.includes(seat))
   const fewer = nodeIds(kept.length)
@@ -30,7 +30,7 @@ export function withoutSeats(scenario: Scenario, { seed, settings, inputs }: Rou
       nodes: kept.length,
       clockOffsetsMs: settings.clockOffsetsMs.filter(stays),
       playedBy: settings.playedBy.filter(stays),
-      ...(scenario.cast === undefined ? {} : { turn: Math.max(0, kept.indexOf(turnIn({ seed, settings }))) }),
+      ...(mission.cast === undefined ? {} : { turn: Math.max(0, kept.indexOf(turnIn({ seed, settings }))) }),
       beliefs: Object.fromEntries(
         kept.flatMap((seat, at) => {
           const belief = settings.beliefs[String(seat)]
@@ -45,7 +45,7 @@ export function withoutSeats(scenario: Scenario, { seed, settings, inputs }: Rou
           return params === null ? [] : [{ ...input, params }]
         }
         case 'act': {
-          const action = renameAction(scenario, input.action, renamed)
+          const action = renameAction(mission, input.action, renamed)
           return action === null || !kept.includes(input.seat)
             ? []
             : [{ ...input, seat: kept.indexOf(input.seat), action }]
@@ -81,8 +81,8 @@ function renameParams(type: string, params: Json, renamed: Renamed, ids: readonl
 /** The sender and receiver at the start of a message id, as in `A>C ask-vote 3 #1`. */
 const ENDS = /^(\w)>(\w)(?= )/
 
-function renameAction(scenario: Scenario, action: RecordedAction, renamed: Renamed): RecordedAction | null {
-  const spec = (scenario.actions as { readonly [kind: string]: { fields: Fields } | undefined })[action.kind]
+function renameAction(mission: Mission, action: RecordedAction, renamed: Renamed): RecordedAction | null {
+  const spec = (mission.actions as { readonly [kind: string]: { fields: Fields } | undefined })[action.kind]
   const changed: RecordedAction = { ...action }
   for (const [name, field] of Object.entries(spec?.fields ?? {})) {
     if (field.type !== 'peer') continue

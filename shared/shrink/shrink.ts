@@ -9,7 +9,7 @@ import { assert } from '../sim/model/assert.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import { DURATION_MS_MIN } from '../sim/model/limits.ts'
-import type { Scenario } from '../sim/model/scenario.ts'
+import type { Mission } from '../sim/model/scenario.ts'
 import { shorter, simpler, simplicityOf } from './simpler-faults.ts'
 
 /** The size of a run. `ms` is the simulated time at which it ends. */
@@ -50,15 +50,15 @@ export const SHRINK_RUNS_MAX = 1_000
  * until nothing changes. The result is no larger than the original in any dimension of `RunSize`. Returns null if the
  * original does not show the failure. Throws `AssertionFailed` if the result's recording does not reproduce it.
  */
-export function shrink(scenario: Scenario, round: Round, failure: Failure, options: ShrinkOptions): Shrunk | null {
-  const before = sizeOf(recordInputs(scenario, round.seed, round.settings, round.inputs))
-  const search = new Search(scenario, failure, before, options)
+export function shrink(mission: Mission, round: Round, failure: Failure, options: ShrinkOptions): Shrunk | null {
+  const before = sizeOf(recordInputs(mission, round.seed, round.settings, round.inputs))
+  const search = new Search(mission, failure, before, options)
   if (!search.begin(round)) return null
   do search.changed = false
   while (pass(search) && search.changed)
-  const recording = recordInputs(scenario, round.seed, search.round.settings, search.round.inputs)
+  const recording = recordInputs(mission, round.seed, search.round.settings, search.round.inputs)
   const text = encodeRecording(recording)
-  const wrong = wrongWith(scenario, text, failure)
+  const wrong = wrongWith(mission, text, failure)
   assert(wrong === null, `a round shrunk for ${failure.id}, seed ${round.seed}, ${wrong ?? ''}`)
   return { round: search.round, text, before, after: sizeOf(recording), runs: search.runs, smallest: !search.spent }
 }
@@ -77,7 +77,7 @@ function sizeOf({ header, entries }: ReturnType<typeof recordInputs>): Size {
 /**
  * Parses and replays a recording. Returns null if it reproduces the failure, and otherwise the reason why it does not.
  */
-export function wrongWith(scenario: Scenario, text: string, failure: Failure): string | null {
+export function wrongWith(mission: Mission, text: string, failure: Failure): string | null {
   const read = readRecording(text)
   if (!read.ok) return `cannot be read: ${read.error}`
   const { header } = read.recording
@@ -88,13 +88,13 @@ export function wrongWith(scenario: Scenario, text: string, failure: Failure): s
   const shown =
     failure.kind === 'claim'
       ? again.breaches.some(one => one.claim === failure.id)
-      : shownIn(scenario, { seed: header.seed, settings: header.settings, inputs }, failure) !== null
+      : shownIn(mission, { seed: header.seed, settings: header.settings, inputs }, failure) !== null
   return shown ? null : `does not show it`
 }
 
 /** The state of the search: the smallest failing run so far, the rejected candidates and the budget used. */
 class Search {
-  readonly scenario: Scenario
+  readonly mission: Mission
   readonly #failure: Failure
   readonly #most: Size
   readonly #options: ShrinkOptions
@@ -104,8 +104,8 @@ class Search {
   changed = false
   spent = false
 
-  constructor(scenario: Scenario, failure: Failure, most: Size, options: ShrinkOptions) {
-    this.scenario = scenario
+  constructor(mission: Mission, failure: Failure, most: Size, options: ShrinkOptions) {
+    this.mission = mission
     this.#failure = failure
     this.#most = most
     this.#options = options
@@ -147,7 +147,7 @@ class Search {
 
   #played(candidate: Round): Round | null {
     this.runs += this.#runsOfOne
-    const shown = shownIn(this.scenario, candidate, this.#failure)
+    const shown = shownIn(this.mission, candidate, this.#failure)
     // With fewer faults the failure may come later. Reject a candidate that takes longer or has more facts than the
     // original. The `+ 1` is for the fact that ends the run.
     if (shown === null || shown.atMs > this.#most.ms || shown.facts + 1 > this.#most.facts) return null
@@ -193,17 +193,17 @@ function fewerInputs(search: Search): void {
 
 /** Removes nodes singly and then in pairs, because removing one node may leave the quorum size unchanged. */
 function fewerNodes(search: Search): void {
-  const { scenario } = search
+  const { mission } = search
   // A start position has a fixed cluster size.
   if (search.round.settings.position !== undefined) return
   for (const count of [1, 2]) {
-    while (search.round.settings.nodes - count >= scenario.nodes.min) {
+    while (search.round.settings.nodes - count >= mission.nodes.min) {
       const seats = Array.from({ length: search.round.settings.nodes }, (_, seat) => seat).toReversed()
       const sets =
         count === 1
           ? seats.map(seat => [seat])
           : seats.flatMap(one => seats.filter(other => other < one).map(other => [one, other]))
-      if (!sets.some(dropped => search.attempt(withoutSeats(scenario, search.round, dropped)))) break
+      if (!sets.some(dropped => search.attempt(withoutSeats(mission, search.round, dropped)))) break
     }
   }
 }

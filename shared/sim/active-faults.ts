@@ -74,7 +74,7 @@ function startable(run: Run, id: string, type: string, params: Json, durationMs:
   if (fault === undefined) return { code: 'unknown-fault', type: type.slice(0, NAME_LENGTH_MAX) }
   if (run.world.faults.some(one => one.id === id)) return { code: 'fault-active', id: id.slice(0, NAME_LENGTH_MAX) }
   if (run.world.faults.length >= FAULTS_MAX) return { code: 'too-many-faults', most: FAULTS_MAX }
-  return wrongInput(fault, params, durationMs, run.ids, run.scenario) ?? fault
+  return wrongInput(fault, params, durationMs, run.ids, run.mission) ?? fault
 }
 
 /** Starts a fault, or emits `fault-refused`. */

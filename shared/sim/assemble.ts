@@ -3,7 +3,7 @@ import { diceOf } from './engine/dice.ts'
 import type { Claim, Judge } from './model/claim.ts'
 import type { Fact } from './model/facts.ts'
 import type { FaultRegistry } from './model/fault.ts'
-import type { Scenario } from './model/scenario.ts'
+import type { Mission } from './model/scenario.ts'
 import type { World } from './model/world.ts'
 import type { Folding, Run, Seated } from './model/run.ts'
 import { linkTable } from './network/links.ts'
@@ -17,7 +17,7 @@ import type { Roles } from './model/types.ts'
  * large batches of forks that are not recorded.
  */
 export interface Parts {
-  scenario: Scenario
+  mission: Mission
   faults: FaultRegistry
   sink?: (fact: Fact) => void
   undigested?: true
@@ -36,7 +36,7 @@ export function assemble(parts: Parts, world: World): Run {
   const folds = new Map<string, Folding[]>()
   const run: Run = {
     world,
-    scenario: parts.scenario,
+    mission: parts.mission,
     faults: parts.faults,
     ids,
     seatOf: new Map(ids.map((id, seat) => [id, seat])),
@@ -45,7 +45,7 @@ export function assemble(parts: Parts, world: World): Run {
     folds,
     claims,
     links: null,
-    cluster: { ...clusterOf(parts.scenario, world), ...castIn(world) },
+    cluster: { ...clusterOf(parts.mission, world), ...castIn(world) },
     alarmAtMs: ids.map(() => Infinity),
     rules: ids.map(() => null),
     outs: [],
@@ -55,7 +55,7 @@ export function assemble(parts: Parts, world: World): Run {
   }
   ids.forEach((_, seat) => run.outs.push(outOf(run, seat)))
   throwDice(run)
-  for (const [id, claim] of Object.entries(parts.scenario.claims)) {
+  for (const [id, claim] of Object.entries(parts.mission.claims)) {
     const judge = judgeOf(run, id, claim)
     claims.set(id, { id, claim, judge })
     // Folds mutate this object in place, so a clone of the world includes the invariant's current state.

@@ -14,7 +14,7 @@ import {
   WRONG_COSTS_MAX,
 } from './model/limits.ts'
 import { push } from './engine/event-queue.ts'
-import type { Scenario } from './model/scenario.ts'
+import type { Mission } from './model/scenario.ts'
 import { LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/claim.ts'
@@ -28,7 +28,7 @@ export function nodeIds(nodes: number): NodeId[] {
  * Returns the timings at the start of a round, including the cluster-wide parameters. `parameters` overrides defaults.
  */
 export function timingsOf(
-  { timings, choices = {} }: Pick<Scenario, 'timings' | 'choices'>,
+  { timings, choices = {} }: Pick<Mission, 'timings' | 'choices'>,
   level: Level,
   nodes: number,
   chosen: Settings['chosen'] = {},
@@ -50,13 +50,13 @@ export const turnIn = ({ seed, settings: { nodes, turn } }: RoundStart): number 
 /**
  * Returns what invariants and metrics know about the cluster. It reflects the start of the round, not later changes.
  */
-export function clusterOf(scenario: Scenario, round: RoundStart): ClusterInfo {
+export function clusterOf(mission: Mission, round: RoundStart): ClusterInfo {
   const { nodes, level, chosen } = round.settings
   const ids = nodeIds(nodes)
-  const roles = scenario.cast?.(ids, turnIn(round))
+  const roles = mission.cast?.(ids, turnIn(round))
   return {
     nodes: ids,
-    timings: timingsOf(scenario, level, nodes, chosen),
+    timings: timingsOf(mission, level, nodes, chosen),
     majority: (nodes >> 1) + 1,
     ...(roles === undefined ? {} : { roles }),
   }
@@ -67,11 +67,11 @@ export const clockErrorMs = (timings: Timings): number =>
   Math.min(timings['clockErrorMs'] ?? CLOCK_OFFSET_MS_MAX, CLOCK_OFFSET_MS_MAX)
 
 /** Returns an error message if a cluster-wide parameter is unknown or out of range, otherwise null. */
-export function wrongChoice(scenario: Scenario, nodes: number, chosen: Settings['chosen'] = {}): string | null {
+export function wrongChoice(mission: Mission, nodes: number, chosen: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(chosen)) {
-    const choice = Object.hasOwn(scenario.choices ?? {}, name) ? scenario.choices?.[name] : undefined
+    const choice = Object.hasOwn(mission.choices ?? {}, name) ? mission.choices?.[name] : undefined
     const [least, most] = name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.least ?? 1, choice?.most(nodes) ?? 0]
-    if (most < least) return `${scenario.id} has no ${name} to choose.`
+    if (most < least) return `${mission.id} has no ${name} to choose.`
     if (!Number.isInteger(value) || value < least || value > most)
       return `${name} must be a whole number from ${least} to ${most}.`
   }
@@ -79,18 +79,18 @@ export function wrongChoice(scenario: Scenario, nodes: number, chosen: Settings[
 }
 
 /** Returns an error message if the seed or the settings are invalid for this mission, otherwise null. */
-export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings): string | null {
+export function wrongSettings(mission: Mission, seed: Seed, settings: Settings): string | null {
   const whole = (value: number, least: number, most: number): boolean =>
     Number.isInteger(value) && value >= least && value <= most
   const { nodes } = settings
   if (!whole(seed, 0, Number.MAX_SAFE_INTEGER))
     return `The seed must be a whole number from 0 to ${Number.MAX_SAFE_INTEGER}.`
-  if (!whole(nodes, scenario.nodes.min, Math.min(scenario.nodes.max, NODES_MAX)))
-    return `${scenario.id} is played by ${scenario.nodes.min} to ${scenario.nodes.max} nodes, not ${nodes}.`
+  if (!whole(nodes, mission.nodes.min, Math.min(mission.nodes.max, NODES_MAX)))
+    return `${mission.id} is played by ${mission.nodes.min} to ${mission.nodes.max} nodes, not ${nodes}.`
   if (!LEVELS.includes(settings.level)) return `The level must be one of ${LEVELS.join(', ')}.`
-  const choice = wrongChoice(scenario, nodes, settings.chosen)
+  const choice = wrongChoice(mission, nodes, settings.chosen)
   if (choice !== null) return choice
-  const errorMs = clockErrorMs(timingsOf(scenario, settings.level, nodes, settings.chosen))
+  const errorMs = clockErrorMs(timingsOf(mission, settings.level, nodes, settings.chosen))
   if (settings.clockOffsetsMs.length !== nodes || !settings.clockOffsetsMs.every(ms => whole(ms, -errorMs, errorMs))) {
     return `There must be ${nodes} clock offsets of at most ${errorMs} ms either way.`
   }
@@ -99,12 +99,12 @@ export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings
   if (!whole(settings.syncMs, 0, 10_000)) return 'A disk takes 0 to 10000 ms.'
   if (!whole(settings.durationMs, DURATION_MS_MIN, TIME_MS_MAX))
     return `A round lasts from ${DURATION_MS_MIN} to ${TIME_MS_MAX} ms.`
-  const position = wrongPosition(scenario, settings.position, nodes)
+  const position = wrongPosition(mission, settings.position, nodes)
   if (position !== null) return position
   if (settings.turn !== undefined && !whole(settings.turn, 0, nodes - 1)) return `There is no seat ${settings.turn}.`
   for (const [seat, belief] of Object.entries(settings.beliefs)) {
     if (!whole(Number(seat), 0, nodes - 1)) return `There is no seat ${seat}.`
-    const wrong = wrongBelief(scenario, belief)
+    const wrong = wrongBelief(mission, belief)
     if (wrong !== null) return wrong
   }
   return null
@@ -112,7 +112,7 @@ export function wrongSettings(scenario: Scenario, seed: Seed, settings: Settings
 
 /** Returns an error message if `misconception` is not one of the mission's, otherwise null. */
 export const wrongBelief = (
-  { id, misconceptions }: Pick<Scenario, 'id' | 'misconceptions'>,
+  { id, misconceptions }: Pick<Mission, 'id' | 'misconceptions'>,
   belief: string,
 ): string | null =>
   Object.hasOwn(misconceptions, belief)
@@ -123,17 +123,17 @@ export const wrongBelief = (
  * Creates the world at time 0. Throws `AssertionFailed` if the settings are invalid, so validate external input with
  * `validateSettings` first.
  */
-export function createWorld(scenario: Scenario, seed: Seed, settings: Settings): World {
-  const error = wrongSettings(scenario, seed, settings)
+export function createWorld(mission: Mission, seed: Seed, settings: Settings): World {
+  const error = wrongSettings(mission, seed, settings)
   assert(error === null, error ?? '')
-  const { nodes: ids, timings, roles } = clusterOf(scenario, { seed, settings })
-  const position = positionOf(scenario, settings.position)
+  const { nodes: ids, timings, roles } = clusterOf(mission, { seed, settings })
+  const position = positionOf(mission, settings.position)
   const nodes = ids.map((id, seat): NodeWorld => {
     const clock = trueClock(settings.clockOffsetsMs[seat] as number)
     const peers = ids.filter(other => other !== id)
     const clockMs = clockAt(clock, 0)
     const dice = diceOf(seed, id)
-    const fresh = scenario.state(id, peers, clockMs, timings, false, dice)
+    const fresh = mission.state(id, peers, clockMs, timings, false, dice)
     const begun = position?.state(id, { ...fresh, clockMs, timings }) ?? fresh
     const disk = cloneJson(begun.disk)
     const memory = position === undefined ? fresh.memory : cloneJson(begun.memory)
@@ -176,7 +176,7 @@ export function createWorld(scenario: Scenario, seed: Seed, settings: Settings):
     }
   })
   const world: World = {
-    scenario: scenario.id,
+    missionId: mission.id,
     seed,
     settings: cloneJson(settings),
     nowMs: 0,
@@ -195,13 +195,13 @@ export function createWorld(scenario: Scenario, seed: Seed, settings: Settings):
   }
   for (let seat = 0; seat < settings.nodes; seat++)
     push(world.queue, { atMs: 0, order: world.order++, event: { kind: 'start', seat } })
-  const customers = settings.customers ? scenario.workload.customers(settings.nodes, settings.level) : 0
+  const customers = settings.customers ? mission.workload.customers(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
   for (let customer = 0; customer < customers; customer++) {
     // Clients start their round-robin evenly spread over the nodes, so that every node soon gets a request.
     const turn = firstSeat + Math.floor((customer * settings.nodes) / customers)
     world.customers.push({ n: 0, lastFact: -1, knows: null, turn, open: null })
-    const byMs = scenario.workload.firstByMs?.(customer) ?? scenario.workload.gapMs(settings.level)[1]
+    const byMs = mission.workload.firstByMs?.(customer) ?? mission.workload.gapMs(settings.level)[1]
     const atMs =
       position?.firstRequests?.[customer]?.atMs ?? drawBetween(seed, 'first request', customer, 0, 1_000, byMs)
     push(world.queue, { atMs, order: world.order++, event: { kind: 'ask', customer } })

@@ -4,7 +4,7 @@ import { isWhole, NAME_LENGTH_MAX } from './model/fields.ts'
 import type { Fault, FaultField, FaultParams } from './model/fault.ts'
 import { PHASE_MS_MIN } from './model/limits.ts'
 import type { Expected, FaultRefusal, Forbidden } from './model/refusals.ts'
-import type { Scenario } from './model/scenario.ts'
+import type { Mission } from './model/scenario.ts'
 import type { Json, NodeId } from './model/types.ts'
 
 function wrong(field: FaultField, value: Json | undefined, ids: readonly NodeId[]): Expected | null {
@@ -42,7 +42,7 @@ export function wrongParams(fault: Fault, params: Json, ids: readonly NodeId[]):
 }
 
 /** The fields of a mission that determine which faults it allows. */
-export type Allowing = Pick<Scenario, 'garble' | 'bentClocks' | 'chaosLimits'>
+export type Allowing = Pick<Mission, 'garble' | 'bentClocks' | 'chaosLimits'>
 
 /** Returns why the mission forbids this fault, or null if it is allowed. `params` must already be validated. */
 export function notAllowed(fault: Fault, params: FaultParams, mission: Allowing): Forbidden | null {

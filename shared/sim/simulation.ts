@@ -63,14 +63,14 @@ export interface Simulation {
 
 /** Creates a simulation at time 0. The first facts are emitted by the first `runUntil`. */
 export function start(parts: Parts, seed: Seed, settings: Settings): Simulation {
-  const world = createWorld(parts.scenario, seed, settings)
+  const world = createWorld(parts.mission, seed, settings)
   const sim = resume(parts, world)
   return sim
 }
 
 /** Continues from a world, which it mutates. Pass a clone to preserve the original. */
 export function resume(parts: Parts, world: World): Simulation {
-  assert(parts.scenario.id === world.scenario, `this world is of mission ${world.scenario}`)
+  assert(parts.mission.id === world.missionId, `this world is of mission ${world.missionId}`)
   const run = assemble(parts, world)
   return {
     world,
@@ -80,7 +80,7 @@ export function resume(parts: Parts, world: World): Simulation {
     nextAtMs: () => nextAt(run),
     self: seat => ({ ...nodeAt(run, seat).self, clockMs: clockAt(nodeAt(run, seat).clock, world.nowMs) }),
     hasReached(milestone) {
-      const { milestones = {} } = positionOf(run.scenario, world.settings.position) ?? {}
+      const { milestones = {} } = positionOf(run.mission, world.settings.position) ?? {}
       return (
         Object.hasOwn(milestones, milestone) &&
         milestones[milestone]?.isReached(world.nodes.map(({ self }) => self.disk)) === true

@@ -176,7 +176,7 @@ export interface ToClient extends ToSeat {
   /** To instructors, on joining and on change: the session plan that the class follows. */
   session: SessionTold
   /** To instructors: the full state and history of every cluster in the round. */
-  cockpit: { round: number; scenario: string; level: Level; clusters: CockpitCluster[] }
+  cockpit: { round: number; mission: string; level: Level; clusters: CockpitCluster[] }
   /**
    * To instructors: the new facts of one cluster, its simulated time, and the badges of the nodes that were active.
    * Badges are keyed by node id and not by seat, because numeric keys cause MessagePack's code to be recompiled thirty
@@ -197,7 +197,7 @@ export interface ToClient extends ToSeat {
    */
   recordings: {
     round: number
-    scenario: string
+    mission: string
     position?: string
     recordings: { cluster: number; name: string; id: string }[]
   }
@@ -298,7 +298,7 @@ export interface WallView {
   title: string
   phase: Phase
   round: number
-  scenario: string
+  mission: string
   /** The start position. Absent for the mission's initial state. */
   position?: string
   level: Level

@@ -1,10 +1,10 @@
 /**
- * A finished round, with the recordings that the requester may watch, one for each cluster. `scenario` is the mission's
+ * A finished round, with the recordings that the requester may watch, one for each cluster. `mission` is the mission's
  * id.
  */
 export interface PlayedRound {
   round: number
-  scenario: string
+  mission: string
   clusters: readonly { id: string; name: string }[]
 }
 
@@ -22,7 +22,7 @@ export interface PlayedRounds {
  */
 export interface SeatedRound {
   round: number
-  scenario: string
+  mission: string
   clusters: readonly { id: string; name: string; seats: readonly (string | null)[] }[]
 }
 

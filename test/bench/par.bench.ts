@@ -1,6 +1,6 @@
 import { missionsAsked } from './sim/missions-asked.ts'
 import { meanOf, playersOf } from '../shared/analysis/nights.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { print } from './table.ts'
 
 /**
@@ -15,7 +15,7 @@ const { json, missions, rounds: NIGHTS } = missionsAsked(300)
  * Lists the strategies, each with the role that follows it. A misconception belongs to the role whose rules it
  * replaces.
  */
-const waysOf = (mission: Scenario): { way: string; role?: string | undefined }[] => [
+const waysOf = (mission: Mission): { way: string; role?: string | undefined }[] => [
   { way: 'good' },
   ...playersOf(mission).flatMap(role =>
     ['idle', 'refusing', ...(role === undefined ? [] : ['agreeing'])].map(way => ({ way, role })),

@@ -60,9 +60,9 @@ async function measure(json: boolean): Promise<void> {
       { bench: 'replay', limits: LIMITS, referenceMs: reference, long, many, diagram: drawn },
       ['', 'figure', 'limit', 'to reference', ''],
       [
-        ...long.flatMap(({ scenario, facts, openedMs, seekMs, frames, heapMb }) => [
+        ...long.flatMap(({ missionId, facts, openedMs, seekMs, frames, heapMb }) => [
           row(
-            `${scenario}, an hour, ${facts} facts: opened, ms`,
+            `${missionId}, an hour, ${facts} facts: opened, ms`,
             openedMs,
             LIMITS.openedMs,
             openedMs <= LIMITS.openedMs,
@@ -71,9 +71,9 @@ async function measure(json: boolean): Promise<void> {
           row('  playing at 16x, frames a second', frames, LIMITS.frames, frames >= LIMITS.frames),
           row('  heap, MB', heapMb, LIMITS.heapMb, heapMb <= LIMITS.heapMb),
         ]),
-        ...many.flatMap(({ scenario, hundredMs, shapeMs, everyMs, wholeMs }) => [
+        ...many.flatMap(({ missionId, hundredMs, shapeMs, everyMs, wholeMs }) => [
           row(
-            `${scenario}, five minutes: a hundred futures from the start, ms`,
+            `${missionId}, five minutes: a hundred futures from the start, ms`,
             hundredMs[0] ?? NaN,
             LIMITS.hundredMs,
             (hundredMs[0] ?? NaN) <= LIMITS.hundredMs,

@@ -1,6 +1,6 @@
 import { missionsAsked } from './sim/missions-asked.ts'
 import { median, print, timed } from './table.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { captionOf, headlineOf, momentWords } from '#client/localized/reveal-words.ts'
 import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { clockText } from '#shared/i18n/format.ts'
@@ -19,7 +19,7 @@ import { liftingTimes } from './page/lifting.ts'
 const { json, missions, rounds: ROUNDS } = missionsAsked(50)
 const PRINTED = 8
 
-function told(mission: Scenario, seed: number, slips: number) {
+function told(mission: Mission, seed: number, slips: number) {
   const seat = seed % 5
   const { recording } = sit(mission, { seed, seats: [seat], slips })
   const beganMs = performance.now()

@@ -25,7 +25,7 @@ const PROCESSOR_SHARE_MIN = 0.85
 const json = jsonAsked(process.argv.slice(2))
 const { election } = scenarios
 if (election === undefined) throw new Error('the mission election is gone')
-const scenario = election
+const mission = election
 const plan = (seed: number, chaos: RoundPlan['chaos']): RoundPlan => ({
   seed,
   nodes: NODES,
@@ -38,12 +38,12 @@ const plan = (seed: number, chaos: RoundPlan['chaos']): RoundPlan => ({
 const rounds = (chaos: RoundPlan['chaos']) => (): number => {
   let facts = 0
   for (let seed = 1; seed <= ROUNDS; seed++)
-    playRound(scenario, plan(seed, chaos), () => {
+    playRound(mission, plan(seed, chaos), () => {
       facts++
     })
   return facts
 }
-const recordings = Array.from({ length: ROUNDS }, (_, n) => recordRound(scenario, plan(n + 1, 'default')))
+const recordings = Array.from({ length: ROUNDS }, (_, n) => recordRound(mission, plan(n + 1, 'default')))
 
 const runs = inTurn(
   {

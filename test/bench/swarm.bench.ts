@@ -21,14 +21,14 @@ const TOOK_MS_MAX = 60_000
 const TOOK_MS_MAX_OF: { readonly [id: string]: number } = { 'logical-clocks': 150_000 }
 
 const results = []
-for (const scenario of missions) {
-  const { id } = scenario
+for (const mission of missions) {
+  const { id } = mission
   const { reference } = inTurn({ reference: () => hashLoop(HASHED_WORDS) }, WARM_UPS, RUNS)
-  const plan: RoundPlan = { seed: 1, rules: 'good', nodes: scenario.nodes.usual, durationMs: ROUND_MS, chaos: 'monkey' }
+  const plan: RoundPlan = { seed: 1, rules: 'good', nodes: mission.nodes.usual, durationMs: ROUND_MS, chaos: 'monkey' }
   const crew = new Crew(THREADS)
   const beganMs = performance.now()
   const began = process.cpuUsage()
-  const { facts } = await playSeeds(crew, scenario, plan, SEEDS)
+  const { facts } = await playSeeds(crew, mission, plan, SEEDS)
   const tookMs = performance.now() - beganMs
   const { user, system } = process.cpuUsage(began)
   const cpuMs = (user + system) / 1_000

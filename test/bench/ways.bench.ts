@@ -1,7 +1,7 @@
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { missionsAsked } from './sim/missions-asked.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { play } from '../shared/analysis/decisions.ts'
 import { playersOf } from '../shared/analysis/nights.ts'
 import { clusterOf } from '#shared/sim/create.ts'
@@ -20,7 +20,7 @@ const { json, missions, rounds: ROUNDS } = missionsAsked(10)
 const WAYS = ['idle', 'refusing', 'agreeing', 'good'] as const
 
 /** Returns the means over rounds in which the students follow one strategy. */
-function playedBy(mission: Scenario, who: string, role?: string): { earned: number; par: number; quality: number } {
+function playedBy(mission: Mission, who: string, role?: string): { earned: number; par: number; quality: number } {
   let earned = 0
   let par = 0
   let offered = 0

@@ -17,11 +17,11 @@ const SETTLE_MS = 1_500
 type BytesByFile = ReadonlyMap<string, number>
 
 /** Joins a new class through the join page and waits for the round's stage. Returns the bytes transferred. */
-async function visit(browser: Browser, url: string, scenario: string): Promise<{ join: number; later: BytesByFile }> {
+async function visit(browser: Browser, url: string, missionId: string): Promise<{ join: number; later: BytesByFile }> {
   const { code, secret } = await openAt(url, 'Bench')
   const host = await joinAt(url, code, { role: 'host', secret })
   // Set the mission first, or the page would also load the class's default mission.
-  await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5 }))
+  await done(host.command({ kind: 'set-up', scenario: missionId, level: 'L2', clusterSize: 5 }))
   const { context, page, cdp, bytes } = await open(browser, null)
   await page.goto(`${url}/?code=${code}`)
   await page.waitForTimeout(SETTLE_MS)

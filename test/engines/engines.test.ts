@@ -78,11 +78,11 @@ describe('the recordings', () => {
   test('cover every mission, cluster size, help level, fault mode and rule set in 200 rounds', () => {
     expect(ROUNDS).toBeGreaterThanOrEqual(200)
     expect(played).toHaveLength(ROUNDS)
-    for (const { scenario } of played) {
-      const own = played.filter(round => round.scenario === scenario).map(round => round.plan)
+    for (const { mission } of played) {
+      const own = played.filter(round => round.mission === mission).map(round => round.plan)
       const kinds = (values: readonly (string | number)[]): number => new Set(values).size
-      expect(kinds(own.map(plan => plan.nodes))).toBe(scenario.nodes.max - scenario.nodes.min + 1)
-      expect(kinds(own.map(plan => plan.rules))).toBe(Object.keys(scenario.misconceptions).length + 1)
+      expect(kinds(own.map(plan => plan.nodes))).toBe(mission.nodes.max - mission.nodes.min + 1)
+      expect(kinds(own.map(plan => plan.rules))).toBe(Object.keys(mission.misconceptions).length + 1)
       expect([
         kinds(own.map(plan => plan.level)),
         kinds(own.map(plan => plan.chaos)),

@@ -20,7 +20,7 @@ function historyOf(text: string): History {
   let facts = 0
   const sim = start(
     {
-      scenario: missionOf(header),
+      mission: missionOf(header),
       faults,
       sink: fact => {
         facts++

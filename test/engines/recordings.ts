@@ -4,7 +4,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { tables } from './tables.ts'
 import type { Given, History } from './answer.ts'
@@ -22,7 +22,7 @@ type Chaos = Extract<RoundPlan['chaos'], string>
 export const CHAOS = Object.keys({ none: true, default: true, monkey: true } satisfies Record<Chaos, true>) as Chaos[]
 
 export interface Round {
-  scenario: Scenario
+  mission: Mission
   plan: Required<Omit<RoundPlan, 'position' | 'chosen'>> & { chaos: Chaos }
 }
 
@@ -30,20 +30,20 @@ export interface Round {
 function roundOf(seed: Seed): Round {
   const missions = Object.values(scenarios)
   const inTurn = <T>(all: readonly T[], turn: number): T => all[turn % all.length]!
-  const scenario = inTurn(missions, seed)
+  const mission = inTurn(missions, seed)
   const turn = Math.floor(seed / missions.length)
-  const { min, max } = scenario.nodes
+  const { min, max } = mission.nodes
   // Lists of equal length would advance in lockstep, so shift by one on each lap.
   const one = <T>(all: readonly T[]): T => inTurn(all, turn + Math.floor(turn / all.length))
   return {
-    scenario,
+    mission,
     plan: {
       seed,
       nodes: min + (turn % (max - min + 1)),
       durationMs: one(MINUTES) * 60_000,
       level: inTurn(LEVELS, turn),
       chaos: inTurn(CHAOS, turn),
-      rules: one(['good', ...Object.keys(scenario.misconceptions)]),
+      rules: one(['good', ...Object.keys(mission.misconceptions)]),
     },
   }
 }
@@ -68,7 +68,7 @@ function historyTold(recording: Recording): History {
 
 /** Records the rounds in this process. Returns the jobs for the engines and the expected result. */
 export function record(played: readonly Round[]): { work: Given[]; expected: Expected } {
-  const recordings = played.map(({ scenario, plan }) => recordRound(scenario, plan))
+  const recordings = played.map(({ mission, plan }) => recordRound(mission, plan))
   return {
     work: recordings.map(recording => ({ seed: recording.header.seed, text: encodeRecording(recording) })),
     expected: {

@@ -16,7 +16,7 @@ export async function course({ url, look, visit }: Walk): Promise<void> {
   await cockpit.getByRole('button', { name: 'Light' }).click()
   const played = stops.slice(0, 2)
   for (const { id } of played) {
-    await startRound(host, 5, false, { scenario: id })
+    await startRound(host, 5, false, { mission: id })
     await done(host.command({ kind: 'end' }))
     await until('the debrief', () => host.lobby.phase === 'debrief')
   }

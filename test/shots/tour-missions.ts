@@ -1,6 +1,6 @@
 import { scenarios } from '#shared/missions/index.ts'
 import { clusterOf } from '#shared/sim/create.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { takeUp } from '../e2e/student/played-so-far.ts'
@@ -29,7 +29,7 @@ export async function missions({ visit, look, wants }: Walk): Promise<void> {
 
 type Moment = { recording: Recording; atMs: SimMs }
 
-function moments(mission: Scenario, level: Level & keyof typeof FROM_MS): Map<string | undefined, Moment> {
+function moments(mission: Mission, level: Level & keyof typeof FROM_MS): Map<string | undefined, Moment> {
   const found = new Map<string | undefined, Moment>()
   for (let seed = 1; seed <= (mission.cast === undefined ? 1 : SEEDS); seed++) {
     const role = clusterOf(mission, { seed, settings: { nodes: 5, level } }).roles?.['A']

@@ -2,7 +2,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Walk } from './tour-class.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { sit } from '../shared/reveal/students.ts'
 import { takeUp } from '../e2e/student/played-so-far.ts'
@@ -20,7 +20,7 @@ export async function reveal(walk: Walk): Promise<void> {
 }
 
 /** Finds a solo round and a time after which the next event is a bet. */
-function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } | null {
+function quietSpell(mission: Mission): { recording: Recording; fromMs: SimMs } | null {
   // If every seat gets a client request early, look between two bets of a student who makes no mistakes.
   for (const slips of ['idle', 0] as const)
     for (let seed = 1; seed <= 60; seed++) {
@@ -41,7 +41,7 @@ function quietSpell(mission: Scenario): { recording: Recording; fromMs: SimMs } 
 }
 
 /** A full solo round with a few mistakes. */
-async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<void> {
+async function inPractice({ visit, look }: Walk, mission: Mission): Promise<void> {
   const { recording } = sit(mission, { seed: 10, seats: [mission.practiceSeat ?? 0], slips: 2 })
   const quiet = quietSpell(mission)
   const calm = await visit('/solo')
@@ -59,7 +59,7 @@ async function inPractice({ visit, look }: Walk, mission: Scenario): Promise<voi
 }
 
 /** Eight clusters at 4x speed. One student has a page and barely acts; bots play the rest. */
-async function inClass({ url, visit, look }: Walk, { id }: Scenario): Promise<void> {
+async function inClass({ url, visit, look }: Walk, { id }: Mission): Promise<void> {
   const { code, secret } = await openAt(url, id)
   const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const wall = await visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall ?? ''}`)

@@ -1,15 +1,15 @@
 import type { Recording } from '#shared/recording/format.ts'
 import { counterfactualSteps } from '#shared/reveal/counterfactual.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
 import { useSteps } from '../hooks/use-steps.ts'
 
 /** Shows the mission's what-if question, if it has one, and the answer once the recordings have been re-simulated. */
-export function Counterfactual({ scenario, recordings }: { scenario: Scenario; recordings: readonly Recording[] }) {
-  const { counterfactual } = scenario
+export function Counterfactual({ mission, recordings }: { mission: Mission; recordings: readonly Recording[] }) {
+  const { counterfactual } = mission
   const other = useLoaded(() => counterfactual?.load(), [counterfactual])
-  const both = useSteps(() => other && counterfactualSteps(scenario, other, recordings), [other, recordings])
+  const both = useSteps(() => other && counterfactualSteps(mission, other, recordings), [other, recordings])
   if (counterfactual === undefined) return null
   return (
     <p class="counterfactual" aria-live="polite">
@@ -19,9 +19,9 @@ export function Counterfactual({ scenario, recordings }: { scenario: Scenario; r
 }
 
 /** A `Counterfactual` for recordings that are fetched from the server by id. */
-export function CounterfactualOfRounds({ scenario, ids }: { scenario: Scenario; ids: readonly string[] }) {
+export function CounterfactualOfRounds({ mission, ids }: { mission: Mission; ids: readonly string[] }) {
   const recordings = useRecordings(ids)
   return recordings === null || recordings.length === 0 ? null : (
-    <Counterfactual scenario={scenario} recordings={recordings} />
+    <Counterfactual mission={mission} recordings={recordings} />
   )
 }

@@ -52,10 +52,10 @@ export function RoundList({ code, secret, missionTitle, before = Infinity, head,
     <>
       {head}
       <ol class="rounds">
-        {shown.map(({ round, scenario, clusters }) => (
+        {shown.map(({ round, mission, clusters }) => (
           <li key={round}>
             <h3>
-              {texts.round(round)} <span class="quiet">{missionTitle?.(scenario)}</span>
+              {texts.round(round)} <span class="quiet">{missionTitle?.(mission)}</span>
             </h3>
             <ul>
               {clusters.map(({ id, name }) => (

@@ -1,7 +1,7 @@
 import type { Recording } from '#shared/recording/format.ts'
 import { endingSteps, verdictsOf } from '#shared/reveal/ending.ts'
 import type { Closing, Ending, Position } from '#shared/sim/model/shown/position.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/reveal.ts'
 import { useRecordings } from '../hooks/use-recordings.ts'
@@ -12,7 +12,7 @@ import './closing.css'
 
 /** Replays the recordings and returns how each ended. Returns null until the replays finish. */
 export const useEndings = (
-  mission: Scenario,
+  mission: Mission,
   closing: Closing,
   recordings: readonly Recording[] | null,
 ): Ending[] | null =>
@@ -77,7 +77,7 @@ export function OwnClosing({
   recordings,
   own,
 }: {
-  mission: Scenario
+  mission: Mission
   position: Position
   recordings: readonly Recording[]
   own: NodeId | undefined
@@ -124,7 +124,7 @@ export function ClassClosing({
   position: { title, closing },
   ids,
 }: {
-  mission: Scenario
+  mission: Mission
   position: Position
   ids: readonly string[]
 }) {

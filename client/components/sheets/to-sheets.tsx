@@ -5,7 +5,7 @@ import { useLoaded } from '../hooks/use-loaded.ts'
 /** Returns the mission of a seat's latest round, or null if there is none or the request fails. */
 async function lastPlayed(code: string, token: string | null): Promise<string | null> {
   const rounds = token === null ? [] : await askRounds(code, token)
-  return typeof rounds === 'string' ? null : (rounds[0]?.scenario ?? null)
+  return typeof rounds === 'string' ? null : (rounds[0]?.mission ?? null)
 }
 
 /** Links from a class to its worksheets. `mission` is the mission just played, if the page knows it. */

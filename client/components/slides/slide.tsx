@@ -76,7 +76,7 @@ export function SlideView({ slide, code, forMs, handedIn }: SlideViewProps) {
         </div>
       )
     case 'demo':
-      return <Demo scenario={slide.scenario} forMs={forMs} />
+      return <Demo missionId={slide.scenario} forMs={forMs} />
   }
 }
 
@@ -123,12 +123,12 @@ function SheetSlide({ slide: { sheet, question }, leftMs, handedIn }: SheetSlide
 }
 
 /** Loads the simulation and the stage only when a demo slide is shown. */
-function Demo(props: { scenario: string; forMs(): number }) {
+function Demo(props: { missionId: string; forMs(): number }) {
   const parts = useLoaded(() => import('./demo.tsx'), [])
   return (
     <div class="slide slide-demo">
       <h2>{texts.demo.title}</h2>
-      <div class="slide-stage">{parts && <parts.DemoStage key={props.scenario} {...props} />}</div>
+      <div class="slide-stage">{parts && <parts.DemoStage key={props.missionId} {...props} />}</div>
       <p class="slide-foot">{texts.demo.note}</p>
     </div>
   )

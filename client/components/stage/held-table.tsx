@@ -8,14 +8,14 @@ import './held-table.css'
 const NARROW_PLACES_MAX = 6
 
 interface Props {
-  mission: string
+  missionId: string
   nodes: readonly NodeId[]
   /** Indexed by seat. */
   badges: readonly Badge[]
 }
 
 /** Shows the data that each node really stores, one row per node. Renders nothing if the badges do not include it. */
-export function HeldTable({ mission, nodes, badges }: Props) {
+export function HeldTable({ missionId: mission, nodes, badges }: Props) {
   if (badges.every(({ held }) => held === undefined)) return null
   const places = heldPlaces(badges)
   const isWordy = badges.some(({ held = [] }) => held.some(([, shown]) => typeof shown === 'string'))

@@ -1,7 +1,7 @@
 import { useRef } from 'preact/hooks'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Mark, Point } from '#shared/sim/model/shown/drawing.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Json, Letter, OpenRequest, Self } from '#shared/sim/model/types.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { PacketGlyph } from './glyphs.tsx'
@@ -17,7 +17,7 @@ const SCALE_MAX = 1.5
 const TIE_GAP_PX = 14
 
 interface Props {
-  scenario: Scenario
+  mission: Mission
   self: Self
   /** The selected client request. */
   request: OpenRequest | null
@@ -28,7 +28,7 @@ interface Props {
 }
 
 /** Renders the mission's drawing on top of the stage, between the nodes. */
-export function MissionDrawing({ scenario, self, request, letter, charted }: Props) {
+export function MissionDrawing({ mission, self, request, letter, charted }: Props) {
   const place = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(place)
   const room = frameOf(width, height).drawing
@@ -40,8 +40,8 @@ export function MissionDrawing({ scenario, self, request, letter, charted }: Pro
     scale <= 0
       ? undefined
       : charted === undefined
-        ? scenario.drawing?.(self, canvas, request, letter)
-        : scenario.chart?.draw(charted, canvas)
+        ? mission.drawing?.(self, canvas, request, letter)
+        : mission.chart?.draw(charted, canvas)
   const nodes = [self.id, ...self.peers].map(id => ({ id, own: id === self.id }))
   const spots = layoutNodes({ viewport: 'student', framed: true, nodes }, width, height)
   const endAt = ({ x, y, r }: Spot): Point => [
@@ -49,7 +49,7 @@ export function MissionDrawing({ scenario, self, request, letter, charted }: Pro
     ((y < room.top ? room.top : y - r - TIE_GAP_PX) - top) / scale,
   ]
   const drawn = (mark: Mark) => {
-    if (mark.kind !== 'tie') return <MissionMarked mark={mark} scenario={scenario} />
+    if (mark.kind !== 'tie') return <MissionMarked mark={mark} mission={mission} />
     const spot = spots[mark.to]
     return (
       spot && (
@@ -79,10 +79,10 @@ export function MissionDrawing({ scenario, self, request, letter, charted }: Pro
   )
 }
 
-function MissionMarked({ mark, scenario }: { mark: Exclude<Mark, { kind: 'tie' }>; scenario: Scenario }) {
+function MissionMarked({ mark, mission }: { mark: Exclude<Mark, { kind: 'tie' }>; mission: Mission }) {
   if (mark.kind !== 'packet') return <Marked mark={mark} />
   const [x, y] = mark.at
-  const spec = scenario.messages[mark.message]
+  const spec = mission.messages[mark.message]
   return spec === undefined ? null : (
     <g transform={`translate(${x - 18} ${y - 18})`}>
       <PacketGlyph family={spec.family} letter={spec.letter} hollow={mark.hollow === true} dim={mark.dim === true} />

@@ -1,4 +1,4 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { texts } from '../../texts/common.ts'
 import { PacketGlyph } from './glyphs.tsx'
 import { Icon } from '../icon.tsx'
@@ -6,11 +6,11 @@ import { Icon } from '../icon.tsx'
 const families = ['beat', 'ask', 'answer', 'order'] as const
 
 /** Returns the message families that a mission uses, in a fixed order. */
-export const familiesOf = ({ messages }: Pick<Scenario, 'messages'>): (typeof families)[number][] =>
+export const familiesOf = ({ messages }: Pick<Mission, 'messages'>): (typeof families)[number][] =>
   families.filter(family => Object.values(messages).some(spec => spec.family === family))
 
 /** The legend of the stage: the mission's message shapes and the bot icon. */
-export function PacketLegend({ mission }: { mission: Pick<Scenario, 'messages'> | null }) {
+export function PacketLegend({ mission }: { mission: Pick<Mission, 'messages'> | null }) {
   return (
     <>
       {mission !== null &&

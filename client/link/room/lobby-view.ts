@@ -17,7 +17,7 @@ export interface LobbyView {
   code: string
   phase: Phase
   round: number
-  scenario: string
+  missionId: string
   level: Level
   clusterSize: number
   minutes: number
@@ -57,7 +57,7 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     title: state.title,
     code: state.code,
     round: state.round,
-    scenario: state.scenario,
+    missionId: state.scenario,
     clusterSize: state.clusterSize,
     minutes: state.minutes,
     sameLuck: state.sameLuck,

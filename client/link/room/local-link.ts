@@ -13,7 +13,7 @@ import type { SentAction } from '#shared/seat/action.ts'
 import type { Seed, Settings } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
@@ -25,7 +25,7 @@ import { sleptMs } from './wake-events.ts'
 
 /** A round that runs in the page, without a server. */
 export interface LocalRound {
-  scenario: Scenario
+  mission: Mission
   seed: Seed
   settings: Settings
   steps: readonly PlanStep[]
@@ -72,15 +72,15 @@ export function localLink(
   on: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
   onFact: (fact: Fact) => void,
 ): LocalLink {
-  const { scenario, settings, seed, seat } = round
+  const { mission, settings, seed, seat } = round
   const { durationMs } = settings
   const now = (): number => performance.now()
   const ids = nodeIds(settings.nodes)
   const inputs: Input[] = []
-  const leaders = watchLeaders(scenario)
+  const leaders = watchLeaders(mission)
   const sim: Simulation = start(
     {
-      scenario,
+      mission,
       faults,
       sink: fact => {
         leaders.take(fact)
@@ -92,15 +92,15 @@ export function localLink(
     seed,
     settings,
   )
-  const figures = watchFigures(scenario, sim.world)
+  const figures = watchFigures(mission, sim.world)
   let figuresMs = -Infinity
-  const view = new SeatView({ header: { round: 1, scenario: scenario.id }, scenario, sim }, seat)
+  const view = new SeatView({ header: { round: 1, scenario: mission.id }, mission, sim }, seat)
   const page = {
     send: <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
       on[type]?.(message)
     },
   }
-  const pace = new Pace(0, scenario.speed(settings.level))
+  const pace = new Pace(0, mission.speed(settings.level))
   const plan = new RunningPlan(round.steps, { seed: null })
   let timer: ReturnType<typeof setTimeout> | undefined
   let ranMs = now()
@@ -111,7 +111,7 @@ export function localLink(
     code: '',
     phase: 'round',
     round: 1,
-    scenario: scenario.id,
+    missionId: mission.id,
     level: settings.level,
     clusterSize: settings.nodes,
     minutes: durationMs / 60_000,
@@ -212,7 +212,7 @@ export function localLink(
 
   const act = (action: SentAction): Answer => {
     run()
-    const read = actionOf({ scenario, sim }, seat, action)
+    const read = actionOf({ mission, sim }, seat, action)
     if (!read.ok) return { ok: false, reason: read.refusal }
     // Submit at the instant at which the action was parsed, because homework verification parses it again at that
     // instant.
@@ -223,7 +223,7 @@ export function localLink(
   /** Answers the only question of a local round: the prediction about the node's own crash. */
   const answer = (given: { option: number; confidence: number }): Answer => {
     run()
-    const input = view.told === null ? null : foreseen({ scenario, sim }, seat, view.told, given)
+    const input = view.told === null ? null : foreseen({ mission, sim }, seat, view.told, given)
     if (input === null) return { ok: false, reason: '' }
     submit(input)
     return { ok: true }

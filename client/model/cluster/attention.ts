@@ -1,4 +1,4 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Position } from '#shared/sim/model/shown/position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
@@ -38,7 +38,7 @@ const weightOf = (need: Need): number => (need.kind === 'stuck' ? need.forMs : l
  * number of absent students per cluster, and `position` is the round's start position.
  */
 export function needsOf(
-  scenario: Scenario,
+  mission: Mission,
   level: Level,
   clusters: readonly ClusterSeen[],
   idle: readonly IdleSeat[],
@@ -46,7 +46,7 @@ export function needsOf(
   away: readonly number[] = [],
   position?: Position,
 ): Need[] {
-  const soonMs = scenario.leading?.soonMs(scenario.timings(level)) ?? Infinity
+  const soonMs = mission.leading?.soonMs(mission.timings(level)) ?? Infinity
   return clusters
     .flatMap((cluster): Need[] => {
       const atMs = nowMs(cluster)

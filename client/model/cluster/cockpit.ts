@@ -18,7 +18,7 @@ import type { Standing } from '#shared/analysis/trials.ts'
 import type { Position } from '#shared/sim/model/shown/position.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Figure } from '#shared/sim/model/figure.ts'
 import type { Level, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
 import type { CockpitCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
@@ -125,7 +125,7 @@ interface Folded extends ClusterSeen {
   take(facts: readonly PackedFact[]): boolean
 }
 
-export function cockpit(scenario: Scenario, level: Level): Cockpit {
+export function cockpit(mission: Mission, level: Level): Cockpit {
   const version = signal(0)
   let round = 0
   let speed = 0
@@ -148,7 +148,7 @@ export function cockpit(scenario: Scenario, level: Level): Cockpit {
     snapshot(message, wallMs) {
       round = message.round
       clusters = message.clusters.map(one => {
-        const folded = foldCluster(one, scenario, level, wallMs)
+        const folded = foldCluster(one, mission, level, wallMs)
         folded.clock.runs(speed, wallMs)
         return folded
       })
@@ -188,7 +188,7 @@ export function cockpit(scenario: Scenario, level: Level): Cockpit {
       return worstFirst(all)
         .slice(0, most)
         .map((breach): FeedItem => {
-          const claim = scenario.claims[breach.claim]
+          const claim = mission.claims[breach.claim]
           return {
             ...breach,
             sentence: claim?.sentence(breach.values) ?? breach.claim,
@@ -202,16 +202,16 @@ export function cockpit(scenario: Scenario, level: Level): Cockpit {
   }
 }
 
-function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wallMs: number): Folded {
+function foldCluster(start: CockpitCluster, mission: Mission, level: Level, wallMs: number): Folded {
   const { nodes, seed, chosen } = start
   const round = { seed, settings: { nodes: nodes.length, level, chosen } }
   const score: ScoreState = newScore(nodes)
-  const earned = watchEarned(scenario, round)
-  const trials = watchTrials(scenario, round)
-  const figures = figureFolds(scenario, round)
+  const earned = watchEarned(mission, round)
+  const trials = watchTrials(mission, round)
+  const figures = figureFolds(mission, round)
   const metrics = newMetrics(nodes)
-  const leaders = watchLeaders(scenario)
-  const leaderless = watchLeaderless(scenario)
+  const leaders = watchLeaders(mission)
+  const leaderless = watchLeaderless(mission)
   const acted = new Map<NodeId, SimMs>()
   /** Indexed by seat. In a round with a start position, each disk is reported at time 0. */
   const disks: Shape['disk'][] = []
@@ -231,13 +231,13 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
       awaitedMilestone(folded.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
     marks: start.marks,
     ended: false,
-    asked: isAsked(scenario, nodes.length),
-    led: scenario.leading !== undefined,
+    asked: isAsked(mission, nodes.length),
+    led: mission.leading !== undefined,
     leaders: () => leaders.now(),
     leaderless: nowMs => leaderless.longest(nowMs),
     leadersSinceMs: 0,
     actedMs: node => acted.get(node) ?? null,
-    above: above(nodes, scenario, packetsKeptMs, start.clockOffsetsMs),
+    above: above(nodes, mission, packetsKeptMs, start.clockOffsetsMs),
     clock: cockpitClock(start.nowMs, wallMs),
     take(facts) {
       // After a gap the server resends everything, so facts may arrive twice.
@@ -256,10 +256,10 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
         leading = leadNow
         if (fact.kind === 'acted' && fact.rule === null) acted.set(fact.node, fact.atMs)
         if (fact.kind === 'stored') disks[nodes.indexOf(fact.node)] = fact.disk
-        foldScore(score, fact, scenario)
+        foldScore(score, fact, mission)
         earned.take(fact)
         trials.take(fact)
-        foldMetrics(metrics, fact, scenario)
+        foldMetrics(metrics, fact, mission)
         recent[fact.n % FACTS_KEPT] = fact
         foldFigures(figures, fact)
         if (fact.kind === 'ended') folded.ended = true
@@ -268,13 +268,13 @@ function foldCluster(start: CockpitCluster, scenario: Scenario, level: Level, wa
     },
     score: () => scoreOf(score, trials.isSafetyTried()),
     earned: nowMs => earned.result(nowMs),
-    metrics: () => metricsOf(metrics, scenario),
+    metrics: () => metricsOf(metrics, mission),
     fact: n => {
       const found = recent[n % FACTS_KEPT]
       return found?.n === n ? found : null
     },
     lamps: nowMs =>
-      Object.entries(scenario.claims).map(([claim, { words }]) => ({
+      Object.entries(mission.claims).map(([claim, { words }]) => ({
         claim,
         words,
         standing: trials.standing(claim, nowMs),

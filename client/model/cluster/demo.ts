@@ -1,7 +1,7 @@
 import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { StageScene } from '../../stage/scene.ts'
 import { above } from './observer.ts'
@@ -12,15 +12,15 @@ const SEED = 1
 const DEMO_MS = 180_000
 
 /** Simulates a round of bots under the mission's default faults. Returns a function from elapsed time to the scene. */
-export function demoScenes(scenario: Scenario): (forMs: number) => StageScene {
+export function demoScenes(mission: Mission): (forMs: number) => StageScene {
   const { inputs, settings } = playRound(
-    scenario,
-    { seed: SEED, nodes: scenario.nodes.usual, durationMs: DEMO_MS, rules: 'good', chaos: 'default' },
+    mission,
+    { seed: SEED, nodes: mission.nodes.usual, durationMs: DEMO_MS, rules: 'good', chaos: 'default' },
     () => {},
   )
   const begin = (lap: number) => {
-    const seen = above(nodeIds(settings.nodes), scenario, Infinity, settings.clockOffsetsMs)
-    const sim = start({ scenario, faults, sink: fact => seen.add([fact]) }, SEED, settings)
+    const seen = above(nodeIds(settings.nodes), mission, Infinity, settings.clockOffsetsMs)
+    const sim = start({ mission, faults, sink: fact => seen.add([fact]) }, SEED, settings)
     return { lap, seen, sim, coming: [...inputs] }
   }
   let round = begin(0)
@@ -36,7 +36,7 @@ export function demoScenes(scenario: Scenario): (forMs: number) => StageScene {
       coming.shift()
     }
     sim.runUntil(nowMs)
-    const badges = sim.world.nodes.map(({ self }) => scenario.badge(self, self))
+    const badges = sim.world.nodes.map(({ self }) => mission.badge(self, self))
     return seen.sceneAt(nowMs, badges, { students: () => false })
   }
 }

@@ -1,15 +1,11 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { NodeId, Roles } from '#shared/sim/model/types.ts'
 
 /** Returns whether a cluster of this size has clients at any help level. If not, pages omit all mention of them. */
-export const isAsked = (scenario: Pick<Scenario, 'workload'>, nodes: number): boolean =>
-  LEVELS.some(level => scenario.workload.customers(nodes, level) > 0)
+export const isAsked = (mission: Pick<Mission, 'workload'>, nodes: number): boolean =>
+  LEVELS.some(level => mission.workload.customers(nodes, level) > 0)
 
 /** Returns whether clients send requests to this node. Some roles never receive any. */
-export const isAskedAt = (
-  scenario: Pick<Scenario, 'workload'>,
-  nodes: number,
-  id: NodeId,
-  roles: Roles = {},
-): boolean => isAsked(scenario, nodes) && (scenario.workload.seats?.(roles).includes(id) ?? true)
+export const isAskedAt = (mission: Pick<Mission, 'workload'>, nodes: number, id: NodeId, roles: Roles = {}): boolean =>
+  isAsked(mission, nodes) && (mission.workload.seats?.(roles).includes(id) ?? true)

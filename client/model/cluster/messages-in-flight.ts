@@ -1,6 +1,6 @@
 import { COPIES_MAX } from '#shared/sim/model/limits.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, LatencyShape, SimMs } from '#shared/sim/model/types.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
@@ -53,7 +53,7 @@ function usualMs(latency: LatencyShape): number {
 
 const bucketOf = (ms: SimMs): number => Math.floor(ms / bucketMs)
 
-export function flights(scenario: Scenario): Flights {
+export function flights(mission: Mission): Flights {
   const buckets = new Map<number, StagePacket[]>()
   /** Buckets that were returned to a caller and must no longer be mutated. */
   const given = new WeakSet<StagePacket[]>()
@@ -65,7 +65,7 @@ export function flights(scenario: Scenario): Flights {
   const standing = new WeakMap<StagePacket, StagePacket>()
   let joined: { bucket: StagePacket[]; waiting: number; packets: StagePacket[] } | null = null
   let waitingVersion = 0
-  const lostMs = usualMs(scenario.latency)
+  const lostMs = usualMs(mission.latency)
   let forgottenMs = 0
 
   const file = (packet: StagePacket): void => {
@@ -116,7 +116,7 @@ export function flights(scenario: Scenario): Flights {
 
   return {
     sent(fact) {
-      const spec = scenario.messages[fact.body.kind as keyof typeof scenario.messages]
+      const spec = mission.messages[fact.body.kind as keyof typeof mission.messages]
       if (spec === undefined) return
       const look = {
         from: fact.node,

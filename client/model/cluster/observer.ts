@@ -1,6 +1,6 @@
 import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
 import { texts } from '../../texts/cockpit.ts'
@@ -95,11 +95,11 @@ const unknownBadge: Badge = { fill: 'empty', pennant: false, tab: '', words: '' 
  */
 export function above(
   nodes: readonly NodeId[],
-  scenario: Scenario,
+  mission: Mission,
   keepMs: number = Infinity,
   clockOffsetsMs: readonly number[] = [],
 ): Above {
-  const inFlight = flights(scenario)
+  const inFlight = flights(mission)
   const broken = faultsSeen(nodes)
   const clocks = clocksSeen(nodes, clockOffsetsMs)
   const power = new Map<NodeId, PowerChange[]>(nodes.map(id => [id, [{ atMs: 0, power: 'ok', lostWrite: false }]]))

@@ -1,6 +1,6 @@
 import { factWords } from '../../localized/fact-words.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 
 /** Facts indexed between two yields. */
@@ -12,16 +12,16 @@ const gap = '\n'
  * Builds one lower-case search text per fact, from its description, its kind, and the id, kind and command of its
  * subject. Yields periodically, because a long round takes a while.
  */
-export function* searchTexts(facts: readonly Fact[], scenario: Scenario): Generator<void, readonly string[], void> {
+export function* searchTexts(facts: readonly Fact[], mission: Mission): Generator<void, readonly string[], void> {
   const texts: string[] = []
   for (const fact of facts) {
-    texts.push([factWords(fact, scenario), fact.kind, ...partsOf(fact, scenario)].join(gap).toLowerCase())
+    texts.push([factWords(fact, mission), fact.kind, ...partsOf(fact, mission)].join(gap).toLowerCase())
     if (texts.length % FACTS_PER_STEP === 0) yield
   }
   return texts
 }
 
-function partsOf(fact: Fact, scenario: Scenario): string[] {
+function partsOf(fact: Fact, mission: Mission): string[] {
   switch (fact.kind) {
     case 'sent':
     case 'delivered':
@@ -33,9 +33,9 @@ function partsOf(fact: Fact, scenario: Scenario): string[] {
       return [fact.message]
     case 'asked':
     case 'requested':
-      return [fact.request, fact.operation.kind, scenario.tellOperation?.(fact.operation as never) ?? '']
+      return [fact.request, fact.operation.kind, mission.tellOperation?.(fact.operation as never) ?? '']
     case 'replied':
-      return [fact.request, scenario.tellReply(fact.reply as never)]
+      return [fact.request, mission.tellReply(fact.reply as never)]
     case 'acted':
       return [fact.action.kind, fact.message ?? '', fact.request ?? '']
     case 'unreached':

@@ -64,7 +64,7 @@ function lastedMs({ startedMs, endedMs, endsAtMs }: FaultSeen): number | null {
  */
 export function scriptOf(
   title: string,
-  scenario: string,
+  mission: string,
   faults: readonly FaultSeen[],
   begun: readonly PlanBegun[],
   nowMs: SimMs,
@@ -94,7 +94,13 @@ export function scriptOf(
     return fault === null ? [] : [{ ...named, when: { ...step.when, fault } }]
   })
   const seed = begun.find(plan => plan.seed !== null)?.seed ?? null
-  return { format: PLAN_FORMAT, title: title.slice(0, titleLengthMax), scenario, seed, steps: [...done, ...planned] }
+  return {
+    format: PLAN_FORMAT,
+    title: title.slice(0, titleLengthMax),
+    scenario: mission,
+    seed,
+    steps: [...done, ...planned],
+  }
 }
 
 /** Returns the time until the last known end of a plan's faults. */

@@ -26,7 +26,7 @@ export class KnownScene {
   constructor(round: Round, knowledge: Knowledge) {
     this.#round = round
     this.#knowledge = knowledge
-    this.#cursor = cursorOf(round.replayed, round.scenario)
+    this.#cursor = cursorOf(round.replayed, round.mission)
   }
 
   /** Returns `scene`, the true state at or shortly after fact `until`, as `node` could know it. */

@@ -23,11 +23,7 @@ export interface Foreseen {
  * Returns the last prediction for each crash, in time order. Recordings store answers in English, so each question is
  * rebuilt from the node's state in order to translate its answer.
  */
-export function foreseenIn({
-  replayed,
-  scenario,
-  cursor,
-}: Pick<Round, 'replayed' | 'scenario' | 'cursor'>): Foreseen[] {
+export function foreseenIn({ replayed, mission, cursor }: Pick<Round, 'replayed' | 'mission' | 'cursor'>): Foreseen[] {
   const { header } = replayed.recording
   const last = new Map<number, Extract<Input, { kind: 'prediction' }>>()
   for (const input of inputsOf(replayed.recording))
@@ -39,7 +35,7 @@ export function foreseenIn({
       const crash = replayed.facts.findLast(fact => fact.kind === 'crashed' && fact.node === node && fact.atMs <= atMs)
       const self = crash === undefined ? undefined : cursor.at(crash.atMs - 1).selves[seat]
       const [asked, own] =
-        self === undefined ? [] : [missionOf(header), scenario].map(mission => predictionOf(mission.view(self).plate))
+        self === undefined ? [] : [missionOf(header), mission].map(mission => predictionOf(mission.view(self).plate))
       const at = asked?.options.indexOf(answer) ?? -1
       return {
         atMs,

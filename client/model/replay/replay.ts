@@ -7,14 +7,14 @@ import type { Cursor } from '#shared/recording/cursor.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import type { Replayed } from '#shared/recording/replay.ts'
 import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { bandRows } from '../timeline.ts'
 import type { TimeBand } from '../timeline.ts'
 import { bandWord } from './replay-words.ts'
 import { above } from '../cluster/observer.ts'
 import type { Above } from '../cluster/observer.ts'
-import { scenarios as missions } from '../../localized/all-missions.ts'
+import { allMissions as missions } from '../../localized/all-missions.ts'
 import { texts as cockpitTexts } from '../../texts/cockpit.ts'
 
 /** A violation with the steps that explain it. */
@@ -32,7 +32,7 @@ export interface BreachWalk {
 /** A replayed round that can be inspected at any time. */
 export interface Round {
   replayed: Replayed
-  scenario: Scenario
+  mission: Mission
   above: Above
   cursor: Cursor
   breaches: readonly BreachWalk[]
@@ -51,9 +51,9 @@ const FACTS_PER_SLICE = 2_000
 /** Builds a round from a replayed recording, yielding after every slice of facts. */
 export function* roundSteps(replayed: Replayed): Generator<void, Round, void> {
   const { header } = replayed.recording
-  const scenario = missions[header.scenario] ?? missionOf(header)
-  const trials = watchTrials(scenario, header)
-  const seen = above(header.nodes, scenario, Infinity, header.settings.clockOffsetsMs)
+  const mission = missions[header.scenario] ?? missionOf(header)
+  const trials = watchTrials(mission, header)
+  const seen = above(header.nodes, mission, Infinity, header.settings.clockOffsetsMs)
   for (let at = 0; at < replayed.facts.length; at += FACTS_PER_SLICE) {
     const slice = replayed.facts.slice(at, at + FACTS_PER_SLICE)
     seen.add(slice)
@@ -62,20 +62,20 @@ export function* roundSteps(replayed: Replayed): Generator<void, Round, void> {
   }
   return {
     replayed,
-    scenario,
+    mission,
     above: seen,
     isTried: trials.isSafetyTried(),
-    cursor: cursorOf(replayed, scenario),
+    cursor: cursorOf(replayed, mission),
     endMs: replayed.endMs,
-    breaches: replayed.breaches.map(breach => walkOf(breach, replayed.facts, scenario)),
+    breaches: replayed.breaches.map(breach => walkOf(breach, replayed.facts, mission)),
     bands: bandsOf(seen, replayed.endMs),
     ticks: ticksOf(replayed.endMs),
   }
 }
 
 /** Returns the leader at a time, for resolving the `leader` selector, or the first node if there was none. */
-export function leaderAt({ replayed, scenario }: Round, atMs: SimMs): NodeId {
-  const leaders = watchLeaders(scenario)
+export function leaderAt({ replayed, mission }: Round, atMs: SimMs): NodeId {
+  const leaders = watchLeaders(mission)
   for (const fact of replayed.facts) {
     if (fact.atMs > atMs) break
     leaders.take(fact)
@@ -83,17 +83,17 @@ export function leaderAt({ replayed, scenario }: Round, atMs: SimMs): NodeId {
   return leaders.now()[0] ?? replayed.recording.header.nodes[0] ?? ''
 }
 
-function walkOf(breach: FactOf<'breached'>, facts: readonly Fact[], scenario: Scenario): BreachWalk {
+function walkOf(breach: FactOf<'breached'>, facts: readonly Fact[], mission: Mission): BreachWalk {
   return {
     n: breach.n,
     atMs: breach.atMs,
     claim: breach.claim,
     severity: breach.severity,
-    sentence: breachSentence(breach, scenario),
-    prevention: scenario.claims[breach.claim]?.prevention ?? '',
+    sentence: breachSentence(breach, mission),
+    prevention: mission.claims[breach.claim]?.prevention ?? '',
     steps: breach.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact, words: factWords(fact, scenario, breach) }]
+      return fact === undefined ? [] : [{ fact, words: factWords(fact, mission, breach) }]
     }),
   }
 }

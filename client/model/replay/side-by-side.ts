@@ -35,8 +35,8 @@ export interface FigureRow {
  */
 export function* figuresBeside(round: Round, other: Round): Generator<void, FigureRow[], void> {
   const reports = [
-    yield* reportSteps(round.replayed, round.scenario, { breachSentence }),
-    yield* reportSteps(other.replayed, round.scenario, { breachSentence }),
+    yield* reportSteps(round.replayed, round.mission, { breachSentence }),
+    yield* reportSteps(other.replayed, round.mission, { breachSentence }),
   ] as const
   const row = (key: string, label: string, valueOf: (report: Report) => string | null): FigureRow => ({
     key,
@@ -55,9 +55,9 @@ export function* figuresBeside(round: Round, other: Round): Generator<void, Figu
     few
       ? line('slowest', 'ms', ({ figures }) => figures.customers?.tookMs.at(-1))
       : line('p99', 'ms', ({ figures }) => figures.customers?.latencyMs['99']),
-    ...reports[0].mission.map(({ id, title }) =>
-      row(id, title, ({ mission }) => {
-        const figure = mission.find(one => one.id === id)
+    ...reports[0].missionMetrics.map(({ id, title }) =>
+      row(id, title, ({ missionMetrics }) => {
+        const figure = missionMetrics.find(one => one.id === id)
         return figure === undefined || figure.value === null ? null : figureText(figure, '')
       }),
     ),

@@ -35,7 +35,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     code: '',
     phase: 'round',
     round: header.round,
-    scenario: header.scenario,
+    missionId: header.scenario,
     level: settings.level,
     clusterSize: nodes.length,
     minutes: durationMs / 60_000,
@@ -70,7 +70,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     code: '',
     ownName: () => '',
     onWelcome: () => undefined,
-    missionOf: () => round.scenario,
+    missionOf: () => round.mission,
     now: () => nowMs,
     link: heard => {
       Object.assign(hear, heard)
@@ -138,10 +138,10 @@ class FiguresAt {
       facts,
       recording: { header },
     },
-    scenario,
+    mission,
   }: Round) {
     this.#facts = facts
-    this.#make = () => watchFigures(scenario, header)
+    this.#make = () => watchFigures(mission, header)
     this.#watch = this.#make()
   }
 

@@ -24,6 +24,6 @@ export function roundMeant(
     })
     .toSorted((a, b) => b.round - a.round)
   if (latest === undefined) return own.round
-  const hasPlayedSince = played.some(({ round, scenario }) => round > latest.round && isFilledBy(sheet, scenario))
+  const hasPlayedSince = played.some(({ round, mission }) => round > latest.round && isFilledBy(sheet, mission))
   return latest.handed !== null && hasPlayedSince ? own.round : latest.round
 }

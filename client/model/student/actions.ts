@@ -1,6 +1,6 @@
 import type { Action, Asked, Choice, Picked, Desk, LetterCard, Ticket } from './desk.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
-import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
 import type { Letter, Level, NodeId, OpenRequest, Self, Shape } from '#shared/sim/model/types.ts'
 import { refusalWords } from '../../localized/refusals.ts'
@@ -36,7 +36,7 @@ export function usualPeer(view: StudentView, picked: NodeId | null): NodeId | nu
 }
 
 function choicesOf(
-  scenario: Scenario,
+  mission: Mission,
   [kind, spec]: [string, Spec],
   self: Self,
   level: Level,
@@ -78,7 +78,7 @@ function choicesOf(
       ...own,
       fills: Object.keys(filled),
       now: spec.now?.(self, target) ?? {},
-      refusal: refusal === null ? null : refusalWords(refusal, scenario),
+      refusal: refusal === null ? null : refusalWords(refusal, mission),
       warning: ready && level !== 'L0' ? (spec.warning?.(self, own.action) ?? null) : null,
     }
   }
@@ -118,13 +118,13 @@ function choicesOf(
  * help level get no button. At most one card and one ticket are active, with at most six buttons in all. L3 has sliders
  * instead of buttons.
  */
-export function deskOf(scenario: Scenario, self: Self, level: Level, before: Picked, target: NodeId | null): Desk {
-  const view = scenario.view(self)
+export function deskOf(mission: Mission, self: Self, level: Level, before: Picked, target: NodeId | null): Desk {
+  const view = mission.view(self)
   const aim = usualPeer(view, target)
   const isPolicy = level === 'L3'
-  const specs = Object.entries<Spec>(scenario.actions)
+  const specs = Object.entries<Spec>(mission.actions)
   const byItself = (kind: string): boolean =>
-    scenario.levels[level].includes(kind) && scenario.rules[kind]?.sort === 'chore'
+    mission.levels[level].includes(kind) && mission.rules[kind]?.sort === 'chore'
   const offered = (type: 'letter' | 'request' | null, on: On): Choice[] =>
     (isPolicy ? [] : specs)
       .filter(
@@ -134,11 +134,11 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
             : names(fields, type) !== null) && !byItself(kind),
       )
       .filter(([, spec]) => spec.offered(self, on))
-      .flatMap(one => choicesOf(scenario, one, self, level, on, aim))
+      .flatMap(one => choicesOf(mission, one, self, level, on, aim))
 
-  const letters = latest(scenario, self).map(({ letter, times }) => {
+  const letters = latest(mission, self).map(({ letter, times }) => {
     const choices = offered('letter', letter)
-    const told = tellCard(scenario, self, letter, choices)
+    const told = tellCard(mission, self, letter, choices)
     return {
       letter,
       times,
@@ -149,7 +149,7 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
   })
   const requests = [...self.requests]
     .sort((a, b) => a.deadlineAtMs - b.deadlineAtMs)
-    .map(request => ({ request, choices: offered('request', request), ...scenario.tellRequest(self, request) }))
+    .map(request => ({ request, choices: offered('request', request), ...mission.tellRequest(self, request) }))
   const dock = offered(null, null)
 
   const kept = letters.find(
@@ -187,14 +187,14 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
     .slice(0, Math.max(0, KEYS_MAX - hotKeys.length))
   for (const choice of [...letters, ...requests].flatMap(one => one.choices))
     if (!hotKeys.includes(choice)) choice.number = null
-  const chores = dueChores(scenario, level, self)
+  const chores = dueChores(mission, level, self)
   return {
     view,
     cards: pinned(cards),
     tickets,
     dock: shown.sort((a, b) => (a.number ?? 0) - (b.number ?? 0)),
     due: shown.filter(({ id }) => chores.includes(id)),
-    dials: isPolicy ? dialsOf(scenario, self, target) : [],
+    dials: isPolicy ? dialsOf(mission, self, target) : [],
     picked: {
       letter: letterHot ? hotLetter.letter.n : null,
       request: requestHot ? hotRequest.request.n : null,
@@ -206,17 +206,17 @@ export function deskOf(scenario: Scenario, self: Self, level: Level, before: Pic
 }
 
 /** Returns the manual routines whose timer has fired, such as the next heartbeat at L0. */
-const dueChores = (scenario: Scenario, level: Level, self: Self): string[] =>
-  dueAlarms(scenario, self)
-    .flatMap(alarm => waitingRules(scenario, level, self, alarm))
+const dueChores = (mission: Mission, level: Level, self: Self): string[] =>
+  dueAlarms(mission, self)
+    .flatMap(alarm => waitingRules(mission, level, self, alarm))
     .flatMap(([id, rule]) => (rule.sort === 'chore' ? [id] : []))
 
 /**
  * Describes a message for its card. For a handled message, `why` is dropped, because it would be computed from the
  * node's current state and not the state at the time. The reason why a message is stale remains valid.
  */
-function tellCard(scenario: Scenario, self: Self, letter: Letter, choices: readonly Choice[]): Told {
-  const told = scenario.tellLetter(self, letter)
+function tellCard(mission: Mission, self: Self, letter: Letter, choices: readonly Choice[]): Told {
+  const told = mission.tellLetter(self, letter)
   return letter.handled && choices.length === 0 && !told.stale ? { ...told, why: null } : told
 }
 
@@ -234,10 +234,10 @@ export function emptyDesk(view: StudentView): Desk {
 }
 
 /** Returns the inbox, newest first, with retransmissions collapsed into their latest copy. */
-function latest(scenario: Scenario, self: Self): { letter: Letter; times: number }[] {
+function latest(mission: Mission, self: Self): { letter: Letter; times: number }[] {
   const found = new Map<string, { letter: Letter; times: number }>()
   for (const letter of [...self.inbox].reverse()) {
-    const about = scenario.messages[letter.message.kind]?.about(letter.message) ?? String(letter.n)
+    const about = mission.messages[letter.message.kind]?.about(letter.message) ?? String(letter.n)
     const key = `${letter.from} ${letter.message.kind} ${about}`
     const same = found.get(key)
     if (same === undefined) found.set(key, { letter, times: 1 })

@@ -3,7 +3,7 @@
 
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import { QUIET_MS } from '#shared/seat/bet.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { openQuestions } from '#shared/analysis/decisions/open-questions.ts'
 
 /** A student with this many prompts in the last minute, or with an action pending, gets the longer quiet period. */
@@ -24,7 +24,7 @@ interface AskedBet {
 }
 
 /** Updates a prompt's values from the node's current state, so that it never contradicts the screen. */
-function followed({ bets }: Scenario, asked: AskedBet, self: Self, nowMs: SimMs): AskedBet {
+function followed({ bets }: Mission, asked: AskedBet, self: Self, nowMs: SimMs): AskedBet {
   const spec = bets?.[asked.bet]
   const values = asked.isPast ? null : (spec?.values(self) ?? null)
   return values === null || (spec?.isAboutPeer === true && values[0] !== asked.values[0])
@@ -40,7 +40,7 @@ export interface BetWatch {
 }
 
 /** Schedules bets for one seat from `fromMs` on. Skips bets that could not be settled before `endMs()`. */
-export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: () => SimMs): BetWatch {
+export function watchBets(mission: Mission, fromMs: SimMs, endMs: () => SimMs): BetWatch {
   let asked: AskedBet | null = null
   let lastBet = ''
   let open: readonly string[] = []
@@ -48,7 +48,7 @@ export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: () => SimMs)
   let stoppedMs = -Infinity
   /** Picks a bet, avoiding the previous one if there is another. */
   const nextBet = (self: Self, askedMs: SimMs): AskedBet | null => {
-    const possible = Object.entries(scenario.bets ?? {}).flatMap(([bet, spec]) => {
+    const possible = Object.entries(mission.bets ?? {}).flatMap(([bet, spec]) => {
       const values = spec.values(self)
       return values === null || askedMs + (spec.offsetMs?.(values) ?? 0) > endMs()
         ? []
@@ -64,8 +64,8 @@ export function watchBets(scenario: Scenario, fromMs: SimMs, endMs: () => SimMs)
         stoppedMs = nowMs
         return null
       }
-      asked &&= followed(scenario, asked, self, nowMs)
-      const questions = openQuestions(scenario, level, self).filter(({ isHandWork }) => !isHandWork)
+      asked &&= followed(mission, asked, self, nowMs)
+      const questions = openQuestions(mission, level, self).filter(({ isHandWork }) => !isHandWork)
       const isNew = questions.some(({ key }) => !open.includes(key))
       const recentMs = thingsMs.filter(ms => nowMs - ms < 60_000)
       const isBusy = recentMs.length >= BUSY_COUNT || questions.some(({ action }) => action !== null)

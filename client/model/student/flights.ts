@@ -16,8 +16,8 @@ export function makeFlights(): Flights {
   let flights: StagePacket[] = []
   let count = 0
   return {
-    add({ scenario, self }, one, atMs) {
-      const spec = scenario.messages[one.body.kind]
+    add({ mission, self }, one, atMs) {
+      const spec = mission.messages[one.body.kind]
       if (spec === undefined) return
       const sent = one.kind === 'sent'
       const packet: StagePacket = {

@@ -1,7 +1,7 @@
 import type { LobbyCluster } from '../../link/room/lobby-view.ts'
 import { computed, effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import { askOwnWork } from '../../link/api/own-work.ts'
 import { connect } from '../../link/room/connection.ts'
@@ -64,7 +64,7 @@ interface Parts {
   link(on: Student['hear']): Link
   ownName(): string
   onWelcome(token: string): void
-  missionOf?: (id: string) => Scenario | null
+  missionOf?: (id: string) => Mission | null
   alone?: true
   now?: () => number
 }
@@ -174,7 +174,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
   let seat = kept
   // A mission is loaded when its round begins. Server messages are queued until then.
   const needs = (name: string, message: unknown): Promise<unknown> | null =>
-    name === 'self' ? missionToCome((message as ToClient['self']).scenario) : null
+    name === 'self' ? missionToCome((message as ToClient['self']).mission) : null
   const proof = (): { token?: string; beside?: string } => {
     const beside = keptSeat(code)?.token ?? null
     return seat.token !== null ? { token: seat.token } : beside === null ? {} : { beside }

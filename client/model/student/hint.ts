@@ -1,4 +1,4 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level, NodeEvent, Self } from '#shared/sim/model/types.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
@@ -9,13 +9,13 @@ import type { Desk } from './desk.ts'
 const hintsMost = 2
 
 /** Returns the events that rules can be matched against: the active card, the active ticket, then due timers. */
-function eventsOf(scenario: Scenario, self: Self, desk: Desk): NodeEvent[] {
+function eventsOf(mission: Mission, self: Self, desk: Desk): NodeEvent[] {
   const card = desk.cards.find(({ state }) => state === 'hot')
   const ticket = desk.tickets.find(({ hot }) => hot)
   return [
     ...(card === undefined ? [] : [{ on: 'message' as const, letter: card.letter }]),
     ...(ticket === undefined ? [] : [{ on: 'request' as const, request: ticket.request }]),
-    ...dueAlarms(scenario, self),
+    ...dueAlarms(mission, self),
   ]
 }
 
@@ -23,18 +23,18 @@ function eventsOf(scenario: Scenario, self: Self, desk: Desk): NodeEvent[] {
  * Returns the descriptions of the manual rules that apply now. If none applies, returns those of the rules that forbid
  * a button, so that e.g. a leader without a lease learns why it must wait. Uses only the node's own knowledge.
  */
-export function hintsOf(scenario: Scenario, level: Level, self: Self, desk: Desk): string[] {
+export function hintsOf(mission: Mission, level: Level, self: Self, desk: Desk): string[] {
   if (desk.view.hint !== undefined) return [desk.view.hint]
-  const fitting = eventsOf(scenario, self, desk).flatMap(event =>
-    waitingRules(scenario, level, self, event)
+  const fitting = eventsOf(mission, self, desk).flatMap(event =>
+    waitingRules(mission, level, self, event)
       .slice(0, 1)
       .map(([, rule]) => rule),
   )
   const forbidding = [...desk.cards, ...desk.tickets]
     .flatMap(({ choices }) => choices)
     .flatMap(({ number, warning, action }) =>
-      number === null || warning === null ? [] : (scenario.rules[action.kind] ?? []),
+      number === null || warning === null ? [] : (mission.rules[action.kind] ?? []),
     )
-  const hints = (fitting.length > 0 ? fitting : forbidding).map(rule => saidAt(rule.sentence, scenario, level))
+  const hints = (fitting.length > 0 ? fitting : forbidding).map(rule => saidAt(rule.sentence, mission, level))
   return [...new Set(hints)].slice(0, hintsMost)
 }

@@ -1,7 +1,7 @@
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
 import type { Moment } from '#shared/recording/seat-replay.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Level, Self, Shape } from '#shared/sim/model/types.ts'
 import type { FiguresTold, ToClient } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
@@ -10,7 +10,7 @@ import type { StagePacket } from '../../stage/scene.ts'
 /** The node's state as of its last step. */
 export interface Seat {
   round: number
-  scenario: Scenario
+  mission: Mission
   level: Level
   self: Self
 }
@@ -49,7 +49,7 @@ export interface Student {
   /** When the node last resumed, in page time, and how long it was paused, in simulated ms. */
   readonly woke: ReadonlySignal<{ atMs: number; pausedMs: number } | null>
   readonly crash: ReadonlySignal<Crash | null>
-  readonly recording: ReadonlySignal<{ round: number; scenario: string; name: string; id: string } | null>
+  readonly recording: ReadonlySignal<{ round: number; mission: string; name: string; id: string } | null>
   /** The latest transient notice. */
   readonly said: ReadonlySignal<Said | null>
   /** The instructor's announcement, until it is dismissed. */

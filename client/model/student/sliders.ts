@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
-import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId, Self, Shape } from '#shared/sim/model/types.ts'
 import type { FiguresTold } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/play.ts'
@@ -24,12 +24,12 @@ const setsNumbers = (spec: Spec): boolean =>
   Object.values(spec.fields).every(({ type }) => type === 'integer' || type === 'peer')
 const asksPeer = ({ fields }: Spec): string | null =>
   Object.keys(fields).find(name => fields[name]?.type === 'peer') ?? null
-const settersOf = (scenario: Scenario): [string, Spec][] =>
-  Object.entries<Spec>(scenario.actions).filter(([, spec]) => setsNumbers(spec))
+const settersOf = (mission: Mission): [string, Spec][] =>
+  Object.entries<Spec>(mission.actions).filter(([, spec]) => setsNumbers(spec))
 
 /** Returns what a mission lets students tune: nothing, parameters of the node, or also per-peer parameters. */
-export function settable(scenario: Scenario): 'nothing' | 'numbers' | 'peers too' {
-  const setters = settersOf(scenario)
+export function settable(mission: Mission): 'nothing' | 'numbers' | 'peers too' {
+  const setters = settersOf(mission)
   return setters.length === 0
     ? 'nothing'
     : setters.some(([, spec]) => asksPeer(spec) !== null)
@@ -48,8 +48,8 @@ function mostOf(spec: Spec, self: Self, action: Action, name: string, { least, m
  * Returns the node's sliders. They do not depend on what the node is doing, which changes too fast at L3, but only on
  * its assigned role. Per-peer sliders appear once `target` is selected.
  */
-export function dialsOf(scenario: Scenario, self: Self, target: NodeId | null): Dial[] {
-  return settersOf(scenario)
+export function dialsOf(mission: Mission, self: Self, target: NodeId | null): Dial[] {
+  return settersOf(mission)
     .filter(([, { role = self.role }]) => role === self.role)
     .flatMap(([kind, spec]): Dial[] => {
       const peer = asksPeer(spec)

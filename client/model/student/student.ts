@@ -1,7 +1,7 @@
 import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
 import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 import { missionNow } from '../../localized/missions.ts'
 import { refusalWords } from '../../localized/refusals.ts'
@@ -31,13 +31,13 @@ export function makeStudent(
   onGap: () => void,
   onWelcome: (token: string) => void,
   onDid: (did: Did) => void,
-  missionOf: (id: string) => Scenario | null = missionNow,
+  missionOf: (id: string) => Mission | null = missionNow,
 ): Student {
   const seat = signal<Seat | null>(null)
   const outcomes = signal<readonly Outcome[]>([])
   const frozen = signal(false)
   const crash = signal<Crash | null>(null)
-  const recording = signal<{ round: number; scenario: string; name: string; id: string } | null>(null)
+  const recording = signal<{ round: number; mission: string; name: string; id: string } | null>(null)
   const said = signal<Said | null>(null)
   const studentId = signal<string | null>(null)
   const told = signal<{ key: number; text: string } | null>(null)
@@ -89,7 +89,7 @@ export function makeStudent(
   function take(here: Seat, one: Seen, live: boolean): void {
     switch (one.kind) {
       case 'requested': {
-        const { command } = here.scenario.tellRequest(here.self, {
+        const { command } = here.mission.tellRequest(here.self, {
           n: one.request,
           operation: one.operation,
           atMs: one.atMs,
@@ -99,7 +99,7 @@ export function makeStudent(
       }
       case 'acted': {
         if (live && one.rule === null) onDid(one.action)
-        const label = here.scenario.actions[one.action.kind]?.label(here.self)
+        const label = here.mission.actions[one.action.kind]?.label(here.self)
         return one.rule === null && one.action.letter !== undefined && label !== undefined
           ? keep(answered, one.action.letter, label, ANSWERED_KEPT)
           : undefined
@@ -108,7 +108,7 @@ export function makeStudent(
       case 'delivered':
         return live ? flights.add(here, one, now()) : undefined
       case 'replied':
-        return end('replied', one.request, here.scenario.tellReply(one.reply), one.atMs)
+        return end('replied', one.request, here.mission.tellReply(one.reply), one.atMs)
       case 'redirected':
         return end('redirected', one.request, texts.redirectedTo(one.to), one.atMs)
       case 'expired':
@@ -116,7 +116,7 @@ export function makeStudent(
       case 'refused':
         if (!live) return
         onDid('refused')
-        return say(refusalWords(one.reason, here.scenario), 'warning')
+        return say(refusalWords(one.reason, here.mission), 'warning')
       case 'resumed':
         if (!live) return
         woke.value = { atMs: now(), pausedMs: one.pausedMs }
@@ -131,8 +131,8 @@ export function makeStudent(
   }
 
   function anew(snapshot: SelfSnapshot, selfAt: Moment['selfAt'] = new Map()): void {
-    const scenario = missionOf(snapshot.scenario)
-    if (scenario === null) return say(texts.unknownMission, 'warning')
+    const mission = missionOf(snapshot.mission)
+    if (mission === null) return say(texts.unknownMission, 'warning')
     const known = seat.value
     if (known === null || known.round !== snapshot.round || known.self.id !== snapshot.self.id) {
       clock.reset(0)
@@ -145,10 +145,10 @@ export function makeStudent(
     flights.clear()
     outcomes.value = []
     onDid(snapshot.asleep === undefined ? 'nothing left' : { waiting: snapshot.asleep.pressed })
-    const here: Seat = { round: snapshot.round, scenario, level: snapshot.level, self: snapshot.self }
+    const here: Seat = { round: snapshot.round, mission, level: snapshot.level, self: snapshot.self }
     for (const one of snapshot.seen) take({ ...here, self: selfAt.get(one) ?? here.self }, one, false)
     for (const one of snapshot.self.requests)
-      if (!operations.has(one.n)) operations.set(one.n, scenario.tellRequest(snapshot.self, one).command)
+      if (!operations.has(one.n)) operations.set(one.n, mission.tellRequest(snapshot.self, one).command)
     if (crash.value !== null && snapshot.crashed === null && known?.round === snapshot.round)
       say(texts.restarted, 'info')
     crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.backInMs, toldAtMs: now() }
@@ -200,7 +200,7 @@ export function makeStudent(
     recordings(message) {
       const own = message.recordings[0]
       recording.value =
-        own === undefined ? null : { round: message.round, scenario: message.scenario, name: own.name, id: own.id }
+        own === undefined ? null : { round: message.round, mission: message.mission, name: own.name, id: own.id }
     },
     notice(message) {
       if (message.from === 'instructor') told.value = { key: ++count, text: inOwnWords(message.text) }

@@ -1,4 +1,4 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 
 /** A running timer, with its remaining time in ms and as a fraction. */
@@ -12,11 +12,11 @@ export interface RunningAlarm {
  * Returns a function that lists a node's running timers. The node's state has only their due times, so the tracker
  * remembers when it first saw each.
  */
-export function alarmWatch(): (scenario: Scenario, self: Self, clockMs: ClockMs) => RunningAlarm[] {
+export function alarmWatch(): (mission: Mission, self: Self, clockMs: ClockMs) => RunningAlarm[] {
   const since = new Map<string, { dueMs: ClockMs; fromMs: ClockMs }>()
-  return (scenario, self, clockMs) => {
-    const due = scenario.alarms(self)
-    return Object.entries(scenario.alarmNames ?? {}).flatMap(([name, label]): RunningAlarm[] => {
+  return (mission, self, clockMs) => {
+    const due = mission.alarms(self)
+    return Object.entries(mission.alarmNames ?? {}).flatMap(([name, label]): RunningAlarm[] => {
       const dueMs = due[name] ?? null
       if (dueMs === null) {
         since.delete(name)

@@ -97,7 +97,7 @@ export function alternativesAt(round: Round, atMs: SimMs, picked: NodeId | null,
           },
         ]),
   ]
-    .filter(({ changes }) => wrongFork(round.scenario, recording, round.endMs, { atMs, changes }) === null)
+    .filter(({ changes }) => wrongFork(round.mission, recording, round.endMs, { atMs, changes }) === null)
     .slice(0, ALTERNATIVES_MAX)
 }
 
@@ -130,7 +130,7 @@ export function decisionsFrom(
   return next.map(({ input, no }): Decision => {
     const self = selfAt(Math.max(0, input.atMs - 1), input.seat)
     const node = recording.header.nodes[input.seat] ?? ''
-    const own = self === null ? null : sameAction(round.scenario, self, withFills(round, self, input.action))
+    const own = self === null ? null : sameAction(round.mission, self, withFills(round, self, input.action))
     const did = own === null ? input.action.kind : saidOf(own, own.values)
     const others = self === null ? [] : othersOf(round, self, input.action)
     return {
@@ -164,7 +164,7 @@ export function decidedAs(
 }
 
 function withFills(round: Round, self: Self, action: RecordedAction): RecordedAction {
-  const spec = (round.scenario.actions as { readonly [kind: string]: ActionSpec<Shape, Shape['action']> | undefined })[
+  const spec = (round.mission.actions as { readonly [kind: string]: ActionSpec<Shape, Shape['action']> | undefined })[
     action.kind
   ]
   return { ...spec?.fill?.(self, onOf(round, self, action)), ...action }
@@ -175,7 +175,7 @@ function othersOf(round: Round, self: Self, action: RecordedAction): OpenAction[
   const about = action.letter !== undefined ? 'letter' : action.request !== undefined ? 'request' : null
   const on = about === null ? null : onOf(round, self, action)
   if (about === null || on === null) return []
-  const specs: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = round.scenario.actions
+  const specs: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = round.mission.actions
   return Object.entries(specs).flatMap(([kind, spec]): OpenAction[] => {
     const name = Object.keys(spec.fields).find(field => spec.fields[field]?.type === about)
     return kind === action.kind || name === undefined || !spec.offered(self, on)
@@ -207,5 +207,5 @@ export function planAt(round: Round, { changes }: Pick<Alternative, 'changes'>, 
       change.kind === 'add-fault' ? { ...change, fault: { ...change.fault, atMs } } : change,
     ),
   }
-  return wrongFork(round.scenario, round.replayed.recording, round.endMs, plan) === null ? plan : null
+  return wrongFork(round.mission, round.replayed.recording, round.endMs, plan) === null ? plan : null
 }

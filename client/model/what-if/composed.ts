@@ -37,7 +37,7 @@ export function addedFault(
  */
 export function otherPlayer(round: Round, node: NodeId, belief: string | null): Alternative {
   const seat = round.replayed.recording.header.nodes.indexOf(node)
-  const idea = belief === null ? '' : (round.scenario.misconceptions[belief]?.idea ?? belief)
+  const idea = belief === null ? '' : (round.mission.misconceptions[belief]?.idea ?? belief)
   return {
     key: `play ${seat} ${belief ?? ''}`,
     label: belief === null ? texts.good(node) : texts.believes(node, idea),
@@ -90,5 +90,5 @@ export function withoutFaults(
 
 /** Returns why the alternative is invalid at that time, or null if it is valid. */
 export function refusalOf(round: Round, { changes }: Alternative, atMs: SimMs): string | null {
-  return wrongFork(round.scenario, round.replayed.recording, round.endMs, { atMs, changes })
+  return wrongFork(round.mission, round.replayed.recording, round.endMs, { atMs, changes })
 }

@@ -68,14 +68,14 @@ export function* branchSteps(
   if (plan === null) return null
   const { nodes } = round.replayed.recording.header
   const inputs = inputsOf(round.replayed.recording)
-  const origin = originOf(round.scenario, round.replayed, atMs)
+  const origin = originOf(round.mission, round.replayed, atMs)
   const forked = yield* quietly(forkSteps(origin, plan))
   const replayed = yield* quietly(replaySteps(recordingOf(origin, forked)))
   const other = yield* roundSteps(replayed)
   const cursor = cursorOf(replayed)
   const did = ({ atMs: doneMs, seat, action }: Extract<Input, { kind: 'act' }>): string => {
     const self = cursor.at(doneMs).selves[seat]
-    return self === undefined ? action.kind : (round.scenario.actions[action.kind]?.label(self) ?? action.kind)
+    return self === undefined ? action.kind : (round.mission.actions[action.kind]?.label(self) ?? action.kind)
   }
   return {
     title: texts.fork(alternative.label),
@@ -96,7 +96,7 @@ export function* branchSteps(
                 atMs: input.atMs,
                 did: did(input),
                 cause,
-                why: why === null ? '' : refusalWords(why, round.scenario),
+                why: why === null ? '' : refusalWords(why, round.mission),
               },
             ]
           : []
@@ -117,7 +117,7 @@ function* quietly<R>(steps: Generator<unknown, R, void>): Generator<void, R, voi
 export function compared(round: Round, other: Round): { ok: true; beside: Beside } | { ok: false; error: string } {
   const own = round.replayed.recording.header
   const its = other.replayed.recording.header
-  if (own.scenario !== its.scenario) return { ok: false, error: all.compare.otherMission(other.scenario.title) }
+  if (own.scenario !== its.scenario) return { ok: false, error: all.compare.otherMission(other.mission.title) }
   if (own.nodes.length !== its.nodes.length) return { ok: false, error: all.compare.otherSize(its.nodes.length) }
   return {
     ok: true,
@@ -149,7 +149,7 @@ function firstDecision(round: Round, other: Round): Beside['decision'] {
     node: whose.replayed.recording.header.nodes[act.seat] ?? '',
     atMs: act.atMs,
     did:
-      self === undefined ? act.action.kind : (round.scenario.actions[act.action.kind]?.label(self) ?? act.action.kind),
+      self === undefined ? act.action.kind : (round.mission.actions[act.action.kind]?.label(self) ?? act.action.kind),
   }
 }
 

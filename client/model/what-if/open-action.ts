@@ -3,7 +3,7 @@ import type { InputNo } from '#shared/fork/change.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { stampText } from '#shared/sim/model/fields.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
-import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { Json, Self, Shape } from '#shared/sim/model/types.ts'
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/replay.ts'
@@ -39,9 +39,9 @@ export function openAction(spec: Spec, self: Self, action: RecordedAction): Open
 }
 
 /** Wraps a recorded action so that the values the student entered can be edited. Returns null for an unknown action. */
-export function sameAction(scenario: Scenario, self: Self, action: RecordedAction): OpenAction | null {
-  const spec = Object.hasOwn(scenario.actions, action.kind)
-    ? (scenario.actions as { readonly [kind: string]: Spec })[action.kind]
+export function sameAction(mission: Mission, self: Self, action: RecordedAction): OpenAction | null {
+  const spec = Object.hasOwn(mission.actions, action.kind)
+    ? (mission.actions as { readonly [kind: string]: Spec })[action.kind]
     : undefined
   if (spec === undefined) return null
   const asks = askedOf(spec).filter(({ name }) => action[name] !== undefined)
@@ -100,10 +100,10 @@ function valueOf(field: Asked['field'], value: Json): string {
 export function refuserAt(round: Round, no: InputNo): (action: RecordedAction) => string | null {
   const input = inputsOf(round.replayed.recording)[no]
   if (input?.kind !== 'act') return () => null
-  const found = foundBy(originOf(round.scenario, round.replayed, input.atMs), no)
+  const found = foundBy(originOf(round.mission, round.replayed, input.atMs), no)
   return action => {
     if (JSON.stringify(action) === JSON.stringify(input.action)) return texts.compose.asDone
     const why = found.refusalOf(input.seat, action)
-    return why === null ? null : refusalWords(why, round.scenario)
+    return why === null ? null : refusalWords(why, round.mission)
   }
 }

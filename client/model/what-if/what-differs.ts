@@ -31,7 +31,7 @@ export function claimsDiffer(asPlayed: Shares, other: Shares): ClaimDiffers[] {
 
 /** Returns when two alternatives diverge under the same seed, or null if they never do. */
 export function partingMs(round: Round, asPlayed: Alternative, other: Alternative, atMs: SimMs): SimMs | null {
-  const origin = { ...originOf(round.scenario, round.replayed, atMs), facts: null }
+  const origin = { ...originOf(round.mission, round.replayed, atMs), facts: null }
   const luck = luckOf(origin.header.seed, 1)
   const future = (one: Alternative): Fact[] | null => {
     const plan = planAt(round, one, atMs)

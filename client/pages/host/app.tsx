@@ -65,7 +65,7 @@ export function App() {
 
 /** Returns true while the mission that the class has selected is still being loaded. */
 const isLoadingMission = (session: Session, lobby: LobbyView): boolean =>
-  lobby.phase !== 'closed' && stopOf(lobby.scenario) !== undefined && session.scenario() === null
+  lobby.phase !== 'closed' && stopOf(lobby.missionId) !== undefined && session.mission() === null
 
 function InClass({ code, secret }: { code: string; secret: string }) {
   const [session, setSession] = useState<Session | null>(null)

@@ -19,7 +19,7 @@ export function Bar({ session, lobby }: InRound) {
   return (
     <header class="cockpit-bar">
       <Wordmark />
-      <h1 class="sr-only">{texts.round(session.scenario()?.title ?? '', lobby.round)}</h1>
+      <h1 class="sr-only">{texts.round(session.mission()?.title ?? '', lobby.round)}</h1>
       <button
         type="button"
         class="bar-code"
@@ -127,7 +127,7 @@ function EndRound({ session }: { session: Session }) {
 
 function TimeLeft({ session, lobby }: InRound) {
   followTime(session)
-  const name = texts.round(session.scenario()?.title ?? '', lobby.round)
+  const name = texts.round(session.mission()?.title ?? '', lobby.round)
   return (
     <span class="bar-lines bar-time">
       <span title={name}>{name}</span>

@@ -49,7 +49,7 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
       )
     }
   }, [student, id])
-  const pressed = new Set(hands.waiting().flatMap(({ kind }) => seat.scenario.actions[kind]?.label(seat.self) ?? []))
+  const pressed = new Set(hands.waiting().flatMap(({ kind }) => seat.mission.actions[kind]?.label(seat.self) ?? []))
   return (
     <section class="asleep" aria-labelledby="asleep-title">
       <div class="asleep-time">

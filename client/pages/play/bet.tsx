@@ -26,7 +26,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
   const { student } = game
   const nowMs = Math.round(elapsedAt(lobby, game.now()))
   const watch = useMemo(
-    () => watchBets(seat.scenario, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
+    () => watchBets(seat.mission, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
     [game, seat.round, seat.self.id],
   )
   const [placed, setPlaced] = useState<{ askedMs: SimMs; answer: string } | null>(null)
@@ -34,7 +34,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
   watch.see(seat.level, runs ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
   const asked = watch.asked()
   const shownMs = useMemo(() => game.now(), [asked?.askedMs])
-  const bet = seat.scenario.bets?.[asked?.bet ?? '']
+  const bet = seat.mission.bets?.[asked?.bet ?? '']
   if (asked === null || bet === undefined) return null
   if (placed?.askedMs === asked.askedMs)
     return (

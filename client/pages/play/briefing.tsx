@@ -12,13 +12,13 @@ import { isAsked, isAskedAt } from '../../model/cluster/has-clients.ts'
 import { inRole } from '#shared/missions/said-at.ts'
 import { ownChoices } from '../../model/cluster/own-choices.ts'
 import { timingsOf } from '#shared/sim/create.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '#shared/analysis/earned.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 /** Shows the class's settings, for a mission that prices its responses. */
-function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Scenario; lobby: LobbyView }) {
+function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
   if (mission.pay.priceOf === undefined) return null
   const round = timingsOf(mission, level, clusterSize, chosen)
   return (
@@ -35,7 +35,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const place = game.place.value
   const roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? [])
   const own = place?.node ?? ''
-  const whole = missionNow(lobby.scenario)
+  const whole = missionNow(lobby.missionId)
   const mission = whole && inRole(whole, roles[own])
   const position = positionOf(whole, lobby.position)
   const role = mission?.lesson.roles?.[roles[own] ?? '']
@@ -78,7 +78,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
           {mission && (
             <>
               <Explained label={mission.lesson.ruleCard.title}>
-                <Rules scenario={mission} level={lobby.level} />
+                <Rules mission={mission} level={lobby.level} />
               </Explained>
               <HowTo level={lobby.level} asked={isAskedAt(mission, lobby.clusterSize, own, roles)} />
             </>

@@ -33,7 +33,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const seat = game.student.seat.value
   const recording = game.student.recording.value
   // `lobby` names the next mission as soon as the instructor selects one.
-  const played = seat?.round === lobby.round ? seat.scenario.id : (recording?.scenario ?? lobby.scenario)
+  const played = seat?.round === lobby.round ? seat.mission.id : (recording?.mission ?? lobby.missionId)
   const mission = missionNow(played) ?? undefined
   const place = game.place.value
   const work = useOwnWork(game)
@@ -120,7 +120,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
             {quality !== null && seat !== null && (
               <Decisions
                 told={isRevealed ? { ...quality, missed: [] } : quality}
-                scenario={seat.scenario}
+                mission={seat.mission}
                 level={seat.level}
                 selfAt={() => seat.self}
               />
@@ -152,7 +152,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
               )}
               {cards && <cards.MissionCards mission={played} />}
               {mission !== undefined && game.student.figures.value !== null && (
-                <MissionFigures scenario={mission} values={game.student.figures.value} over />
+                <MissionFigures mission={mission} values={game.student.figures.value} over />
               )}
             </section>
           )}

@@ -1,4 +1,4 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { QualityTold } from '#shared/analysis/public-figures.ts'
@@ -11,9 +11,9 @@ export const MISSED_SHOWN = 3
 /**
  * Describes briefly what prompted a decision. Timers are not named, because the chosen action identifies them better.
  */
-function aboutWords(scenario: Scenario, about: string): string {
+function aboutWords(mission: Mission, about: string): string {
   const [on = '', name = ''] = about.split(' ')
-  if (on === 'message') return scenario.messages[name]?.name ?? name
+  if (on === 'message') return mission.messages[name]?.name ?? name
   if (on === 'alarm') return texts.decidedOn.alarm
   return on === 'request' ? texts.decidedOn.request : texts.decidedOn.start
 }
@@ -24,12 +24,12 @@ function aboutWords(scenario: Scenario, about: string): string {
  */
 export function Decisions({
   told: { offered, agreed, missed },
-  scenario,
+  mission,
   level,
   selfAt,
 }: {
   told: QualityTold
-  scenario: Scenario
+  mission: Mission
   level: Level
   selfAt: (atMs: SimMs) => Self
 }) {
@@ -42,15 +42,15 @@ export function Decisions({
           <h3>{texts.lookAgain}</h3>
           <ul>
             {missed.slice(0, MISSED_SHOWN).map(({ atMs, fact, about, choice, would }) => {
-              const rule = would.map(id => scenario.rules[id]?.sentence).find(sentence => sentence !== undefined)
+              const rule = would.map(id => mission.rules[id]?.sentence).find(sentence => sentence !== undefined)
               return (
                 <li key={fact}>
                   <b>{texts.decidedAt(clockText(atMs, 'm:ss'))}</b>{' '}
-                  <span class="mono">{aboutWords(scenario, about)}</span>:{' '}
-                  {choice === 'nothing' ? texts.didNothing : (scenario.actions[choice]?.label(selfAt(atMs)) ?? choice)}
+                  <span class="mono">{aboutWords(mission, about)}</span>:{' '}
+                  {choice === 'nothing' ? texts.didNothing : (mission.actions[choice]?.label(selfAt(atMs)) ?? choice)}
                   {rule !== undefined && (
                     <small>
-                      {texts.wouldHave} {saidAt(rule, scenario, level)}
+                      {texts.wouldHave} {saidAt(rule, mission, level)}
                     </small>
                   )}
                 </li>

@@ -155,7 +155,7 @@ export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
       />
     )
   const place = game.place.value
-  const mission = missionNow(lobby.scenario)
+  const mission = missionNow(lobby.missionId)
   return (
     <div class="play">
       <Top game={game}>

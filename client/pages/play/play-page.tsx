@@ -104,7 +104,7 @@ function InPhase({ game }: { game: Game }) {
   useEffect(() => {
     if (plays && !briefed.current) game.student.say(texts.cameLate, 'info')
   }, [plays])
-  useRevealReady(plays ? seat.scenario : null)
+  useRevealReady(plays ? seat.mission : null)
   if (game.link.state.value === 'refused') return <Refused game={game} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />
   if ((lobby.phase === 'lobby' || lobby.phase === 'briefing') && game.student.question.value !== null)

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { Button } from '../../components/controls.tsx'
 import { BEGIN, STEPS, advance } from '../../solo/coach.ts'
@@ -14,7 +14,7 @@ import { Round } from './round/round.tsx'
 import './tutorial.css'
 
 const words = texts.tutorial
-const mission = tutorialMission as unknown as Scenario
+const mission = tutorialMission as unknown as Mission
 const SEED = 7
 const NODES = 3
 const DURATION_MS = 20 * 60_000
@@ -34,7 +34,7 @@ function begin(name: string): LocalGame {
     durationMs: DURATION_MS,
     playedBy: nodeIds(NODES).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
   }
-  return localGame({ scenario: mission, seed: SEED, settings, steps: [], seat: 0, name, cluster: texts.cluster })
+  return localGame({ mission: mission, seed: SEED, settings, steps: [], seat: 0, name, cluster: texts.cluster })
 }
 
 /** The 90-second tutorial, with three nodes played by hand. `onClose` receives whether the student completed it. */

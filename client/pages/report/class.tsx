@@ -85,7 +85,7 @@ export function ClassView({
   return (
     <>
       <Heading
-        title={first.scenario.title}
+        title={first.mission.title}
         head={texts.heading(first.report.round)}
         facts={texts.facts(loaded.length)}
       />

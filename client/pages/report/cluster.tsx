@@ -3,7 +3,7 @@ import { figureGroups, qualityTogether, valueText } from '#shared/report/lines.t
 import { isStudents, namedSeats } from '#shared/report/names.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { BreachTold, Report } from '#shared/report/report.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { BreachItem, Lamp, Plate } from '../../components/index.ts'
 import { safetyText, standingText } from '../../model/cluster/standing-words.ts'
@@ -23,13 +23,13 @@ const breachesMost = 60
 
 /** The report for one cluster. */
 export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node: NodeId) => void }) {
-  const { report, id, scenario, par } = loaded
+  const { report, id, mission, par } = loaded
   const { nodes, level, seed, endMs } = report
   const seats = namedSeats(loaded)
   return (
     <>
       <Heading
-        title={scenario.title}
+        title={mission.title}
         head={texts.heading(report.cluster, report.round)}
         facts={texts.facts(nodes.length, String(Math.round(endMs / 6_000) / 10), level, seed)}
       >
@@ -41,11 +41,11 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
       </Heading>
       <Warnings report={report} />
       <Glance reports={[report]} par={par} />
-      <HowEarned report={report} scenario={scenario} withPar={par !== null} />
+      <HowEarned report={report} mission={mission} withPar={par !== null} />
       {report.figures.customers !== null && <LatencyStrip customers={report.figures.customers} />}
       <section>
         <h2>{texts.mission}</h2>
-        <MissionFigures figures={report.mission} />
+        <MissionFigures figures={report.missionMetrics} />
       </section>
       <section>
         <h2>
@@ -114,11 +114,11 @@ export function Warnings({ report }: { report: Report }) {
 }
 
 /** Explains how the score is composed. */
-function HowEarned({ report, scenario, withPar }: { report: Report; scenario: Scenario; withPar: boolean }) {
+function HowEarned({ report, mission, withPar }: { report: Report; mission: Mission; withPar: boolean }) {
   const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.figures.earned
-  const { figure } = scenario.pay
+  const { figure } = mission.pay
   const paid =
-    figure === undefined ? texts.paid.customers(right) : texts.paid.figure(scenario.figures[figure]?.title ?? '')
+    figure === undefined ? texts.paid.customers(right) : texts.paid.figure(mission.figures[figure]?.title ?? '')
   return (
     <p class="quiet">
       {texts.paid.how(paid, wrong, wrongCosts)} {degraded > 0 && common.degraded(degraded)}{' '}

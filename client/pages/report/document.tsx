@@ -93,7 +93,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
             title: reportWords.tables[table],
             file: `${stem}-${table}`,
             refusal: view === 'class' ? whole.progress : null,
-            csv: dialect => reportCsv(table, shown, loaded.scenario.title, reportWords, dialect),
+            csv: dialect => reportCsv(table, shown, loaded.mission.title, reportWords, dialect),
           }))}
         />
       )}

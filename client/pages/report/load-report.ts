@@ -3,7 +3,7 @@ import { reportSteps } from '#shared/report/index.ts'
 import type { Named } from '#shared/report/names.ts'
 import { parSteps } from '#shared/report/par.ts'
 import type { Par } from '#shared/report/par.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import { breachSentence } from '../../localized/fact-words.ts'
 import { askAbout } from '../../link/api/recording-info.ts'
@@ -19,7 +19,7 @@ import type { Loading } from '../replay/load.ts'
 export interface Loaded extends Named {
   /** The recording's id on the server; null for a local file. */
   id: string | null
-  scenario: Scenario
+  mission: Mission
   /** The score of correct bots in this round; null if it was not requested or only stored facts are available. */
   par: Par | null
   /** Returns a node's state at one of the listed decisions. Throws for any other time. */
@@ -59,14 +59,14 @@ export async function loadReport(
     tell({ state: 'waiting', words: texts.reckoning })
     const { round, name } = ready
     const report = await inSlices(
-      reportSteps(round.replayed, round.scenario, { breachSentence }),
+      reportSteps(round.replayed, round.mission, { breachSentence }),
       signal,
       () => undefined,
     )
-    const { replayed, scenario } = round
+    const { replayed, mission } = round
     const par =
       withPar && !replayed.fromCache
-        ? await inSlices(parSteps(originOf(scenario, replayed, 0)), signal, () => undefined)
+        ? await inSlices(parSteps(originOf(mission, replayed, 0)), signal, () => undefined)
         : null
     const selfAt = selvesOf(
       round,
@@ -80,7 +80,7 @@ export async function loadReport(
         report,
         about: await about,
         id,
-        scenario,
+        mission,
         par,
         selfAt,
         stem: name.replace(/\.(jsonl|json|txt)$/, ''),

@@ -14,7 +14,7 @@ const breachesMost = 8
 
 /** The report for one seat, to hand to its student. */
 export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own: NamedSeat }) {
-  const { report, id, scenario, selfAt, par } = loaded
+  const { report, id, mission, selfAt, par } = loaded
   const { node, quality, spans } = seat
   const earned = report.figures.earned.seats[seat.seat]
   const parHere = par?.seats[seat.seat]
@@ -23,7 +23,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
   return (
     <article class="report-seat">
       <header class="report-head">
-        <p>{scenario.title}</p>
+        <p>{mission.title}</p>
         <h1>
           <NodeGlyph letter={node} state="ok" sizePx={56} /> {name ?? texts.seatHead(node, report.cluster)}
         </h1>
@@ -61,7 +61,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
               </p>
             </section>
           ) : (
-            <Decisions told={quality} scenario={scenario} level={report.level} selfAt={atMs => selfAt(node, atMs)} />
+            <Decisions told={quality} mission={mission} level={report.level} selfAt={atMs => selfAt(node, atMs)} />
           )}
           <section>
             <h2>{texts.part}</h2>

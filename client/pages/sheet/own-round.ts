@@ -25,7 +25,7 @@ async function replayOf(source: { id: string } | { text: string }): Promise<Repl
   const hear = (now: Loading): void => {
     if (now.state !== 'ready') return
     const { recording, facts } = now.round.replayed
-    replayed = { header: recording.header, scenario: now.round.scenario, facts }
+    replayed = { header: recording.header, mission: now.round.mission, facts }
   }
   await ('id' in source ? loader?.loadId(source.id, hear, signal) : loader?.loadText(source.text, '', hear, signal))
   return replayed
@@ -40,7 +40,7 @@ export async function beginInClass(
   { code, key }: Access,
   rounds: readonly PlayedRound[],
 ): Promise<SheetWork | null> {
-  for (const { clusters } of rounds.filter(({ scenario }) => isFilledBy(sheet, scenario)).slice(0, ROUNDS_TRIED_MAX)) {
+  for (const { clusters } of rounds.filter(({ mission }) => isFilledBy(sheet, mission)).slice(0, ROUNDS_TRIED_MAX)) {
     for (const { id } of clusters) {
       // Send only this key. If the browser also sent an instructor's key, no seat would be marked as the student's own.
       const about = await askServer<RecordingAbout>(`/api/recordings/${encodeURIComponent(id)}/about`, {

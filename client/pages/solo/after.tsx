@@ -78,7 +78,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
           <>
             {reveal !== null && (
               <FogLifts
-                scenario={mission}
+                mission={mission}
                 recording={recording}
                 reveal={reveal}
                 par={par}
@@ -115,12 +115,12 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                 {quality !== null && seat !== null && (
                   <Decisions
                     told={{ ...quality, missed: [] }}
-                    scenario={mission}
+                    mission={mission}
                     level={solo.choice.level}
                     selfAt={() => seat.self}
                   />
                 )}
-                {figures !== null && <MissionFigures scenario={mission} values={figures} over />}
+                {figures !== null && <MissionFigures mission={mission} values={figures} over />}
                 {offersSheets && (
                   <SheetLinks
                     mission={mission.id}

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -30,7 +30,7 @@ export function Choose({
   onStart,
   onPractice,
 }: {
-  offered: Scenario
+  offered: Mission
   before: SoloChoice | null
   onStart: (choice: SoloChoice) => void
   onPractice: () => void

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { followed } from '../../components/course/followed.ts'
 import { keptPractised } from '../../link/storage/course.ts'
 import { keptInTab } from '../../link/storage/tab.ts'
@@ -23,7 +23,7 @@ export async function loadRounds(): Promise<void> {
 export const progressHere = (): Progress => ({ course: followed.value, played: keptPractised() })
 
 /** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
-export async function loadOpening(): Promise<Scenario> {
+export async function loadOpening(): Promise<Mission> {
   const asked = stopOf(new URLSearchParams(location.search).get('mission') ?? '')
   const stop = asked ?? nextStop(stops, progressHere()) ?? stops[0]
   // A round saved in this tab resumes immediately, so it needs the round module now.

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { Button } from '../../components/controls.tsx'
 import { freshSeed, searchOf } from '../../solo/choice-address.ts'
 import { dealt, startSolo } from '../../solo/solo-game.ts'
@@ -20,12 +20,12 @@ type Shown =
 
 function firstShown(): Shown {
   if (location.hash === '#tutorial') return { what: 'practice' }
-  const solo = rounds.value?.resumeRound(location.search, rounds.value.scenarios) ?? null
+  const solo = rounds.value?.resumeRound(location.search, rounds.value.allMissions) ?? null
   return solo === null ? { what: 'choose' } : { what: 'solo', solo }
 }
 
 /** `/solo`: setup, round and debrief, all in one page. */
-export function SoloPage({ offered }: { offered: Scenario }) {
+export function SoloPage({ offered }: { offered: Mission }) {
   const parts = rounds.value
   const [shown, setShown] = useState(firstShown)
   const [choice, setChoice] = useState<SoloChoice | null>(null)

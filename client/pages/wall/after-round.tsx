@@ -2,7 +2,7 @@ import { useLayoutEffect, useState } from 'preact/hooks'
 import type { ComponentChildren, JSX } from 'preact'
 import { texts } from '../../texts/reveal.ts'
 import { useKeys } from '../../components/hooks/use-keys.ts'
-import { scenarios } from '../../localized/all-missions.ts'
+import { allMissions } from '../../localized/all-missions.ts'
 import { Mark } from '../../components/stage/brand.tsx'
 import { HighlightPicture, highlightWords } from './highlight.tsx'
 import { Icon } from '../../components/icon.tsx'
@@ -39,7 +39,7 @@ export function AfterRound({
   clusters: (pars: ReadonlyMap<string, Par>, next: ComponentChildren) => JSX.Element
 }) {
   const ids = view.clusters.flatMap(({ recording }) => recording ?? [])
-  const mission = scenarios[view.scenario]
+  const mission = allMissions[view.mission]
   const position = positionOf(mission, view.position)
   const recordings = useRecordings(ids)
   const highlight = useSteps(

@@ -5,7 +5,7 @@ import type { Highlight } from '#shared/reveal/highlight.ts'
 import { TrueMapPicture } from '../../components/stage/true-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { PacketGlyph } from '../../components/stage/glyphs.tsx'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { TrueMap } from '#shared/reveal/truth.ts'
 import { clockText, secondsText } from '#shared/i18n/format.ts'
 import { headlineOf } from '../../localized/reveal-words.ts'
@@ -17,7 +17,7 @@ import { between } from '../../stage/layout.ts'
 /** Returns the title, question and answer for the highlighted moment of a round. */
 export function highlightWords(
   highlight: Highlight,
-  mission: Scenario,
+  mission: Mission,
 ): { title: string; promise?: string; question: string; answer: string } {
   const say = texts.wall
   switch (highlight.why) {
@@ -61,7 +61,7 @@ function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Sp
 }
 
 /** Draws the highlighted moment: each node's state, the partitions, and the messages that led to it. */
-export function HighlightPicture({ highlight, mission }: { highlight: Highlight; mission: Scenario }) {
+export function HighlightPicture({ highlight, mission }: { highlight: Highlight; mission: Mission }) {
   const place = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(place)
   const { map } = highlight

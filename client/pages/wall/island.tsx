@@ -1,6 +1,6 @@
 import { LampGlyph } from '../../components/panels.tsx'
 import { breachSentence } from '../../localized/fact-words.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { WallCluster } from '#shared/wire/messages.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
@@ -37,7 +37,7 @@ interface Said {
  */
 export function wrongIn(
   { broken, figures }: Pick<WallCluster, 'broken' | 'figures'>,
-  mission: Scenario | undefined,
+  mission: Mission | undefined,
 ): Said[] {
   const breaches = broken.map((breach, at) => ({
     kind: 'is-breach' as const,
@@ -66,7 +66,7 @@ export function Wrong({
 }: {
   cluster: WallCluster
   place: Place
-  mission: Scenario | undefined
+  mission: Mission | undefined
 }) {
   const said = wrongIn(cluster, mission)
   const told = howManyFit(
@@ -101,7 +101,7 @@ export function Island({
   over: boolean
   /** Score of correct bots. Absent until the round is over and it has been computed. */
   par?: number | undefined
-  mission: Scenario | undefined
+  mission: Mission | undefined
 }) {
   const { play, score, broken } = cluster
   const rim = rimOf(cluster.seats.length, place)

@@ -1,6 +1,6 @@
 import type { Recording } from '#shared/recording/format.ts'
 import type { Closing } from '#shared/sim/model/shown/position.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
 
 /** Shows the closing of a start position: first the picture alone, then with the answer and the class's outcomes. */
@@ -10,7 +10,7 @@ export function PositionEnd({
   recordings,
   isAnswered,
 }: {
-  mission: Scenario
+  mission: Mission
   closing: Closing
   recordings: readonly Recording[] | null
   isAnswered: boolean

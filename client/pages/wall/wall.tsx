@@ -4,7 +4,7 @@ import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { PositionPicture } from '../../components/position/closing.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { scenarios } from '../../localized/all-missions.ts'
+import { allMissions } from '../../localized/all-missions.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
 import type { WallView } from '#shared/wire/messages.ts'
@@ -110,7 +110,7 @@ function Head({ view, isOfMission = true, children }: HeadProps) {
     <header class="wall-head">
       <span class="wall-mission">
         <Mark sizePx={42} />
-        <b>{isOfMission ? (scenarios[view.scenario]?.title ?? '') : view.title}</b>{' '}
+        <b>{isOfMission ? (allMissions[view.mission]?.title ?? '') : view.title}</b>{' '}
         {isOfMission && <span class="wall-round">{round}</span>}
       </span>
       {children}
@@ -123,7 +123,7 @@ function Head({ view, isOfMission = true, children }: HeadProps) {
 
 /** Shows the mission and its rules during the briefing. */
 function Briefing({ view }: { view: WallView }) {
-  const mission = scenarios[view.scenario]
+  const mission = allMissions[view.mission]
   const position = positionOf(mission, view.position)
   return (
     <main class={position === undefined ? 'wall wall-briefing' : 'wall wall-briefing has-position'}>
@@ -183,7 +183,7 @@ function Islands({
   const elapsedMs = useElapsed(view, link)
   const over = view.phase === 'debrief'
   const open = view.live || over
-  const mission = scenarios[view.scenario]
+  const mission = allMissions[view.mission]
   const asked = mission === undefined || view.clusters.some(({ seats }) => isAsked(mission, seats.length))
   return (
     <main class="wall wall-islands">

@@ -17,7 +17,7 @@ export async function extend(round: Round, asked: Asked): Promise<string | null>
   if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return 'The round is over.'
   const { level } = first.header.settings
   const toMs = round.durationMs + Math.round(60_000 * round.speed)
-  if (toMs > simulatedMs(first.scenario, level, minutesMost(first.scenario, level)))
+  if (toMs > simulatedMs(first.mission, level, minutesMost(first.mission, level)))
     return `At ${level} a round of this mission cannot last longer.`
   if (!clusters.every(({ facts, nowMs }) => hasRoomFor({ facts: facts.length, leftMs: toMs - nowMs })))
     return 'The replay of this round has no room for one more minute.'

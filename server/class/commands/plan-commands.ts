@@ -58,9 +58,9 @@ export async function runPlan(
 ): Promise<string | Refused | null> {
   if (instead !== true && clusters.some(one => one.plansRunning >= PLANS_MAX))
     return `At most ${PLANS_MAX} plans run in a cluster at a time. Wait for one to end, or halt all chaos.`
-  for (const { scenario, sim, header } of clusters) {
+  for (const { mission, sim, header } of clusters) {
     const wrong = wrongPlan(plan, {
-      mission: scenario,
+      mission: mission,
       nodes: sim.ids.length,
       position: header.settings.position ?? null,
     })

@@ -153,5 +153,5 @@ function wrongFault(
   if (fault === undefined) return 'There is no such fault.'
   if (cluster.ended) return `Cluster ${cluster.header.cluster} has ended.`
   if (cluster.sim.world.faults.length >= FAULTS_MAX) return `At most ${FAULTS_MAX} faults act on a cluster at a time.`
-  return wrongStart(fault, params, durationMs, cluster.sim.ids, cluster.scenario)
+  return wrongStart(fault, params, durationMs, cluster.sim.ids, cluster.mission)
 }

@@ -27,8 +27,8 @@ export async function storedHeaders(owned: OwnedClass, playing: Playing): Promis
   return headersOf(playing).map((header, cluster) => stored.get(playing.clusters[cluster]?.recordingId ?? '') ?? header)
 }
 
-export const isOfThisVersion = ({ simVersion, scenario, scenarioVersion }: Header): boolean =>
-  simVersion === SIM_VERSION && scenarioVersion === scenarios[scenario]?.version
+export const isOfThisVersion = ({ simVersion, scenario: mission, scenarioVersion: missionVersion }: Header): boolean =>
+  simVersion === SIM_VERSION && missionVersion === scenarios[mission]?.version
 
 /** Reads the log records of a round in order, in batches. */
 export const storedParts = ({ id, store }: OwnedClass, { round }: Playing): AsyncIterable<StoredRecord[]> =>

@@ -67,7 +67,7 @@ export function runExport(
   const done = replay(read.recording, read.damage)
   const { header } = read.recording
   const written = format.write(
-    { header, scenario: missionOf(header), facts: done.facts, endMs: done.endMs, damage: done.damage },
+    { header, mission: missionOf(header), facts: done.facts, endMs: done.endMs, damage: done.damage },
     { key: values.key ?? null, locale },
   )
   if (!written.ok) throw new UsageError(`${file}: ${written.error}`)

@@ -63,29 +63,29 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
     return { lines: values.json === true ? [encodePlan(plan).trimEnd()] : timeline(plan), status: 0 }
   }
   if (file !== undefined) throw new UsageError('A monkey makes its plan of a seed alone; no file is expected.')
-  const scenario = missionNamed(values.scenario)
+  const mission = missionNamed(values.scenario)
   const seed = whole('monkey', values.monkey, 0, Number.MAX_SAFE_INTEGER)
   const nodes =
     values.nodes === undefined
-      ? scenario.nodes.usual
-      : whole('nodes', values.nodes, scenario.nodes.min, scenario.nodes.max)
+      ? mission.nodes.usual
+      : whole('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
   const durationMs = whole('minutes', values.minutes ?? '5', 1, MINUTES_MAX) * 60_000
   const plan: ChaosPlan = {
     format: PLAN_FORMAT,
     title: `Monkey ${seed}`,
-    scenario: scenario.id,
+    scenario: mission.id,
     seed,
-    steps: monkeySteps(scenario, seed, nodes, durationMs),
+    steps: monkeySteps(mission, seed, nodes, durationMs),
   }
   const text = encodePlan(plan)
-  const read = readPlan(text, { mission: scenario, nodes })
+  const read = readPlan(text, { mission: mission, nodes })
   if (!read.ok)
     throw new UsageError(`This monkey's plan is too long for a file: ${planErrorWords(read.error)} Take fewer minutes.`)
   return { lines: [text.trimEnd()], status: 0 }
 }
 
 /** Formats a plan as a table with each step's start time, duration and effect. */
-function timeline({ title, scenario, seed, steps }: ChaosPlan): string[] {
+function timeline({ title, scenario: missionId, seed, steps }: ChaosPlan): string[] {
   const rows = steps
     .map((step, place) => ({ step, place }))
     .toSorted((a, b) => a.step.atMs - b.step.atMs)
@@ -96,7 +96,7 @@ function timeline({ title, scenario, seed, steps }: ChaosPlan): string[] {
       stepSentence(step) + (step.when !== undefined ? ` Waits: ${conditionWords(step.when)}.` : ''),
     ])
   return [
-    `${title} (${scenario ?? 'any mission'}), ${count(steps.length, 'step')}, ${seed === null ? 'each round draws afresh' : `seed ${seed}`}`,
+    `${title} (${missionId ?? 'any mission'}), ${count(steps.length, 'step')}, ${seed === null ? 'each round draws afresh' : `seed ${seed}`}`,
     ...(rows.length === 0 ? [] : ['', ...table([['at', 'step', 'lasts', ''], ...rows])]),
   ]
 }

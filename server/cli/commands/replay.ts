@@ -2,7 +2,7 @@ import { onOneLine } from '#shared/export/format.ts'
 import { missionOf, readRecording, replay, versionsOf } from '#shared/recording/replay.ts'
 import type { Replayed, Versions } from '#shared/recording/replay.ts'
 import { figureFolds, meets } from '#shared/analysis/figures.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readText } from '../files.ts'
 import { breachLines, objectiveText, reportBreach, versionLines } from '../judged.ts'
 import type { BreachReport } from '../judged.ts'
@@ -24,7 +24,7 @@ Exit status: 0 no claim broke and every digest agrees, 1 a claim broke, a digest
 
 /** The output of `replay --json`. */
 interface ReplayReport {
-  scenario: string
+  mission: string
   cluster: string
   round: number
   seed: number
@@ -54,13 +54,13 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const done = replay(read.recording, read.damage)
   const { header } = done.recording
-  const scenario = missionOf(header)
-  const breaches = done.breaches.map(breach => reportBreach(breach, done.facts, scenario))
-  const missed = missedIn(done, scenario)
+  const mission = missionOf(header)
+  const breaches = done.breaches.map(breach => reportBreach(breach, done.facts, mission))
+  const missed = missedIn(done, mission)
   const status = breaches.length > 0 || !done.digestOk || done.damage !== null ? 1 : 0
   if (values.json === true) {
     const report: ReplayReport = {
-      scenario: scenario.id,
+      mission: mission.id,
       cluster: header.cluster,
       round: header.round,
       seed: header.seed,
@@ -88,7 +88,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
         : [
             `No round that was played, but a what-if from ${clockText(header.whatIf.fromMs)} on: ${onOneLine(header.whatIf.words)}`,
           ]),
-      `${scenario.title} (${scenario.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${clockText(done.endMs)}`,
+      `${mission.title} (${mission.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${clockText(done.endMs)}`,
       ...versionLines(done),
       ...(done.closed ? [] : ['The round was not brought to its end.']),
       digestLine(done),
@@ -106,9 +106,9 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
 /** Returns the metrics whose final values miss their objectives. */
 function missedIn(
   { facts, endMs, recording: { header } }: Replayed,
-  scenario: Scenario,
-): { id: string; figure: Scenario['figures'][string]; value: number }[] {
-  return figureFolds(scenario, header).flatMap(({ id, figure, state }) => {
+  mission: Mission,
+): { id: string; figure: Mission['figures'][string]; value: number }[] {
+  return figureFolds(mission, header).flatMap(({ id, figure, state }) => {
     for (const fact of facts) figure.fold(state, fact)
     const value = figure.value(state, endMs)
     return value !== null && meets(figure, value) === false ? [{ id, figure, value }] : []

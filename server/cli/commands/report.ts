@@ -7,7 +7,7 @@ import type { Line } from '#shared/report/lines.ts'
 import { reportJson } from '#shared/report/names.ts'
 import type { MissionFigure, Report } from '#shared/report/report.ts'
 import { reportWords as words } from '#shared/report/words.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { fromWhereTheUserIs, readText, writeParts } from '../files.ts'
 import { notesOf, objectiveText } from '../judged.ts'
 import { count, figureText, indented, table } from '../print.ts'
@@ -67,17 +67,17 @@ export function runReport(
   const read = readRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const done = replay(read.recording, read.damage)
-  const scenario = missionOf(read.recording.header)
-  const report = reportOf(done, scenario)
+  const mission = missionOf(read.recording.header)
+  const report = reportOf(done, mission)
   const status = report.trusted ? 0 : 1
   const notes = notesOf(done)
   const named = { report, about: null }
   const parts =
     form === 'csv'
-      ? reportCsv(which, [named], scenario.title, words, dialectOf(locale))
+      ? reportCsv(which, [named], mission.title, words, dialectOf(locale))
       : form === 'json'
         ? [`${reportJson(named)}\n`]
-        : textLines(report, scenario).map(line => `${line}\n`)
+        : textLines(report, mission).map(line => `${line}\n`)
   if (to !== undefined) {
     writeParts(to, parts)
     return {
@@ -88,7 +88,7 @@ export function runReport(
       status,
     }
   }
-  return form === 'text' ? { lines: textLines(report, scenario), notes, status } : { parts, notes, status }
+  return form === 'text' ? { lines: textLines(report, mission), notes, status } : { parts, notes, status }
 }
 
 const shown = (line: Line): string => valueText(line) ?? `- (${line.why ?? ''})`
@@ -100,12 +100,12 @@ const figureRow = (one: MissionFigure): string[] => [
 ]
 
 /** Formats a report as text tables. */
-function textLines(report: Report, scenario: Scenario): string[] {
+function textLines(report: Report, mission: Mission): string[] {
   const [first] = report.seats
   const columns = first === undefined ? [] : seatLines(first, report, words)
   const seats = report.seats.map(seat => seatLines(seat, report, words))
   return [
-    `${scenario.title} (${scenario.id}), cluster ${report.cluster}, round ${report.round}: ${count(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${clockText(report.endMs)}`,
+    `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${count(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${clockText(report.endMs)}`,
     ...(report.closed ? [] : ['The round was not brought to its end.']),
     ...figureGroups([report], words).flatMap(({ title, lines }) => [
       '',
@@ -114,7 +114,7 @@ function textLines(report: Report, scenario: Scenario): string[] {
     ]),
     '',
     "The mission's own figures",
-    ...indented(table(report.mission.map(figureRow))),
+    ...indented(table(report.missionMetrics.map(figureRow))),
     // One column for each node, because one for each metric would be too wide for a terminal.
     '',
     words.tables.seats,

@@ -23,31 +23,31 @@ export async function runSim(args: readonly string[]): Promise<{ lines: string[]
 
 /** Runs a single round and reports it in detail. */
 function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
-  const { scenario, plan, level, json } = request
+  const { mission, plan, level, json } = request
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
-  const folds = figureFolds(scenario, startOf(plan))
+  const folds = figureFolds(mission, startOf(plan))
   const score = newScore(nodeIds(plan.nodes))
-  const trials = watchTrials(scenario, startOf(plan))
-  const { sim, settings, inputs } = playRound(scenario, plan, fact => {
+  const trials = watchTrials(mission, startOf(plan))
+  const { sim, settings, inputs } = playRound(mission, plan, fact => {
     facts.push(fact)
-    foldScore(score, fact, scenario)
+    foldScore(score, fact, mission)
     trials.take(fact)
     foldFigures(folds, fact)
   })
   const broken = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached')
-  const breaches = broken.map(breach => reportBreach(breach, facts, scenario))
+  const breaches = broken.map(breach => reportBreach(breach, facts, mission))
   const figures = folds.map(({ id, figure, state }) => ({ id, figure, value: figure.value(state, plan.durationMs) }))
   const { safety, inTime, p99Ms, served, missed, excused } = scoreOf(score, trials.isSafetyTried())
-  if (out !== null) writeText(out, recordingText(scenario, plan))
-  const exposed = exposedBy(scenario, plan.rules, { seed: plan.seed, settings, inputs }, figures)
+  if (out !== null) writeText(out, recordingText(mission, plan))
+  const exposed = exposedBy(mission, plan.rules, { seed: plan.seed, settings, inputs }, figures)
   const status = breaches.length > 0 || exposed !== null ? 1 : 0
   if (json) {
     return {
       status,
       lines: [
         JSON.stringify({
-          scenario: scenario.id,
+          mission: mission.id,
           seed: plan.seed,
           nodes: plan.nodes,
           position: plan.position,

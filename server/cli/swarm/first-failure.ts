@@ -34,12 +34,12 @@ export async function keepFirst(
 ): Promise<Found | null> {
   const { first, rules } = totals
   if (first === null) return null
-  const { scenario, shrinks, out } = request
+  const { mission, shrinks, out } = request
   const plan = { ...planOf(request, rules), seed: first.seed }
   const troubles: string[] = []
   const shrunk = shrinks
     ? await crew
-        .ask({ kind: 'shrink', scenario: scenario.id, plan, failure: first.failure, runsMax })
+        .ask({ kind: 'shrink', scenario: mission.id, plan, failure: first.failure, runsMax })
         .catch((error: unknown) => {
           if (!(error instanceof JobFailed)) throw error
           troubles.push(`It could not be shrunk: ${error.message}.`)
@@ -48,9 +48,9 @@ export async function keepFirst(
     : null
   let file: string | null = null
   if (out !== 'nowhere') {
-    const name = out.file ?? `netsplit-${scenario.id}-${rules}-${first.failure.id}-${first.seed}.jsonl`
+    const name = out.file ?? `netsplit-${mission.id}-${rules}-${first.failure.id}-${first.seed}.jsonl`
     try {
-      writeText(name, shrunk?.text ?? recordingText(scenario, plan))
+      writeText(name, shrunk?.text ?? recordingText(mission, plan))
       file = name
     } catch (error) {
       // Finding the failure may have taken minutes, so report it even if the file cannot be written.
@@ -71,14 +71,14 @@ export async function keepFirst(
   }
 }
 
-function sentenceOf({ scenario, claims }: Totals, { failure }: FirstFailure): string {
+function sentenceOf({ mission, claims }: Totals, { failure }: FirstFailure): string {
   if (failure.kind === 'claim') {
     const breach = claims.get(failure.id)?.first?.breach
     assert(breach !== undefined, `a claim ${failure.id} that broke has a first breach`)
-    return breachSentence(breach, scenario)
+    return breachSentence(breach, mission)
   }
-  const figure = scenario.figures[failure.id]
-  assert(figure !== undefined, `mission ${scenario.id} has no figure ${failure.id}`)
+  const figure = mission.figures[failure.id]
+  assert(figure !== undefined, `mission ${mission.id} has no figure ${failure.id}`)
   return missedText(figure)
 }
 

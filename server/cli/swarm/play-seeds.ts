@@ -1,5 +1,5 @@
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { JobFailed } from './worker-pool.ts'
 import type { Crew } from './worker-pool.ts'
 import { Totals } from './tally.ts'
@@ -26,12 +26,12 @@ export interface PlayOptions {
  */
 export async function playSeeds(
   crew: Crew,
-  scenario: Scenario,
+  mission: Mission,
   plan: RoundPlan,
   seeds: number,
   { stopped = () => false, progress = () => {} }: PlayOptions = {},
 ): Promise<Totals> {
-  const totals = new Totals(scenario, plan.rules)
+  const totals = new Totals(mission, plan.rules)
   const batch = Math.max(1, Math.min(BATCH_SEEDS, Math.ceil(seeds / crew.size)))
   const done = new Map<number, readonly Tally[]>()
   let handedOut = 0
@@ -49,7 +49,7 @@ export async function playSeeds(
       const from = handedOut
       const count = Math.min(batch, seeds - from)
       handedOut += count
-      done.set(from, await playBatch(crew, scenario.id, { ...plan, seed: plan.seed + from }, count))
+      done.set(from, await playBatch(crew, mission.id, { ...plan, seed: plan.seed + from }, count))
       addUp()
     }
   }
@@ -58,9 +58,9 @@ export async function playSeeds(
 }
 
 /** Runs one batch. If the job fails, every seed in it is reported as an error. */
-async function playBatch(crew: Crew, scenario: string, plan: RoundPlan, seeds: number): Promise<readonly Tally[]> {
+async function playBatch(crew: Crew, missionId: string, plan: RoundPlan, seeds: number): Promise<readonly Tally[]> {
   try {
-    return await crew.ask({ kind: 'play', scenario, plan, seeds })
+    return await crew.ask({ kind: 'play', scenario: missionId, plan, seeds })
   } catch (error) {
     if (!(error instanceof JobFailed)) throw error
     return Array.from({ length: seeds }, () => ({

@@ -32,9 +32,9 @@ interface ShareOf {
 }
 
 /** Evaluates the objectives of the form "at most X in at least P percent of the seeds". */
-function sharesOf({ scenario, figures, seeds }: Totals): ShareOf[] {
+function sharesOf({ mission, figures, seeds }: Totals): ShareOf[] {
   return [...figures].flatMap(([id, { values }]) =>
-    (scenario.figures[id]?.shares ?? []).map(({ percent: wanted, atMost }) => {
+    (mission.figures[id]?.shares ?? []).map(({ percent: wanted, atMost }) => {
       // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
       const within = values.filter(value => value <= atMost).length
       return { id, wanted, atMost, within, met: within * 100 >= wanted * seeds }
@@ -120,8 +120,8 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
 
 /** Formats the `--json` output as one object. With several rule sets, their reports are listed under `results`. */
 export function swarmJson(request: SimRequest, swarmed: readonly Swarmed[]): string {
-  const { scenario, plan, minutes, chaos, level, jobs, rules } = request
-  const options = { scenario: scenario.id, seed: plan.seed, nodes: plan.nodes, minutes, chaos, level, jobs }
+  const { mission, plan, minutes, chaos, level, jobs, rules } = request
+  const options = { mission: mission.id, seed: plan.seed, nodes: plan.nodes, minutes, chaos, level, jobs }
   const reports = swarmed.map(one => reportOf(request, one))
   return JSON.stringify(
     rules.length > 1 ? { ...options, rules: 'all', results: reports } : { ...options, ...reports[0] },
@@ -154,7 +154,7 @@ function foundLines(found: Found): string[] {
 /** Formats the text report for one rule set. */
 export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
   const { totals, found } = swarmed
-  const { scenario, seeds, failingSeeds, exposedSeeds, claims } = totals
+  const { mission, seeds, failingSeeds, exposedSeeds, claims } = totals
   const shares = sharesOf(totals)
   const claimRows = [...claims].map(([id, total]) => [
     id,
@@ -165,7 +165,7 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
     total.first === null ? '-' : String(total.first.seed),
   ])
   const figureRows = [...totals.figures].map(([id, { values, met, judged }]) => {
-    const figure = scenario.figures[id]
+    const figure = mission.figures[id]
     if (figure === undefined) return [id]
     const sorted = values.toSorted((a, b) => a - b)
     const at = (share: number): string => figureText(quantile(sorted, share), figure.unit)
@@ -198,7 +198,7 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
             [
               ['share of seeds', 'within', 'share', 'wanted', ''],
               ...shares.map(({ id, wanted, atMost, within, met }) => {
-                const figure = scenario.figures[id]
+                const figure = mission.figures[id]
                 return [
                   figure?.title ?? id,
                   figureText(atMost, figure?.unit ?? 'count'),

@@ -51,12 +51,12 @@ export async function swarm(request: SimRequest): Promise<{ lines: string[]; sta
 }
 
 async function swarmOf(crew: Crew, request: SimRequest, rules: string, interrupt: Interrupt): Promise<Swarmed> {
-  const { scenario, seeds } = request
+  const { mission, seeds } = request
   const progress = new Progress(request.json || request.quiet ? null : stderr(request.progressMs), seeds, () =>
     performance.now(),
   )
   const beganMs = performance.now()
-  const totals = await playSeeds(crew, scenario, planOf(request, rules), seeds, {
+  const totals = await playSeeds(crew, mission, planOf(request, rules), seeds, {
     stopped: () => interrupt.happened,
     progress: now => progress.show(now),
   })

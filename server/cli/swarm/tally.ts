@@ -5,7 +5,7 @@ import { playRound, startOf } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
 import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Figure } from '#shared/sim/model/figure.ts'
 
 /** The summary of one run. It is plain JSON, and small if nothing was violated. */
@@ -22,9 +22,9 @@ export interface Tally {
 }
 
 /** Runs one round. Returns an error in the result instead of throwing it, so that the remaining seeds still run. */
-export function tallyOf(scenario: Scenario, plan: RoundPlan): Tally {
+export function tallyOf(mission: Mission, plan: RoundPlan): Tally {
   try {
-    return played(scenario, plan)
+    return played(mission, plan)
   } catch (error) {
     return {
       facts: 0,
@@ -36,10 +36,10 @@ export function tallyOf(scenario: Scenario, plan: RoundPlan): Tally {
   }
 }
 
-function played(scenario: Scenario, plan: RoundPlan): Tally {
-  const folds = figureFolds(scenario, startOf(plan))
+function played(mission: Mission, plan: RoundPlan): Tally {
+  const folds = figureFolds(mission, startOf(plan))
   const broken: Tally['broken'] = []
-  const { sim, settings, inputs } = playRound(scenario, plan, fact => {
+  const { sim, settings, inputs } = playRound(mission, plan, fact => {
     foldFigures(folds, fact)
     if (fact.kind !== 'breached') return
     const known = broken.find(({ first }) => first.claim === fact.claim)
@@ -49,7 +49,7 @@ function played(scenario: Scenario, plan: RoundPlan): Tally {
   const values = folds.map(({ figure, state }) => figure.value(state, plan.durationMs))
   const exposed =
     exposedBy(
-      scenario,
+      mission,
       plan.rules,
       { seed: plan.seed, settings, inputs },
       folds.map(({ id }, at) => ({ id, value: values[at] ?? null })),
@@ -62,20 +62,20 @@ function played(scenario: Scenario, plan: RoundPlan): Tally {
  * rules meet it. Otherwise returns null.
  */
 export function exposedBy(
-  scenario: Scenario,
+  mission: Mission,
   rules: string,
   round: Round,
   values: readonly { id: string; value: number | null }[],
 ): Figure | null {
-  const { misses } = scenario.misconceptions[rules] ?? {}
-  const figure = misses === undefined ? undefined : scenario.figures[misses]
+  const { misses } = mission.misconceptions[rules] ?? {}
+  const figure = misses === undefined ? undefined : mission.figures[misses]
   if (
     misses === undefined ||
     figure === undefined ||
     !values.some(({ id, value }) => id === misses && meets(figure, value) === false)
   )
     return null
-  return shownIn(scenario, round, { kind: 'figure', id: misses }) === null ? null : figure
+  return shownIn(mission, round, { kind: 'figure', id: misses }) === null ? null : figure
 }
 
 /** How often an invariant was violated, and its first violation. */
@@ -106,7 +106,7 @@ export interface FirstFailure {
  * number of workers.
  */
 export class Totals {
-  readonly scenario: Scenario
+  readonly mission: Mission
   readonly rules: string
   seeds = 0
   facts = 0
@@ -124,16 +124,16 @@ export class Totals {
   readonly errors: { seed: Seed; message: string }[] = []
   #exposed: FirstFailure | null = null
 
-  constructor(scenario: Scenario, rules: string) {
-    this.scenario = scenario
+  constructor(mission: Mission, rules: string) {
+    this.mission = mission
     this.rules = rules
     this.claims = new Map(
-      Object.entries(scenario.claims).map(([id, { severity }]) => [
+      Object.entries(mission.claims).map(([id, { severity }]) => [
         id,
         { severity, seeds: 0, breaches: 0, first: null },
       ]),
     )
-    this.figures = new Map(Object.keys(scenario.figures).map(id => [id, { values: [], met: 0, judged: 0 }]))
+    this.figures = new Map(Object.keys(mission.figures).map(id => [id, { values: [], met: 0, judged: 0 }]))
   }
 
   add(seed: Seed, { facts, broken, values, exposed, error }: Tally): void {
@@ -152,7 +152,7 @@ export class Totals {
     let at = 0
     for (const [id, total] of this.figures) {
       const value = values[at++] ?? null
-      const figure = this.scenario.figures[id]
+      const figure = this.mission.figures[id]
       if (value === null || figure === undefined) continue
       total.values.push(value)
       const met = meets(figure, value)
@@ -162,7 +162,7 @@ export class Totals {
     if (exposed) {
       this.exposedSeeds++
       this.#exposed ??= {
-        failure: { kind: 'figure', id: this.scenario.misconceptions[this.rules]?.misses ?? '' },
+        failure: { kind: 'figure', id: this.mission.misconceptions[this.rules]?.misses ?? '' },
         seed,
         atMs: null,
       }
@@ -173,7 +173,7 @@ export class Totals {
    * The first occurrence of the misconception's known failure. Null if it never occurred, and for the correct rules.
    */
   get found(): FirstFailure | null {
-    const breaks = this.scenario.misconceptions[this.rules]?.breaks ?? []
+    const breaks = this.mission.misconceptions[this.rules]?.breaks ?? []
     return this.#firstOf(breaks) ?? this.#exposed
   }
 

@@ -11,12 +11,12 @@ const { interrupts } = workerData as CrewOptions // set by worker-pool.ts, which
 
 function answerTo(job: Job): Answers[Job['kind']] {
   const { plan } = job
-  const scenario = missionOf(job)
+  const mission = missionOf(job)
   if (job.kind === 'play')
-    return Array.from({ length: job.seeds }, (_, n) => tallyOf(scenario, { ...plan, seed: plan.seed + n }))
-  const { settings, inputs } = playRound(scenario, plan, () => {})
+    return Array.from({ length: job.seeds }, (_, n) => tallyOf(mission, { ...plan, seed: plan.seed + n }))
+  const { settings, inputs } = playRound(mission, plan, () => {})
   const before = Atomics.load(interrupts, 0)
-  return shrink(scenario, { seed: plan.seed, settings, inputs }, job.failure, {
+  return shrink(mission, { seed: plan.seed, settings, inputs }, job.failure, {
     runsMax: job.runsMax,
     enough: () => Atomics.load(interrupts, 0) > before,
   })

@@ -10,7 +10,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -68,7 +68,7 @@ export interface ClusterEvents {
 export class Cluster {
   readonly index: number
   readonly header: Header
-  readonly scenario: Scenario
+  readonly mission: Mission
   readonly sim: Simulation
   readonly pace: Pace
   readonly facts: Fact[] = []
@@ -105,11 +105,11 @@ export class Cluster {
     events: ClusterEvents,
     replayer: Replayer = runThrough,
   ) {
-    const scenario = scenarios[header.scenario]
-    assert(scenario !== undefined, `there is no mission ${header.scenario}`)
+    const mission = scenarios[header.scenario]
+    assert(mission !== undefined, `there is no mission ${header.scenario}`)
     this.index = index
     this.header = header
-    this.scenario = scenario
+    this.mission = mission
     this.#events = events
     this.#moves = header.nodes.map(() => 0)
     this.#planned = new PlannedInputs(
@@ -117,9 +117,9 @@ export class Cluster {
       header.settings.durationMs,
     )
     this.#digests = new Digests(entries)
-    this.#leaders = watchLeaders(scenario)
-    this.quality = watchQuality(scenario, () => this.sim)
-    this.sim = start({ scenario, faults, sink: fact => this.#take(fact) }, header.seed, header.settings)
+    this.#leaders = watchLeaders(mission)
+    this.quality = watchQuality(mission, () => this.sim)
+    this.sim = start({ mission, faults, sink: fact => this.#take(fact) }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     this.pace = new Pace(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
     for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)

@@ -4,7 +4,7 @@ import type { Recording } from '../../recording/format.ts'
 import { runThrough } from '../../recording/run-steps.ts'
 import { AssertionFailed } from '../../sim/model/assert.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { start } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { ClockMs, NodeId, SimMs } from '../../sim/model/types.ts'
@@ -75,9 +75,9 @@ const newSeat = (): Seat => ({
 const isPlayed = (node: NodeWorld): boolean => node.playedBy === 'student' && node.up
 
 /** Turns new events into offers. A repeated offer replaces the earlier one but retains its start time. */
-function openOffers(scenario: Scenario, seat: Seat, node: NodeWorld): void {
+function openOffers(mission: Mission, seat: Seat, node: NodeWorld): void {
   for (const asked of seat.fresh.splice(0)) {
-    const offer = offerOf(scenario, node, asked, seat.ranMs)
+    const offer = offerOf(mission, node, asked, seat.ranMs)
     if (offer === null) continue
     const before = seat.open.find(({ key }) => key === offer.key)
     if (before !== undefined) offer.sinceRanMs = before.sinceRanMs
@@ -89,8 +89,8 @@ function openOffers(scenario: Scenario, seat: Seat, node: NodeWorld): void {
  * Advances the seat to `nowMs`, and records offers open for `DECIDE_MS` as decisions to do nothing. `clockMs` reads the
  * node's clock.
  */
-function passTime(scenario: Scenario, seat: Seat, node: NodeWorld, nowMs: SimMs, clockMs: () => ClockMs): void {
-  if (seat.fresh.length > 0 && nowMs > seat.lastMs) openOffers(scenario, seat, node)
+function passTime(mission: Mission, seat: Seat, node: NodeWorld, nowMs: SimMs, clockMs: () => ClockMs): void {
+  if (seat.fresh.length > 0 && nowMs > seat.lastMs) openOffers(mission, seat, node)
   if (seat.runs) seat.ranMs += nowMs - seat.lastMs
   seat.lastMs = nowMs
   const lateMs = ({ sinceRanMs }: Offer): number => seat.ranMs - sinceRanMs - DECIDE_MS
@@ -99,7 +99,7 @@ function passTime(scenario: Scenario, seat: Seat, node: NodeWorld, nowMs: SimMs,
   seat.open = seat.open.filter(one => lateMs(one) < 0)
   for (const offer of due) {
     const self = { ...node.self, clockMs: clockMs() - lateMs(offer) }
-    const decision = judgePassed(scenario, node, self, offer, nowMs - lateMs(offer))
+    const decision = judgePassed(mission, node, self, offer, nowMs - lateMs(offer))
     if (decision !== null) seat.decisions.push(decision)
   }
 }
@@ -111,16 +111,16 @@ function noteMachine(seat: Seat, node: NodeWorld, nowMs: SimMs): void {
 }
 
 /** Records a student's action as a decision. */
-function decide(scenario: Scenario, seat: Seat, node: NodeWorld, fact: FactOf<'acted'>): void {
-  openOffers(scenario, seat, node)
-  const asked = answeredBy(scenario, node.self, seat.open, fact.action)
+function decide(mission: Mission, seat: Seat, node: NodeWorld, fact: FactOf<'acted'>): void {
+  openOffers(mission, seat, node)
+  const asked = answeredBy(mission, node.self, seat.open, fact.action)
   if (asked !== undefined) seat.open = seat.open.filter(({ key }) => key !== asked.key)
   // A late reply may have changed what a request needs, so one action closes all offers about that request.
   const { request } = fact.action
   if (request !== undefined)
     seat.open = seat.open.filter(({ acts }) => acts.length === 0 || acts.some(one => one.request !== request))
   const isPartOfLast = asked === undefined && seat.answered !== null && isAbout(fact.action, seat.answered)
-  const decision = judgeAction(scenario, node, fact, asked)
+  const decision = judgeAction(mission, node, fact, asked)
   seat.answered = asked ?? seat.answered
   if (decision === null || (isPartOfLast && decision.agreed)) return
   const { about, choice, agreed, atMs } = decision
@@ -137,7 +137,7 @@ function decide(scenario: Scenario, seat: Seat, node: NodeWorld, fact: FactOf<'a
 /**
  * Measures decision quality in a live simulation, without modifying it. `getSim` is first called when a fact arrives.
  */
-export function watchQuality(scenario: Scenario, simOf: () => Simulation): QualityWatch {
+export function watchQuality(mission: Mission, simOf: () => Simulation): QualityWatch {
   const seats: Seat[] = []
   return {
     take(fact) {
@@ -151,10 +151,10 @@ export function watchQuality(scenario: Scenario, simOf: () => Simulation): Quali
           seat.open = []
           seat.fresh = []
         }
-        passTime(scenario, seat, node, fact.atMs, () => sim.self(at).clockMs)
+        passTime(mission, seat, node, fact.atMs, () => sim.self(at).clockMs)
         noteMachine(seat, node, fact.atMs)
         if (fact.node !== node.self.id || !isPlayed(node)) continue
-        if (fact.kind === 'acted' && fact.rule === null) decide(scenario, seat, node, fact)
+        if (fact.kind === 'acted' && fact.rule === null) decide(mission, seat, node, fact)
         const event = eventOf(node.self, fact)
         if (event !== null) seat.fresh.push({ event, fact: fact.n })
       }
@@ -176,12 +176,12 @@ const SLICE_MS = 1_000
  */
 export function* qualitySteps(
   recording: Recording,
-  scenario: Scenario,
+  mission: Mission,
   endMs: SimMs,
 ): Generator<void, SeatQuality[], void> {
   const { header, entries } = recording
-  const watch = watchQuality(scenario, () => sim)
-  const sim: Simulation = start({ scenario, faults, sink: fact => watch.take(fact) }, header.seed, header.settings)
+  const watch = watchQuality(mission, () => sim)
+  const sim: Simulation = start({ mission, faults, sink: fact => watch.take(fact) }, header.seed, header.settings)
   function* runTo(atMs: SimMs): Generator<void, void, void> {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
       sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))
@@ -202,8 +202,8 @@ export function* qualitySteps(
 }
 
 /** Computes decision quality for a whole recording synchronously. */
-export const qualityOf = (recording: Recording, scenario: Scenario): SeatQuality[] =>
-  runThrough(qualitySteps(recording, scenario, endOf(recording)))
+export const qualityOf = (recording: Recording, mission: Mission): SeatQuality[] =>
+  runThrough(qualitySteps(recording, mission, endOf(recording)))
 
 /** Returns a seat's counts and its first few unsound decisions. */
 export const toldOf = ({ offered, agreed, decisions }: SeatQuality): QualityTold => ({

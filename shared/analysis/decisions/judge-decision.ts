@@ -1,5 +1,5 @@
 import type { FactOf } from '../../sim/model/facts.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { FactNo, Letter, NodeEvent, Self, SimMs, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
@@ -26,16 +26,16 @@ export interface Decision {
  * decision, because no response could be wrong or no rule would take the same action any more.
  */
 export function judgePassed(
-  scenario: Scenario,
+  mission: Mission,
   { level }: Pick<NodeWorld, 'level'>,
   self: Self,
   { event, fact, trigger, would, acts, isDecision }: Offer,
   atMs: SimMs,
 ): Decision | null {
-  const agreed = scenario.allows(self, event, 'nothing')
+  const agreed = mission.allows(self, event, 'nothing')
   // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
-  const isPutOff = event.on === 'alarm' && (scenario.alarms(self)[event.name] ?? Infinity) > self.clockMs
-  const isStillAsked = waitingActs(scenario, level, self, event).some(
+  const isPutOff = event.on === 'alarm' && (mission.alarms(self)[event.name] ?? Infinity) > self.clockMs
+  const isStillAsked = waitingActs(mission, level, self, event).some(
     ({ kind, request }) =>
       (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),
   )
@@ -48,7 +48,7 @@ export function judgePassed(
  * event most favourable to it. Returns null if the action was not a decision.
  */
 export function judgeAction(
-  scenario: Scenario,
+  mission: Mission,
   node: NodeWorld,
   { atMs, n, action }: FactOf<'acted'>,
   asked: Offer | undefined,
@@ -56,7 +56,7 @@ export function judgeAction(
   // The action has already marked the message as handled. Evaluate it against the state before that.
   const unanswered = (letter: Letter): Letter => (letter.n === action.letter ? { ...letter, handled: false } : letter)
   const self = { ...node.self, inbox: node.self.inbox.map(unanswered) }
-  const isAllowed = (event: NodeEvent): boolean => scenario.allows(self, event, action)
+  const isAllowed = (event: NodeEvent): boolean => mission.allows(self, event, action)
   const decided = (about: Trigger, agreed: boolean, would: readonly string[]): Decision => ({
     atMs,
     fact: n,
@@ -70,15 +70,15 @@ export function judgeAction(
     const agreed = isAllowed(event.on === 'message' ? { ...event, letter: unanswered(event.letter) } : event)
     return isDecision || !agreed ? decided(trigger, agreed, would) : null
   }
-  const events = eventsFor(scenario, self, action)
+  const events = eventsFor(mission, self, action)
   const allowed = events.find(isAllowed)
   const event = allowed ?? events[0]
   if (event !== undefined) {
-    const would = waitingRules(scenario, node.level, self, event).map(([id]) => id)
+    const would = waitingRules(mission, node.level, self, event).map(([id]) => id)
     return decided(triggerOf(event), allowed !== undefined, would)
   }
   // An action without a rule, such as setting a parameter, has no triggering event.
-  return scenario.rules[action.kind] === undefined
+  return mission.rules[action.kind] === undefined
     ? decided('start', isAllowed({ on: 'start', restarted: false }), [])
     : null
 }

@@ -1,6 +1,6 @@
 import { LEAST } from '../../sim/engine/dice.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { ActionSpec, Scenario } from '../../sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { FactNo, Letter, NodeEvent, OpenRequest, Self, Shape, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
@@ -52,24 +52,24 @@ export function eventOf(self: Self, fact: Fact): NodeEvent | null {
 }
 
 /** Returns the offer key of a message. Duplicates have the same key. */
-export const questionOf = (scenario: Scenario, { from, message }: Letter): string =>
-  `message ${message.kind} ${from} ${scenario.messages[message.kind]?.about(message) ?? ''}`
+export const questionOf = (mission: Mission, { from, message }: Letter): string =>
+  `message ${message.kind} ${from} ${mission.messages[message.kind]?.about(message) ?? ''}`
 
 /** Returns the offer key of an event. Events that lead to the same response to one request share a key. */
-function keyOf(scenario: Scenario, event: NodeEvent, acts: readonly Action[]): string {
+function keyOf(mission: Mission, event: NodeEvent, acts: readonly Action[]): string {
   const about = acts.find(one => one.letter === undefined && one.request !== undefined)?.request
   if (about !== undefined) return `${acts.map(({ kind }) => kind).join(' ')} ${about}`
-  if (event.on === 'message') return questionOf(scenario, event.letter)
+  if (event.on === 'message') return questionOf(mission, event.letter)
   return event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
 }
 
 /** Returns the actions that the buttons on a message or request would perform. */
-function keysOn(scenario: Scenario, self: Self, event: NodeEvent): Action[] {
+function keysOn(mission: Mission, self: Self, event: NodeEvent): Action[] {
   const on: Letter | OpenRequest | null =
     event.on === 'message' ? event.letter : event.on === 'request' ? event.request : null
   if (on === null) return []
   const type = event.on === 'message' ? 'letter' : 'request'
-  const specs: { readonly [kind: string]: ActionSpec<Shape, Action> } = scenario.actions
+  const specs: { readonly [kind: string]: ActionSpec<Shape, Action> } = mission.actions
   return Object.entries(specs).flatMap(([kind, spec]) => {
     const [name, field] = Object.entries(spec.fields).find(([, one]) => one.type === type) ?? []
     if (name === undefined || field === undefined) return []
@@ -84,28 +84,28 @@ function keysOn(scenario: Scenario, self: Self, event: NodeEvent): Action[] {
 }
 
 /** Returns true if some response to the event would be wrong, including doing nothing until the deadline. */
-function couldGoWrong(scenario: Scenario, self: Self, event: NodeEvent, acts: readonly Action[]): boolean {
-  const isWrong = (action: Action): boolean => !scenario.allows(self, event, action)
+function couldGoWrong(mission: Mission, self: Self, event: NodeEvent, acts: readonly Action[]): boolean {
+  const isWrong = (action: Action): boolean => !mission.allows(self, event, action)
   const later = { ...self, clockMs: self.clockMs + DECIDE_MS }
-  return acts.some(isWrong) || keysOn(scenario, self, event).some(isWrong) || !scenario.allows(later, event, 'nothing')
+  return acts.some(isWrong) || keysOn(mission, self, event).some(isWrong) || !mission.allows(later, event, 'nothing')
 }
 
 /** Returns the offer that an event makes to the student, or null if no manual rule would act on it. */
-export function offerOf(scenario: Scenario, node: NodeWorld, { event, fact }: Asked, ranMs: number): Offer | null {
+export function offerOf(mission: Mission, node: NodeWorld, { event, fact }: Asked, ranMs: number): Offer | null {
   const { self, level } = node
-  const waiting = waitingRules(scenario, level, self, event)
+  const waiting = waitingRules(mission, level, self, event)
   if (waiting.length === 0) return null
   // Rules use randomness only for delays, so a fixed draw yields the same kinds of action.
   const acts = waiting.flatMap(([, rule]) => rule.act(self, event, LEAST))
   return {
     event,
     fact,
-    key: keyOf(scenario, event, acts),
+    key: keyOf(mission, event, acts),
     trigger: triggerOf(event),
     sinceRanMs: ranMs,
     would: waiting.map(([id]) => id),
     acts,
-    isDecision: couldGoWrong(scenario, self, event, acts),
+    isDecision: couldGoWrong(mission, self, event, acts),
   }
 }
 
@@ -125,7 +125,7 @@ export const isAbout = (action: Action, { event, acts }: Offer): boolean =>
  * but answering either one closes it. The returned offer refers to the message that was answered.
  */
 export function answeredBy(
-  scenario: Scenario,
+  mission: Mission,
   { inbox }: Self,
   open: readonly Offer[],
   action: Action,
@@ -134,7 +134,7 @@ export function answeredBy(
   if (direct !== undefined) return direct
   const letter = inbox.find(({ n }) => n === action.letter)
   if (letter === undefined) return undefined
-  const question = questionOf(scenario, letter)
+  const question = questionOf(mission, letter)
   const copy = open.find(({ key }) => key === question)
   return copy === undefined ? undefined : { ...copy, event: { on: 'message', letter } }
 }
@@ -143,13 +143,13 @@ export function answeredBy(
  * Returns the events that an unprompted action may respond to: the message or request that it names, or else the latest
  * event for each trigger of its rule.
  */
-export function eventsFor(scenario: Scenario, self: Self, action: Action): NodeEvent[] {
+export function eventsFor(mission: Mission, self: Self, action: Action): NodeEvent[] {
   const letter = self.inbox.find(({ n }) => n === action.letter)
   const request = self.requests.find(({ n }) => n === action.request)
   if (letter !== undefined) return [{ on: 'message', letter }]
   if (request !== undefined) return [{ on: 'request', request }]
-  const alarms = scenario.alarms(self)
-  return (scenario.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
+  const alarms = mission.alarms(self)
+  return (mission.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
     const [on, name = ''] = trigger.split(' ')
     if (on === 'alarm') {
       const dueMs = alarms[name]

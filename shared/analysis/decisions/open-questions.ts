@@ -1,6 +1,6 @@
 import { LEAST } from '../../sim/engine/dice.ts'
 import type { Level, NodeEvent, OpenRequest, Self, Shape } from '../../sim/model/types.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { dueAlarms } from './waiting.ts'
 import { questionOf } from './offers.ts'
 import { waitingRules } from './pending-rules.ts'
@@ -16,7 +16,7 @@ export interface OpenQuestion {
 }
 
 /** Returns true if a request offers an action that the help level does not automate. */
-const hasKeyFor = ({ actions, levels }: Scenario, level: Level, self: Self, request: OpenRequest): boolean =>
+const hasKeyFor = ({ actions, levels }: Mission, level: Level, self: Self, request: OpenRequest): boolean =>
   Object.entries(actions).some(
     ([kind, spec]) => 'request' in spec.fields && !levels[level].includes(kind) && spec.offered(self, request),
   )
@@ -25,24 +25,24 @@ const hasKeyFor = ({ actions, levels }: Scenario, level: Level, self: Self, requ
  * Returns each action that a manual rule would take now, and each request with a manual action. Uses only the node's
  * own state.
  */
-export function openQuestions(scenario: Scenario, level: Level, self: Self): OpenQuestion[] {
+export function openQuestions(mission: Mission, level: Level, self: Self): OpenQuestion[] {
   const found = new Map<string, OpenQuestion>()
   const events = [
-    ...dueAlarms(scenario, self),
+    ...dueAlarms(mission, self),
     ...self.inbox.map((letter): NodeEvent => ({ on: 'message', letter })),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
-  for (const { n } of self.requests.filter(request => hasKeyFor(scenario, level, self, request)))
+  for (const { n } of self.requests.filter(request => hasKeyFor(mission, level, self, request)))
     found.set(`request ${n}`, { key: `request ${n}`, action: null, isHandWork: false })
   for (const event of events)
-    for (const [, rule] of waitingRules(scenario, level, self, event))
+    for (const [, rule] of waitingRules(mission, level, self, event))
       for (const action of rule.act(self, event, LEAST)) {
         const letter = self.inbox.find(({ n }) => n === action.letter)
         const request = self.requests.find(({ n }) => n === action.request)
-        if (scenario.actions[action.kind]?.offered(self, letter ?? request ?? null) !== true) continue
+        if (mission.actions[action.kind]?.offered(self, letter ?? request ?? null) !== true) continue
         const key =
           letter !== undefined
-            ? `${action.kind} ${questionOf(scenario, letter)}`
+            ? `${action.kind} ${questionOf(mission, letter)}`
             : request !== undefined
               ? `${action.kind} ${request.n}`
               : JSON.stringify(action)

@@ -1,22 +1,22 @@
-import type { Rule, Scenario } from '../../sim/model/scenario.ts'
+import type { Rule, Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { Level, NodeEvent, Self, Shape } from '../../sim/model/types.ts'
 import { LEAST } from '../../sim/engine/dice.ts'
 
 /** Returns the rules that would act on an event but are not automated at this help level, in the mission's order. */
 export function waitingRules(
-  scenario: Scenario,
+  mission: Mission,
   level: Level,
   self: Self,
   event: NodeEvent,
 ): [id: string, rule: Rule<Shape>][] {
   const trigger = triggerOf(event)
-  const own = scenario.levels[level]
-  return Object.entries(scenario.rules).filter(
+  const own = mission.levels[level]
+  return Object.entries(mission.rules).filter(
     ([id, rule]) => !own.includes(id) && rule.on.includes(trigger) && rule.when(self, event),
   )
 }
 
 /** Returns the actions of the pending rules. Rules use randomness only for delays, so a fixed draw is enough. */
-export const waitingActs = (scenario: Scenario, level: Level, self: Self, event: NodeEvent): Shape['action'][] =>
-  waitingRules(scenario, level, self, event).flatMap(([, rule]) => rule.act(self, event, LEAST))
+export const waitingActs = (mission: Mission, level: Level, self: Self, event: NodeEvent): Shape['action'][] =>
+  waitingRules(mission, level, self, event).flatMap(([, rule]) => rule.act(self, event, LEAST))

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import type { Level, NodeEvent, Self } from '../../sim/model/types.ts'
 import { waitingRules } from './pending-rules.ts'
 
@@ -12,8 +12,8 @@ export interface Waits {
 }
 
 /** Returns the timers that are due on the node's own clock, as events. */
-export const dueAlarms = (scenario: Scenario, self: Self): NodeEvent[] =>
-  Object.entries(scenario.alarms(self)).flatMap(([name, dueMs]) =>
+export const dueAlarms = (mission: Mission, self: Self): NodeEvent[] =>
+  Object.entries(mission.alarms(self)).flatMap(([name, dueMs]) =>
     dueMs !== null && dueMs <= self.clockMs ? [{ on: 'alarm', name, dueMs }] : [],
   )
 
@@ -21,16 +21,16 @@ export const dueAlarms = (scenario: Scenario, self: Self): NodeEvent[] =>
  * Returns a node's backlog. It counts only routines and events that it would be wrong to ignore, so a student who is
  * right to wait is not reported as idle.
  */
-export function waitsFor(scenario: Scenario, level: Level, self: Self): Waits {
+export function waitsFor(mission: Mission, level: Level, self: Self): Waits {
   const waits: Waits = { letters: 0, requests: 0, rule: null }
   const events: NodeEvent[] = [
-    ...dueAlarms(scenario, self),
+    ...dueAlarms(mission, self),
     ...self.inbox.flatMap((letter): NodeEvent[] => (letter.handled ? [] : [{ on: 'message', letter }])),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
   for (const event of events) {
-    const found = waitingRules(scenario, level, self, event).find(
-      ([, rule]) => rule.sort === 'chore' || !scenario.allows(self, event, 'nothing'),
+    const found = waitingRules(mission, level, self, event).find(
+      ([, rule]) => rule.sort === 'chore' || !mission.allows(self, event, 'nothing'),
     )
     if (found === undefined) continue
     waits.rule ??= found[0]

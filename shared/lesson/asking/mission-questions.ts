@@ -1,5 +1,5 @@
 import type { RightAnswer } from '../../classroom/asking/question.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 
 /**
  * Correct answers by mission id, in the order of `missionQuestions`. An entry is null if the answer depends on the
@@ -19,7 +19,7 @@ export interface ReadyQuestion {
 /**
  * Returns a mission's runbook questions, followed by its debrief questions, with any correct answers from `answers`.
  */
-export function questionsOf({ id, lesson }: Pick<Scenario, 'id' | 'lesson'>, answers: MissionAnswers): ReadyQuestion[] {
+export function questionsOf({ id, lesson }: Pick<Mission, 'id' | 'lesson'>, answers: MissionAnswers): ReadyQuestion[] {
   return [...lesson.runbook, ...lesson.questions]
     .flatMap(({ ask, answers: options = [] }) => (ask === undefined ? [] : [{ text: ask, options }]))
     .map((question, at) => {

@@ -2,13 +2,13 @@ import type { AloneChoice } from '../../recording/round-alone.ts'
 import { parStepsOf } from '../../report/par.ts'
 import type { Range } from '../../report/par.ts'
 import { assert } from '../../sim/model/assert.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { playSteps } from './play.ts'
 
 /**
  * Computes an exercise's reference score for the whole class, under the faults that an idle student would encounter.
  */
-export function* exerciseParSteps(mission: Scenario, exercise: AloneChoice): Generator<unknown, Range, void> {
+export function* exerciseParSteps(mission: Mission, exercise: AloneChoice): Generator<unknown, Range, void> {
   const idle = yield* playSteps(mission, exercise, [])
   assert(idle.ok, 'to do nothing is always possible')
   const par = yield* parStepsOf(mission, idle.outcome.recording)

@@ -15,7 +15,7 @@ import { assert } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Input } from '../../sim/model/inputs.ts'
 import type { ActionRefusal } from '../../sim/model/refusals.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import { localise } from '../../sim/node/student-action.ts'
 import { start } from '../../sim/simulation.ts'
@@ -55,7 +55,7 @@ export interface Impossible {
 
 export type Played = { ok: true; outcome: Outcome } | { ok: false; refusal: Impossible }
 
-export const seatIn = (mission: Scenario): number => mission.practiceSeat ?? 0
+export const seatIn = (mission: Mission): number => mission.practiceSeat ?? 0
 
 /**
  * Replays an attempt, validating each move as the student's page does. It always runs to the end of the round, because
@@ -63,7 +63,7 @@ export const seatIn = (mission: Scenario): number => mission.practiceSeat ?? 0
  * `AssertionFailed` if there are more than `FACTS_MAX` facts.
  */
 export function* playSteps(
-  mission: Scenario,
+  mission: Mission,
   exercise: AloneChoice,
   moves: readonly Move[],
 ): Generator<void, Played, void> {
@@ -80,7 +80,7 @@ export function* playSteps(
     assert(fact.n < FACTS_MAX, `a try has at most ${FACTS_MAX} facts`)
     for (const watch of [leaders, earned, quality]) watch.take(fact)
   }
-  const sim: Simulation = start({ scenario: mission, faults, sink }, seed, settings)
+  const sim: Simulation = start({ mission: mission, faults, sink }, seed, settings)
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
@@ -98,7 +98,7 @@ export function* playSteps(
     const impossible = { code: 'impossible', move: place + 1, atMs } as const
     if (atMs >= endMs) return { ok: false, refusal: { ...impossible, why: null } }
     yield* runTo(atMs)
-    const read = actionOf({ scenario: mission, sim }, seat, action)
+    const read = actionOf({ mission: mission, sim }, seat, action)
     if (!read.ok) return { ok: false, refusal: { ...impossible, why: read.refusal } }
     put({ kind: 'act', atMs, seat, action: read.action })
   }
@@ -113,9 +113,9 @@ export function* playSteps(
 }
 
 /** Extracts the moves from the recording of a solo round. Bets are omitted because they have no effect. */
-export function movesIn(mission: Scenario, recording: Recording): Move[] {
+export function movesIn(mission: Mission, recording: Recording): Move[] {
   const { seed, settings } = recording.header
-  const sim = start({ scenario: mission, faults, sink: () => undefined }, seed, settings)
+  const sim = start({ mission: mission, faults, sink: () => undefined }, seed, settings)
   const moves: Move[] = []
   for (const input of inputsOf(recording)) {
     sim.runUntil(input.atMs)

@@ -18,7 +18,7 @@ export function* blankSheetSteps(
   if (exercise.sheets.length === 0) return []
   const { header } = recording
   const { facts } = yield* replaySteps(recording)
-  const round = { header, scenario: mission, facts, node: header.nodes[seatIn(mission)] ?? '' }
+  const round = { header, mission: mission, facts, node: header.nodes[seatIn(mission)] ?? '' }
   return exercise.sheets.filter(isSheetId).map(id => beginWork(id, round))
 }
 

@@ -90,8 +90,8 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, mome
 }
 
 /** Returns the cluster size for a round: that of its start position, or else the class's current size. */
-const sizeFor = (record: ClassRecord, scenario: string, position: string | undefined): number =>
-  positionOf(scenarios[scenario], position)?.nodes ?? record.setUp.clusterSize
+const sizeFor = (record: ClassRecord, missionId: string, position: string | undefined): number =>
+  positionOf(scenarios[missionId], position)?.nodes ?? record.setUp.clusterSize
 
 /**
  * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
@@ -167,8 +167,8 @@ function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undef
   const minutes = cue?.kind !== 'round' ? MINUTES_USUAL : isShort ? shortMinutes(cue) : cue.minutes
   const position = cue?.kind === 'round' ? cue.position : undefined
   const clusterSize = sizeFor(record, mission.scenario, position)
-  const { chosen, scenario } = record.setUp
-  const isAlike = scenario === mission.scenario && clusterSize === record.setUp.clusterSize
+  const { chosen, scenario: missionId } = record.setUp
+  const isAlike = missionId === mission.scenario && clusterSize === record.setUp.clusterSize
   const set = setUp(record, { ...mission, clusterSize, minutes, position, ...(isAlike ? { chosen } : {}) })
   if (!set.ok) return set
   const planned = choosePlan(set.record, chaosOf(faults))

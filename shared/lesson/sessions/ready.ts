@@ -135,7 +135,7 @@ function played(
 const election: Played = { mission: { scenario: 'election' }, cards: ['silence', 'lease', 'loop'], sheet: 'leader-map' }
 
 /** The classes after the first, by mission id. `mission` overrides the settings of the rounds. */
-const CLASSES: { readonly [scenario: string]: Omit<Played, 'mission'> & { mission?: Partial<SessionMission> } } = {
+const CLASSES: { readonly [mission: string]: Omit<Played, 'mission'> & { mission?: Partial<SessionMission> } } = {
   heartbeat: { cards: ['slow-or-dead', 'measure-first'], sheet: 'detector', hasLab: true },
   'logical-clocks': { cards: ['vectors', 'dynamo'], sheet: 'stamps' },
   cap: { cards: ['cap', 'ladder'], sheet: 'reflection', question: 3 },

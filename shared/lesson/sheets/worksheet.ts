@@ -5,14 +5,14 @@
 import type { z } from 'zod'
 import type { Header } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { SheetId } from './ids.ts'
 
 /** A round from one student's perspective: all facts in order, and the node that they played. */
 export interface OwnRound {
   header: Header
-  scenario: Scenario
+  mission: Mission
   facts: readonly Fact[]
   node: NodeId
 }

@@ -86,12 +86,12 @@ function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
   return [
     [words.student, head.round, head.mission, head.part, ...headings(columns)],
     ...rows.flatMap(({ name, parts }) =>
-      rounds.map(({ round, scenario }, at) => {
+      rounds.map(({ round, mission }, at) => {
         const part = parts[at] ?? { is: 'unknown' }
         return [
           typedText(name),
           round,
-          missionTitle(scenario, naming),
+          missionTitle(mission, naming),
           words.parts[part.is],
           ...cells(columns, part.is === 'played' ? part : null),
         ]

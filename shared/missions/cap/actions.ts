@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, peer, request } from '../../sim/model/fields.ts'
-import type { ActionSpec, Out, Scenario } from '../../sim/model/scenario.ts'
+import type { ActionSpec, Out, Mission } from '../../sim/model/scenario.ts'
 import type { Letter } from '../../sim/model/types.ts'
 import { balanceOf, countsOf, lentBy, newEntry, ownPart, partOf } from './account.ts'
 import { heldCount, openThread } from './chat.ts'
@@ -13,7 +13,7 @@ import { isRequest, letterOf, requestOf } from '../usual/in-hand.ts'
 import type { On } from '../usual/in-hand.ts'
 
 type Say = CapWords['keys']
-type Specs = Scenario<Cap>['actions']
+type Specs = Mission<Cap>['actions']
 
 /** The most that a node may set as its credit. */
 const CREDIT_MAX = 40

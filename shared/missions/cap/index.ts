@@ -1,5 +1,5 @@
 import { WRONG_COSTS, WRONG_COSTS_MAX } from '../../sim/model/limits.ts'
-import type { Choice, Scenario } from '../../sim/model/scenario.ts'
+import type { Choice, Mission } from '../../sim/model/scenario.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { usualPace } from '../usual/pace.ts'
@@ -31,7 +31,7 @@ const aboutRequest = ({ request }: { request: number }): string => String(reques
  * sort of request, marks what may be old, and reconciles afterwards (Brewer, 2012).
  */
 const base: Omit<
-  Scenario<Cap>,
+  Mission<Cap>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'cap',
@@ -73,7 +73,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function capIn(words: CapWords): Scenario<Cap> {
+export function capIn(words: CapWords): Mission<Cap> {
   const price = (name: keyof Prices, most: number): Choice => ({
     label: words.prices[name],
     least: 0,

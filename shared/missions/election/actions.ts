@@ -1,5 +1,5 @@
 import { durable, integer, letter, peer, request } from '../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { majority } from '../voting/ballots.ts'
 import { becomeFollower, holdsLease, mustWait, takeTerm, timeoutOf } from './state.ts'
 import { BEATS_KEPT } from './types.ts'
@@ -22,7 +22,7 @@ function askVotes(self: Self, out: Out<Election>): void {
 }
 
 /** The verbs of the mission; what they do is the same in every language. */
-export const actionsIn = (say: ElectionWords['keys']): Scenario<Election>['actions'] => ({
+export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['actions'] => ({
   stand: {
     key: 5,
     fields: { durable: durable() },

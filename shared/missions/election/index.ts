@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { usualPace } from '../usual/pace.ts'
@@ -22,7 +22,7 @@ import { hindsightIn } from './hindsight.ts'
  * Who leads? Leader election with terms, votes on disk and leases (after Raft, Ongaro and Ousterhout, 2014).
  */
 const base: Omit<
-  Scenario<Election>,
+  Mission<Election>,
   | 'title'
   | 'lesson'
   | 'actions'
@@ -82,7 +82,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function electionIn(words: ElectionWords): Scenario<Election> {
+export function electionIn(words: ElectionWords): Mission<Election> {
   return {
     ...base,
     title: words.title,
@@ -104,7 +104,7 @@ export const election = electionIn(english)
 export { election as mission, electionIn as missionIn }
 
 /** What a node that plays well could have done, with what it knew. */
-function allows(self: Self, event: Parameters<Scenario<Election>['allows']>[1], action: Action | 'nothing'): boolean {
+function allows(self: Self, event: Parameters<Mission<Election>['allows']>[1], action: Action | 'nothing'): boolean {
   const kind = action === 'nothing' ? 'nothing' : action.kind
   // Whatever it was about: nobody leads without a majority, or stands while a leader may be there.
   if (kind === 'lead') return self.memory.role === 'candidate' && self.memory.votes.length >= majority(self)

@@ -2,7 +2,7 @@ import { withLatest } from '../usual/latest.ts'
 import { secondsText, unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter } from '../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { PLACES, deskMsOf, isAtDoor, isBank, readAtDesk, waiting } from './state.ts'
 import type { BankAction, Charge, ExactlyOnce, Handled, Refusal, Self } from './types.ts'
 import type { OnceWords } from './words/en.ts'
@@ -56,7 +56,7 @@ const atDesk = {
 }
 
 /** The verbs of the bank: two at its door, two at its desk. */
-export function bankActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce>['actions'], BankAction['kind']> {
+export function bankActionsIn(say: OnceWords['keys']): Pick<Mission<ExactlyOnce>['actions'], BankAction['kind']> {
   return {
     take: {
       ...atDoor,

@@ -1,6 +1,6 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { usualPace } from '../usual/pace.ts'
 import { allows } from './allows.ts'
 import { bankActionsIn } from './bank-actions.ts'
@@ -27,7 +27,7 @@ import { workload } from './workload.ts'
  * exactly once (Helland, “Idempotence is not a medical condition”, 2012).
  */
 const base: Omit<
-  Scenario<ExactlyOnce>,
+  Mission<ExactlyOnce>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'exactly-once',
@@ -71,7 +71,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function exactlyOnceIn(words: OnceWords): Scenario<ExactlyOnce> {
+export function exactlyOnceIn(words: OnceWords): Mission<ExactlyOnce> {
   return {
     ...base,
     ...wordedIn(base, words),

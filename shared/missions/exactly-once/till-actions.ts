@@ -2,7 +2,7 @@ import { withLatest } from '../usual/latest.ts'
 import { unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, request } from '../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { GROWTH, isBank, payments, purchaseOf } from './state.ts'
 import { PRICES } from './types.ts'
 import type { ExactlyOnce, Reply, Self, TillAction, Tries } from './types.ts'
@@ -44,7 +44,7 @@ function answer(self: Self, n: number, kind: Reply['kind'], out: Out<ExactlyOnce
 }
 
 /** The verbs of a till. */
-export function tillActionsIn(say: OnceWords['keys']): Pick<Scenario<ExactlyOnce>['actions'], TillAction['kind']> {
+export function tillActionsIn(say: OnceWords['keys']): Pick<Mission<ExactlyOnce>['actions'], TillAction['kind']> {
   const onTicket = { role: 'till', fields: { request: request() } }
   return {
     charge: {

@@ -1,7 +1,7 @@
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, peer } from '../../sim/model/fields.ts'
 import { placeOf } from '../../sim/engine/inbox.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { clears, doubtAtMs, isSetByHand, knownOf, silentMs, timing, tunedMs, waitMs } from './state.ts'
 import { INTERVAL_MS, TIMEOUT_MS } from './types.ts'
 import type { Action, Heartbeat, Known, Self } from './types.ts'
@@ -27,7 +27,7 @@ const handBack = (self: Self, peers: readonly string[]): Action[] =>
     .map(id => ({ kind: 'tune', peer: id, timeoutMs: tunedMs(self, id) ?? known(self, id).timeoutMs }))
 
 /** The verbs of the mission; what they do is the same in every language. */
-export const actionsIn = (say: HeartbeatWords['keys']): Scenario<Heartbeat>['actions'] => ({
+export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['actions'] => ({
   beat: {
     key: 6,
     fields: {},

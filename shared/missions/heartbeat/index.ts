@@ -1,6 +1,6 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { claims } from './claims/index.ts'
@@ -22,7 +22,7 @@ import { hindsightIn } from './hindsight.ts'
  * Dead, slow or cut off? A failure detector of heartbeats and timeouts (after Chandra and Toueg, 1996).
  */
 const base: Omit<
-  Scenario<Heartbeat>,
+  Mission<Heartbeat>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'heartbeat',
@@ -61,7 +61,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function heartbeatIn(words: HeartbeatWords): Scenario<Heartbeat> {
+export function heartbeatIn(words: HeartbeatWords): Mission<Heartbeat> {
   return {
     ...base,
     ...wordedIn(base, words),
@@ -82,7 +82,7 @@ export const heartbeat = heartbeatIn(english)
 export { heartbeat as mission, heartbeatIn as missionIn }
 
 /** What a node that plays well could have done, with what it knew. */
-function allows(self: Self, event: Parameters<Scenario<Heartbeat>['allows']>[1], action: Action | 'nothing'): boolean {
+function allows(self: Self, event: Parameters<Mission<Heartbeat>['allows']>[1], action: Action | 'nothing'): boolean {
   const kind = action === 'nothing' ? 'nothing' : action.kind
   // Numbers may be set to whatever one likes; what comes of them is judged by the figures.
   if (kind === 'set-timeout' || kind === 'set-all' || kind === 'set-interval' || kind === 'tune' || kind === 'beat')

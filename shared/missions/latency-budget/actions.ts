@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, request } from '../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { isFull, isReady, placesOf, readyAtMs } from './desk.ts'
 import { canFailOver, hedgesOf, holdersOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf } from './pages.ts'
@@ -11,7 +11,7 @@ import type { LatencyWords } from './words/en.ts'
 import { isLetter, isRequest, letterOf } from '../usual/in-hand.ts'
 import type { On } from '../usual/in-hand.ts'
 
-type Specs = Scenario<LatencyBudget>['actions']
+type Specs = Mission<LatencyBudget>['actions']
 type Say = LatencyWords['keys']
 
 const waitingOf = (self: Self, n: number): Request => requestOf(self, n) ?? fail(`request ${n} does not wait`)

@@ -1,7 +1,7 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { isByHand } from '../by-hand.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { usualPace } from '../usual/pace.ts'
 import { actionsIn } from './actions.ts'
 import { betsIn } from './bets.ts'
@@ -28,7 +28,7 @@ const about = ({ request, part }: Wanted): string => `${request} ${part}`
  * shorten the tail, each at a price (Dean and Barroso, "The tail at scale", 2013).
  */
 const base: Omit<
-  Scenario<LatencyBudget>,
+  Mission<LatencyBudget>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'latency-budget',
@@ -71,7 +71,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function latencyBudgetIn(words: LatencyWords): Scenario<LatencyBudget> {
+export function latencyBudgetIn(words: LatencyWords): Mission<LatencyBudget> {
   const tellFact = factsIn(words.facts)
   return {
     ...base,

@@ -2,7 +2,7 @@ import { factsIn } from '../tell-facts.ts'
 import { usualLimits } from '../usual/limits.ts'
 import { usualPace } from '../usual/pace.ts'
 import { wordedIn } from '../worded.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { allows } from './allows.ts'
 import { chaos } from './chaos.ts'
 import { claims } from './claims/index.ts'
@@ -29,7 +29,7 @@ import { workload } from './workload.ts'
  * Chubby lock service”, 2006; Kleppmann, “How to do distributed locking”, 2016).
  */
 const base: Omit<
-  Scenario<Lease>,
+  Mission<Lease>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'lease',
@@ -77,7 +77,7 @@ const base: Omit<
 const DRAWINGS = { worker: workerDrawing, lock: lockDrawing, file: fileDrawing }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function leaseIn(words: LeaseWords): Scenario<Lease> {
+export function leaseIn(words: LeaseWords): Mission<Lease> {
   return {
     ...base,
     ...wordedIn(base, words),

@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { choice, integer, letter, request, stamp } from '../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { applied, broughtBy, entryOf, insert, isKnown, isReady, nextStamp, pairOf, relationOf } from './state.ts'
 import { RELATIONS, REPEAT_MS } from './types.ts'
 import type { Entry, LogicalClocks, Operation, Relation, Self, Stamp } from './types.ts'
@@ -19,7 +19,7 @@ function sendTo(self: Self, entry: Entry, acks: readonly string[], out: Out<Logi
 }
 
 /** The verbs of the mission; what they do is the same in every language. */
-export function actionsIn(say: ClockWords['keys']): Scenario<LogicalClocks>['actions'] {
+export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['actions'] {
   const operationOf = (self: Self, action: { request: number }): Operation | undefined =>
     self.requests.find(one => one.n === action.request)?.operation
   return {

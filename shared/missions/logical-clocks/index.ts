@@ -1,6 +1,6 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { actionsIn, opIn, opNumbered, rightAnswer } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
@@ -25,7 +25,7 @@ import { hindsightIn } from './hindsight.ts'
  * that all keep.
  */
 const base: Omit<
-  Scenario<LogicalClocks>,
+  Mission<LogicalClocks>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'logical-clocks',
@@ -76,7 +76,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function logicalClocksIn(words: ClockWords): Scenario<LogicalClocks> {
+export function logicalClocksIn(words: ClockWords): Mission<LogicalClocks> {
   return {
     ...base,
     ...wordedIn(base, words),

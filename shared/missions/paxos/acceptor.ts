@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { durable, letter } from '../../sim/model/fields.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { isAsk, letterAt, notesToWrite, openAsk, slotOf, slotToWrite } from './state.ts'
 import type { AcceptorAction, Ask, Paxos, Refusal, Self } from './types.ts'
@@ -21,7 +21,7 @@ const refusal = (self: Self, action: AcceptorAction): Refusal | null =>
  * The verbs of an acceptor: phases 1b and 2b. None of them warns: to compare the number with the promise is the
  * decision.
  */
-export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Scenario<Paxos>['actions'], AcceptorAction['kind']> {
+export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Mission<Paxos>['actions'], AcceptorAction['kind']> {
   return {
     promise: {
       key: 1,

@@ -1,5 +1,5 @@
 import { wordedIn } from '../worded.ts'
-import type { MessageSpec, Scenario } from '../../sim/model/scenario.ts'
+import type { MessageSpec, Mission } from '../../sim/model/scenario.ts'
 import { usualPace } from '../usual/pace.ts'
 import { acceptorActionsIn } from './acceptor.ts'
 import { allows } from './allows.ts'
@@ -30,7 +30,7 @@ const about: MessageSpec<Message>['about'] = ({ flight, number }) => `${flight}.
  * acceptor and learner (Lamport, “Paxos Made Simple”, 2001, section 2).
  */
 const base: Omit<
-  Scenario<Paxos>,
+  Mission<Paxos>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'paxos',
@@ -63,7 +63,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function paxosIn(words: PaxosWords): Scenario<Paxos> {
+export function paxosIn(words: PaxosWords): Mission<Paxos> {
   return {
     ...base,
     ...wordedIn(base, words),

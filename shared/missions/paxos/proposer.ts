@@ -5,7 +5,7 @@
 import { drawBetween } from '../../sim/engine/random.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integer, letter, request } from '../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../sim/model/scenario.ts'
 import {
   JITTER_MS,
   REST_MS,
@@ -87,7 +87,7 @@ function propose(self: Self, flight: number, gate: Gate, out: Out<Paxos>): void 
 export function proposerActionsIn({
   keys: say,
   gates,
-}: PaxosWords): Pick<Scenario<Paxos>['actions'], ProposerAction['kind']> {
+}: PaxosWords): Pick<Mission<Paxos>['actions'], ProposerAction['kind']> {
   return {
     prepare: {
       key: 3,

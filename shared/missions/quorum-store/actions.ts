@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import { durable, integer, letter, request } from '../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { Letter } from '../../sim/model/types.ts'
 import { answered, copyOf, holders, newest, quorumOf, take, under, underOf } from './state.ts'
@@ -9,7 +9,7 @@ import type { QuorumWords } from './words/en.ts'
 import { isLetter, isRequest, letterOf, requestOf } from '../usual/in-hand.ts'
 import type { On } from '../usual/in-hand.ts'
 
-type Specs = Scenario<QuorumStore>['actions']
+type Specs = Mission<QuorumStore>['actions']
 const letterAsks = (on: On<QuorumStore>, ...kinds: Message['kind'][]): on is Letter<Message> =>
   isLetter(on) && !on.handled && kinds.includes(on.message.kind)
 

@@ -1,6 +1,6 @@
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
@@ -37,7 +37,7 @@ import { hindsightIn } from './hindsight.ts'
  * Dolev, 1995).
  */
 const base: Omit<
-  Scenario<QuorumStore>,
+  Mission<QuorumStore>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'quorum-store',
@@ -95,7 +95,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function quorumStoreIn(words: QuorumWords): Scenario<QuorumStore> {
+export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
   return {
     ...base,
     ...wordedIn(base, words),

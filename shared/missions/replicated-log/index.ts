@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { factsIn } from '../tell-facts.ts'
 import { usualLimits } from '../usual/limits.ts'
 import { usualPace } from '../usual/pace.ts'
@@ -32,7 +32,7 @@ import { workload } from './workload.ts'
  * algorithm”, 2014), without snapshots and changes of membership. Reads are entries too, so nothing rests on clocks.
  */
 const base: Omit<
-  Scenario<ReplicatedLog>,
+  Mission<ReplicatedLog>,
   'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'replicated-log',
@@ -74,7 +74,7 @@ const base: Omit<
 }
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
-export function replicatedLogIn(words: LogWords): Scenario<ReplicatedLog> {
+export function replicatedLogIn(words: LogWords): Mission<ReplicatedLog> {
   const { keys } = words
   return {
     ...base,

@@ -1,5 +1,5 @@
 import { fail } from '../../sim/model/assert.ts'
-import type { ActionSpec, Rule, Scenario } from '../../sim/model/scenario.ts'
+import type { ActionSpec, Rule, Mission } from '../../sim/model/scenario.ts'
 import type { NodeEvent, NodeId, OpenRequest, Self as AnySelf } from '../../sim/model/types.ts'
 import { answer } from './actions/desk.ts'
 import { requestOf } from '../usual/in-hand.ts'
@@ -146,9 +146,9 @@ const rules = {
 }
 
 /** The mission with copies instead of moves. Desks, customers, maps, offers of help and claims are as they were. */
-export function withCopies(sharding: Scenario<Sharding>): Scenario {
+export function withCopies(sharding: Mission<Sharding>): Mission {
   // Whatever reads a node of the mission can read one of this design, which only has more.
-  const base = sharding as unknown as Scenario<Copying>
+  const base = sharding as unknown as Mission<Copying>
   const { redirect, volunteer, offer, tell } = base.rules
   if (!redirect || !volunteer || !offer || !tell) return fail('a rule that both designs share is missing')
   const sendOn: Rule<Copying> = {
@@ -162,7 +162,7 @@ export function withCopies(sharding: Scenario<Sharding>): Scenario {
     kind,
     { fields: {}, label: () => kind, offered: () => false, perform },
   ])
-  const copying: Scenario<Copying> = {
+  const copying: Mission<Copying> = {
     ...base,
     state(...given) {
       const { disk, memory } = base.state(...given)
@@ -177,5 +177,5 @@ export function withCopies(sharding: Scenario<Sharding>): Scenario {
     alarms: self => ({ ...base.alarms(self), desk: waiting(self).length === 0 ? null : self.memory.deskFreeAtMs }),
     rules: { ...rules, redirect: sendOn, volunteer, offer, tell },
   }
-  return copying as unknown as Scenario
+  return copying as unknown as Mission
 }

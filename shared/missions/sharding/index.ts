@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/model/scenario.ts'
+import type { Mission } from '../../sim/model/scenario.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { usualPace } from '../usual/pace.ts'
@@ -26,8 +26,8 @@ import { workload } from './workload.ts'
  * Split it, do not copy it. Partitioning by key range, with rebalancing and a hot spot (Kleppmann, "Designing
  * Data-Intensive Applications", 2017, chapter 6). What happens in it does not depend on its words.
  */
-export function shardingIn(words: ShardingWords): Scenario<Sharding> {
-  const mission: Scenario<Sharding> = {
+export function shardingIn(words: ShardingWords): Mission<Sharding> {
+  const mission: Mission<Sharding> = {
     id: 'sharding',
     version: 2,
     title: words.title,

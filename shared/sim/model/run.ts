@@ -1,5 +1,5 @@
 import type { World } from './world.ts'
-import type { Rule, Scenario, Out, Dice } from './scenario.ts'
+import type { Rule, Mission, Out, Dice } from './scenario.ts'
 import type { Fact } from './facts.ts'
 import type { Claim, Judge, ClusterInfo } from './claim.ts'
 import type { Burst, Rate, FaultRegistry } from './fault.ts'
@@ -81,7 +81,7 @@ export interface RuleBook {
  */
 export interface Run {
   readonly world: World
-  readonly scenario: Scenario
+  readonly mission: Mission
   readonly faults: FaultRegistry
   readonly ids: readonly NodeId[]
   readonly seatOf: ReadonlyMap<NodeId, number>

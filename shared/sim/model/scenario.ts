@@ -285,7 +285,7 @@ export type OwnSentences<R extends { readonly code: string }> = {
 }
 
 /** A mission: a playable protocol with its invariants, metrics, faults and lesson. */
-export interface Scenario<S extends Shape = Shape> {
+export interface Mission<S extends Shape = Shape> {
   id: string
   title: string
   version: number
@@ -393,7 +393,7 @@ export interface Scenario<S extends Shape = Shape> {
   /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
   bets?: { readonly [id: string]: Bet<S> }
   hindsight?: Hindsight<S>
-  counterfactual?: Counterfactual<Scenario>
+  counterfactual?: Counterfactual<Mission>
   /**
    * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read
    * the log to identify a misconception.

@@ -16,7 +16,7 @@ import type { RecordedAction } from './inputs.ts'
 
 /** The complete state of one simulated cluster, as plain JSON. A clone serves as a checkpoint or a fork. */
 export interface World {
-  scenario: string
+  missionId: string
   seed: Seed
   settings: Settings
   nowMs: SimMs

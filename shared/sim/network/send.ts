@@ -25,8 +25,8 @@ interface Sending {
 export function transmit(run: Run, seat: number, to: number, body: Shape['message']): void {
   const node = nodeAt(run, seat)
   const target = run.ids[to] as NodeId
-  const spec = (run.scenario.messages as { [kind: string]: { about(message: Shape['message']): string } })[body.kind]
-  if (spec === undefined) throw new Error(`mission ${run.scenario.id} has no message ${body.kind}`)
+  const spec = (run.mission.messages as { [kind: string]: { about(message: Shape['message']): string } })[body.kind]
+  if (spec === undefined) throw new Error(`mission ${run.mission.id} has no message ${body.kind}`)
   const about = spec.about(body)
   const opening = openingOf(run.openings, run.ids, seat, to, body.kind)
   const message = identity(opening, about, countAttempt(node.attempts, hashOfWhat(opening, about)))
@@ -88,10 +88,10 @@ function flightOf(
 }
 
 function garbled(run: Run, seat: number, message: string, body: Shape['message'], copyKey: number): Shape['message'] {
-  const { garble } = run.scenario
+  const { garble } = run.mission
   const dice = run.dice[seat]
-  assert(garble !== undefined && dice !== undefined, `mission ${run.scenario.id} allows no lies`)
-  return garble.call(run.scenario, cloneJson(body) as never, {
+  assert(garble !== undefined && dice !== undefined, `mission ${run.mission.id} allows no lies`)
+  return garble.call(run.mission, cloneJson(body) as never, {
     between: (purpose, key, least, most) =>
       dice.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, least, most),
   })

@@ -43,7 +43,7 @@ export function refreshAlarms(run: Run, seat: number): void {
   // A slow node runs no timers until it has processed its start event.
   const starting = node.workMs > 0 && node.held[0]?.kind === 'start'
   if (node.up && node.pausedAtMs === null && !starting) {
-    const alarms = run.scenario.alarms(withoutLeft(node))
+    const alarms = run.mission.alarms(withoutLeft(node))
     for (const name in alarms) {
       const due = alarms[name]
       if (due === null || due === undefined) continue

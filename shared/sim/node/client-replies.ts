@@ -24,7 +24,7 @@ export const diceAt = (run: Run, customer: number): Dice => run.customerDice[cus
 export function rest(run: Run, customer: number): void {
   const state = run.world.customers[customer] as Customer
   state.open = null
-  const [least, most] = run.scenario.workload.gapMs(run.world.settings.level)
+  const [least, most] = run.mission.workload.gapMs(run.world.settings.level)
   schedule(run, run.world.nowMs + diceAt(run, customer).between('rest', String(state.n), least, most), {
     kind: 'ask',
     customer,
@@ -56,7 +56,7 @@ export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 's
       tookMs: run.world.nowMs - open.startedMs,
     })
     state.knows = seat
-    const carried = run.scenario.workload.carries?.(out.reply) ?? null
+    const carried = run.mission.workload.carries?.(out.reply) ?? null
     if (carried !== null) state.carried = carried
     rest(run, customer)
     return
@@ -82,7 +82,7 @@ export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 's
     state.knows = null
     rest(run, customer)
   } else
-    schedule(run, run.world.nowMs + (run.scenario.workload.redirectMs ?? DEFAULT_REDIRECT_MS), {
+    schedule(run, run.world.nowMs + (run.mission.workload.redirectMs ?? DEFAULT_REDIRECT_MS), {
       kind: 'arrive',
       customer,
       n: open.n,

@@ -17,8 +17,8 @@ import type { Customer } from '../model/world.ts'
 import { positionOf } from '../model/shown/position.ts'
 
 /** Returns the seats that clients contact, in round-robin order. */
-function askedSeats({ ids, scenario, cluster, seatOf }: Run): readonly number[] {
-  const { seats } = scenario.workload
+function askedSeats({ ids, mission, cluster, seatOf }: Run): readonly number[] {
+  const { seats } = mission.workload
   return seats === undefined
     ? ids.map((_, seat) => seat)
     : seats(cluster.roles ?? {}).flatMap(id => seatOf.get(id) ?? [])
@@ -30,16 +30,16 @@ export function ask(run: Run, customer: number): void {
   const dice = diceAt(run, customer)
   const n = ++state.n
   const asked = askedSeats(run)
-  const { stickyPercent = 0 } = run.scenario.workload
+  const { stickyPercent = 0 } = run.mission.workload
   const isFaithful = n > asked.length && dice.between('sticky', String(n), 1, 100) <= stickyPercent
   // The round-robin position depends only on the random draws, so it advances identically in a fork.
   const turn = isFaithful ? state.turn : state.turn++
   const next = asked[turn % asked.length] ?? 0
-  const staged = n === 1 ? positionOf(run.scenario, run.world.settings.position)?.firstRequests?.[customer] : undefined
+  const staged = n === 1 ? positionOf(run.mission, run.world.settings.position)?.firstRequests?.[customer] : undefined
   const usual = isFaithful && state.knows !== null ? state.knows : next
   const seat = staged === undefined ? usual : (run.seatOf.get(staged.node) ?? usual)
   const now = run.world.nowMs
-  const { workload } = run.scenario
+  const { workload } = run.mission
   const crowd = diceOf(run.world.seed, 'crowd')
   state.open = {
     n,

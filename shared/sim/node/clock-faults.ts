@@ -50,7 +50,7 @@ function bendClock(run: Run, seat: number, byMs: number, driftPpm: number, becau
  */
 function forgetAhead(run: Run, node: NodeWorld): void {
   const clockMs = clockAt(node.clock, run.world.nowMs)
-  const alarms = run.scenario.alarms(node.self)
+  const alarms = run.mission.alarms(node.self)
   for (const [name, times] of Object.entries(node.fired))
     node.fired[name] = times.filter(dueMs => dueMs <= clockMs || dueMs === alarms[name])
 }

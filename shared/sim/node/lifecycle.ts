@@ -63,7 +63,7 @@ export function restart(run: Run, seat: number, because: FactNo, paused: boolean
   node.fired = {}
   wind(run, node)
   const { id, peers, clockMs, timings } = node.self
-  node.self.memory = run.scenario.state(id, peers, clockMs, timings, true, run.dice[seat] as Dice).memory
+  node.self.memory = run.mission.state(id, peers, clockMs, timings, true, run.dice[seat] as Dice).memory
   emitAt(run, node, { n: 0, atMs: 0, kind: 'restarted', node: id, before: since(node), because: [because] })
   if (paused) {
     pause(run, seat, because)

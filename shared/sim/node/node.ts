@@ -34,8 +34,8 @@ export function refusalAt(
 export function perform(run: Run, seat: number, action: Shape['action'], rule: string | null): boolean {
   const node = nodeAt(run, seat)
   const self = node.self
-  const spec = (run.scenario.actions as Specs)[action.kind]
-  if (spec === undefined) fail(`mission ${run.scenario.id} has no action ${action.kind}`)
+  const spec = (run.mission.actions as Specs)[action.kind]
+  if (spec === undefined) fail(`mission ${run.mission.id} has no action ${action.kind}`)
   const place = action.letter === undefined ? -1 : placeOf(self.inbox, action.letter)
   const letter = place < 0 ? undefined : self.inbox[place]
   const refusal = refusalAt(self, spec, action, letter)
@@ -81,7 +81,7 @@ function offer(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<stri
   const node = nodeAt(run, seat)
   const self = node.self as never
   const { leaves } = node
-  const own = leaves === undefined ? undefined : run.scenario.levels[node.level]
+  const own = leaves === undefined ? undefined : run.mission.levels[node.level]
   for (const { id, rule } of rules) {
     if (only !== undefined && !only.has(id)) continue
     const isLeaving = own !== undefined && !own.includes(id)
@@ -125,7 +125,7 @@ export function deliver(run: Run, flight: Flight): void {
     before: since(node, flight.sent),
     because: flight.corrupted === undefined ? [] : [flight.corrupted.because],
   })
-  run.scenario.arrive(self, from, flight.body)
+  run.mission.arrive(self, from, flight.body)
   tell(run, flight.to, { on: 'message', letter })
 }
 
@@ -152,7 +152,7 @@ export function synced(run: Run, seat: number): void {
 export function ring(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   wind(run, node)
-  const alarms = run.scenario.alarms(withoutLeft(node))
+  const alarms = run.mission.alarms(withoutLeft(node))
   let name: string | null = null
   let dueMs = Infinity
   for (const one in alarms) {
@@ -209,7 +209,7 @@ export function offerAlarms(run: Run, seat: number, fresh: ReadonlySet<string>):
   const node = nodeAt(run, seat)
   if (fresh.size === 0 || node.leaves !== undefined) return
   wind(run, node)
-  for (const [name, dueMs] of Object.entries(run.scenario.alarms(node.self))) {
+  for (const [name, dueMs] of Object.entries(run.mission.alarms(node.self))) {
     if (dueMs !== null && dueMs <= node.self.clockMs && hasFired(node, name, dueMs))
       offer(run, seat, { on: 'alarm', name, dueMs }, fresh)
   }

@@ -74,7 +74,7 @@ export function outOf(run: Run, seat: number): Out<Shape> {
         disk: copyDisk(
           node.self.disk as Disk,
           (node.barriers.at(-1)?.disk ?? node.syncedDisk) as Disk,
-          run.scenario.settled,
+          run.mission.settled,
         ),
         out: [],
       })

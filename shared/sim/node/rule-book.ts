@@ -1,13 +1,13 @@
 import { nodeAt } from '../engine/context.ts'
 import { assert, unreachable } from '../model/assert.ts'
 import type { RuleBook, Run } from '../model/run.ts'
-import type { Rule, Scenario } from '../model/scenario.ts'
+import type { Rule, Mission } from '../model/scenario.ts'
 import type { NodeEvent } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
 
 /** Returns the ids of the rules that run automatically at this node, given its player, help level and misconception. */
 export function rulesInForce(run: Run, node: NodeWorld): readonly string[] {
-  const { rules, levels, misconceptions } = run.scenario
+  const { rules, levels, misconceptions } = run.mission
   const belief = node.belief === null ? null : misconceptions[node.belief]
   const all = new Set([...Object.keys(rules), ...Object.keys(belief?.replaces ?? {})])
   const own = node.playedBy === 'bot' ? [...all] : levels[node.level]
@@ -20,7 +20,7 @@ interface Ruled {
 }
 
 function bookOf(run: Run, node: NodeWorld): RuleBook {
-  const { rules, misconceptions } = run.scenario
+  const { rules, misconceptions } = run.mission
   const replaced = node.belief === null ? {} : (misconceptions[node.belief]?.replaces ?? {})
   const book = {
     message: new Map<string, Ruled[]>(),
@@ -30,7 +30,7 @@ function bookOf(run: Run, node: NodeWorld): RuleBook {
   }
   for (const id of rulesInForce(run, node)) {
     const rule = (Object.hasOwn(replaced, id) ? replaced[id] : rules[id]) as Rule<never> | undefined
-    assert(rule !== undefined, `no rule ${id} in mission ${run.scenario.id}`)
+    assert(rule !== undefined, `no rule ${id} in mission ${run.mission.id}`)
     for (const trigger of rule.on) {
       if (trigger === 'request' || trigger === 'start') {
         book[trigger].push({ id, rule })
@@ -44,11 +44,11 @@ function bookOf(run: Run, node: NodeWorld): RuleBook {
 }
 
 /** A cache of rule indexes by mission, player or level, and misconception. It speeds up searches over many runs. */
-const books = new WeakMap<Scenario, Map<string, RuleBook>>()
+const books = new WeakMap<Mission, Map<string, RuleBook>>()
 
 function knownBookOf(run: Run, node: NodeWorld): RuleBook {
-  const known = books.get(run.scenario) ?? new Map<string, RuleBook>()
-  books.set(run.scenario, known)
+  const known = books.get(run.mission) ?? new Map<string, RuleBook>()
+  books.set(run.mission, known)
   const key = `${node.playedBy === 'bot' ? 'bot' : node.level} ${node.belief ?? ''}`
   const book = known.get(key) ?? bookOf(run, node)
   known.set(key, book)

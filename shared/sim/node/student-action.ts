@@ -69,8 +69,8 @@ export function refusalOf(run: Run, seat: number, action: RecordedAction): Refus
   const read = readClick(run, node, action)
   if (!read.ok) return read.refusal
   const spec =
-    (run.scenario.actions as Specs)[read.action.kind] ??
-    fail(`mission ${run.scenario.id} has no action ${read.action.kind}`)
+    (run.mission.actions as Specs)[read.action.kind] ??
+    fail(`mission ${run.mission.id} has no action ${read.action.kind}`)
   return refusalAt(self, spec, read.action, self.inbox[placeOf(self.inbox, read.action.letter ?? -1)])
 }
 
@@ -80,9 +80,7 @@ function readClick(
   node: NodeWorld,
   action: RecordedAction,
 ): { ok: true; action: Shape['action'] } | { ok: false; refusal: Refusal } {
-  const spec = Object.hasOwn(run.scenario.actions, action.kind)
-    ? (run.scenario.actions as Specs)[action.kind]
-    : undefined
+  const spec = Object.hasOwn(run.mission.actions, action.kind) ? (run.mission.actions as Specs)[action.kind] : undefined
   if (spec === undefined) return { ok: false, refusal: { code: 'unknown-action' } }
   const found = localise(node, action)
   if (!found.ok) return found

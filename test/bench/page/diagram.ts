@@ -90,15 +90,15 @@ async function scrub(page: Page): Promise<void> {
 
 /** Runs the diagram benchmark in a new page. */
 export async function diagram(browser: Browser, url: string): Promise<DiagramCost> {
-  const scenario = scenarios['quorum-store']
-  if (scenario === undefined) throw new Error('there is no mission quorum-store')
+  const mission = scenarios['quorum-store']
+  if (mission === undefined) throw new Error('there is no mission quorum-store')
   const { page, context } = await open(browser, null)
   await page.goto(`${url}/replay`)
   await page.locator('input[type="file"]').first().waitFor({ state: 'attached' })
   const openedMs = await openFile(
     page,
     encodeRecording(
-      recordRound(scenario, { seed: 3, nodes: 7, durationMs: ROUND_MS, rules: 'good', chaos: 'monkey', level: 'L2' }),
+      recordRound(mission, { seed: 3, nodes: 7, durationMs: ROUND_MS, rules: 'good', chaos: 'monkey', level: 'L2' }),
     ),
   )
   await page.locator('.diagram-plot').focus()

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { launch } from '../../e2e/browser.ts'
 import { done, joinAt, openAt, serve } from '../../server/harness/classroom.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { drawing, newContext } from '../../e2e/laptops.ts'
 import { sit } from '../../shared/reveal/students.ts'
 import { takeUp } from '../../e2e/student/played-so-far.ts'
@@ -38,7 +38,7 @@ async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ r
 }
 
 /** Measures how soon the debrief appears after five minutes of each mission, in a class and in solo practice. */
-export async function liftingTimes(missions: readonly Scenario[]): Promise<string[]> {
+export async function liftingTimes(missions: readonly Mission[]): Promise<string[]> {
   ensureBuilt()
   drawing.everyFrame = true
   const served = await serve()

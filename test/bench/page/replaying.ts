@@ -19,7 +19,7 @@ const FUTURES_AT: readonly number[] = [0, 0.25, 0.5]
 const CURVE_TIMES = 60
 
 export interface LongRound {
-  scenario: string
+  missionId: string
   facts: number
   openedMs: number
   seekMs: { p50: number; p99: number }
@@ -27,7 +27,7 @@ export interface LongRound {
   heapMb: number
 }
 export interface Futures {
-  scenario: string
+  missionId: string
   /** Time to compute 100 futures at each of `FORK_POSITIONS`. Median of three. */
   hundredMs: readonly number[]
   /** Times until the curve has every other point, all points, and all futures. */
@@ -37,9 +37,9 @@ export interface Futures {
 }
 
 const textOf = (id: string, rules: string, durationMs: number): string => {
-  const scenario = scenarios[id]
-  if (scenario === undefined) throw new Error(`there is no mission ${id}`)
-  return encodeRecording(recordRound(scenario, { seed: 3, nodes: 5, durationMs, rules, chaos: 'monkey', level: 'L2' }))
+  const mission = scenarios[id]
+  if (mission === undefined) throw new Error(`there is no mission ${id}`)
+  return encodeRecording(recordRound(mission, { seed: 3, nodes: 5, durationMs, rules, chaos: 'monkey', level: 'L2' }))
 }
 
 /** Opens a recording in the page and returns the ms until it is displayed. */
@@ -126,7 +126,7 @@ export async function longRound(browser: Browser, url: string, id: string): Prom
   const heap = await heapMb(cdp)
   await context.close()
   return {
-    scenario: id,
+    missionId: id,
     facts,
     openedMs,
     seekMs: { p50: median(times), p99: at(times, 0.99) },
@@ -168,7 +168,7 @@ export async function futures(browser: Browser, url: string, id: string, rules: 
     hundredMs.push(median(took))
   }
   await context.close()
-  return { scenario: id, hundredMs, shapeMs, everyMs, wholeMs }
+  return { missionId: id, hundredMs, shapeMs, everyMs, wholeMs }
 }
 
 /** Clicks the curve at a position and returns the ms until its 100 futures are computed. */

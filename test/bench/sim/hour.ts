@@ -16,11 +16,11 @@ const SEED = 7
 /** Random faults end after three fifths of a round, so this length has faults throughout the first hour. */
 const ROUND_MS = (HOUR_MS / 3) * 5
 
-const scenario = scenarios['election']
-if (scenario === undefined) throw new Error('the mission election is gone')
+const mission = scenarios['election']
+if (mission === undefined) throw new Error('the mission election is gone')
 if (globalThis.gc === undefined) throw new Error('run this with --expose-gc')
 const text = encodeRecording(
-  recordRound(scenario, { seed: SEED, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'monkey' }),
+  recordRound(mission, { seed: SEED, nodes: 5, durationMs: ROUND_MS, rules: 'good', chaos: 'monkey' }),
 )
 const read = decodeRecording(
   text,
@@ -34,7 +34,7 @@ let facts = 0
 const samples: Sample[] = []
 const sim = start(
   {
-    scenario,
+    mission,
     faults,
     sink: () => {
       facts++

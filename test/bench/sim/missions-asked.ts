@@ -1,12 +1,12 @@
 import { parseArgs } from 'node:util'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
 /**
  * Parses `--mission ID` (repeatable), `--rounds N` and `--json`. Defaults to all missions and `defaultRounds`. Exits
  * with status 2 on any other argument.
  */
-export function missionsAsked(usualRounds: number): { json: boolean; missions: Scenario[]; rounds: number } {
+export function missionsAsked(usualRounds: number): { json: boolean; missions: Mission[]; rounds: number } {
   const ids = Object.keys(scenarios)
   const refuse = (): never => {
     process.stderr.write(`Usage: npm run bench -- NAME [--mission ${ids.join('|')}] [--rounds N] [--json]\n`)

@@ -5,11 +5,11 @@ import { scenarios } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 
 test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier only at L3', async level => {
-  const scenario = scenarios['election']!
-  const settings = settingsFor(scenario, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
+  const mission = scenarios['election']!
+  const settings = settingsFor(mission, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
   const told: string[] = []
   const link = localLink(
-    { scenario, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
+    { mission, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
     {
       figures: () => {
         told.push(link.sim.world.ended ? 'at the end' : 'before')

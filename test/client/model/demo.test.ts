@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { demoScenes } from '#client/model/cluster/demo.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 
 test('the demo elects a leader, loops, and shows the same scene on a late-joining projector', () => {
   const [cockpit, wall] = [demoScenes(election), demoScenes(election)]

@@ -72,7 +72,7 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
 
   test('catches a message with M, keeps it while pausing with Space, and confirms what is done to it', async () => {
     const { opened, host } = await classOf(own.served.url, 1)
-    await startRound(host, 7, false, { scenario: 'heartbeat', level: 'L2' })
+    await startRound(host, 7, false, { mission: 'heartbeat', level: 'L2' })
     await done(host.command({ kind: 'speed', speed: 1 }))
     const page = await own.visit(`/host?renderer=canvas#${opened.code}.${opened.secret}`)
     const bar = page.getByRole('group', { name: 'A message in your hand' })

@@ -159,7 +159,7 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
       JSON.stringify({
         format: 'netsplit-plan/1',
         title: 'Ring',
-        scenario: null,
+        mission: null,
         seed: null,
         steps: [{ do: 'fault', atMs: 0, type: 'ring', params: {}, durationMs: 60_000 }],
       }),

@@ -17,7 +17,7 @@ const small = { width: 1024, height: 600 }
 describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () => {
   const own = site('cockpit')
 
-  async function inRound({ scenario = 'election', chaos = false, students: count = 2 } = {}): Promise<{
+  async function inRound({ scenario: mission = 'election', chaos = false, students: count = 2 } = {}): Promise<{
     page: Page
     students: TestPage[]
   }> {
@@ -29,7 +29,7 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
       count,
     ))
       students.push(await joinAt(own.served.url, code, { role: 'student', name }))
-    await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5 }))
+    await done(host.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos }))
     const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)

@@ -12,7 +12,7 @@ describe.skipIf(needs('chromium'))('the course map', () => {
 
   test('shows played missions, proposes the next and sets up the one chosen by keyboard', async () => {
     const { opened, host } = await classOf(at.served.url, 0)
-    await startRound(host, 5, false, { scenario: 'quorum-store' })
+    await startRound(host, 5, false, { mission: 'quorum-store' })
     await done(host.command({ kind: 'end' }))
     const page = await at.visit(`/host#${opened.code}.${opened.secret}`)
     const opener = page.getByRole('button', { name: 'Map of the course' })

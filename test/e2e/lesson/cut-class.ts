@@ -26,7 +26,7 @@ export async function cutClass(url: string): Promise<CutClass> {
   const ana = await joinAt(url, code, { role: 'student', name: 'Ana' })
   const { token } = await ana.first('welcome')
   await done(host.command({ kind: 'plan', plan }))
-  await startRound(host, 5, true, { scenario: 'quorum-store', level: 'L3' })
+  await startRound(host, 5, true, { mission: 'quorum-store', level: 'L3' })
   await done(host.command({ kind: 'speed', speed: 10 }))
   await until('the end of the cut', () =>
     factsOf(host, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),

@@ -64,7 +64,7 @@ export async function answerTerm(page: Page, count: number, minutes: number): Pr
   const asked: string[] = []
   const rounds = Array.from({ length: count }, (_, n): SeatedRound => ({
     round: n + 1,
-    scenario: MISSIONS[n % MISSIONS.length] ?? '',
+    mission: MISSIONS[n % MISSIONS.length] ?? '',
     clusters: CLUSTERS.map((name, cluster) => {
       const id = `${name}-${n + 1}`
       const seated = students.slice(5 * cluster, 5 * cluster + 5)

@@ -125,7 +125,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
       .toBe(chart.lines(view, { nodes: new Set(['A']), kinds: new Set(['query']) }, Infinity)?.length)
     await page.keyboard.press('/')
     await page.keyboard.type('customer 1 write')
-    const found = matching(runThrough(searchTexts(round.replayed.facts, round.scenario)), 'customer 1 write')
+    const found = matching(runThrough(searchTexts(round.replayed.facts, round.mission)), 'customer 1 write')
     expect(found.length).toBeGreaterThan(2)
     await expect
       .poll(() => page.locator('.diagram-search output').getAttribute('data-matches'))

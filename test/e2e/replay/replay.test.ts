@@ -337,7 +337,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
 
   test('shows an older recording with a matching digest normally, but disables what-if', async () => {
     const page = await own.visit('/replay/older-alike')
-    const { simVersion, scenarioVersion } = eager.header
+    const { simVersion, scenarioVersion: missionVersion } = eager.header
     await page.locator('.replay-digest[data-digest-ok="true"]').waitFor()
     expect(await digestOf(page)).toBe(replay(eager).digest)
     expect(await page.locator('.replay-warnings').count()).toBe(0)
@@ -346,7 +346,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await page.keyboard.press('w')
     await page
       .getByText(
-        `(simulation 0, mission ${scenarioVersion}; this page has simulation ${simVersion}, mission ${scenarioVersion}). It can be watched, but it cannot be played on.`,
+        `(simulation 0, mission ${missionVersion}; this page has simulation ${simVersion}, mission ${missionVersion}). It can be watched, but it cannot be played on.`,
       )
       .waitFor()
     expect(await page.locator('.what-if').count()).toBe(0)
@@ -400,7 +400,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
       ['Facts', 'facts', 'recording-0-facts.json'],
     ] as const) {
       const written = formats[form].write(
-        { header: eager.header, scenario: election, facts: played.facts, endMs: played.endMs, damage: null },
+        { header: eager.header, mission: election, facts: played.facts, endMs: played.endMs, damage: null },
         { key: null },
       )
       expect(await saved(name)).toEqual([file, written.ok ? [...written.parts].join('') : ''])

@@ -19,14 +19,14 @@ export interface Ann {
  * Returns a function that starts a round with Ann in it. Her pages and proxies are closed after each test of the
  * enclosing `describe`.
  */
-export function annAt(at: Site): (scenario?: string, speed?: 0.25) => Promise<Ann> {
+export function annAt(at: Site): (mission?: string, speed?: 0.25) => Promise<Ann> {
   const airs: Air[] = []
   const open: Page[] = []
   afterEach(async () => {
     for (const page of open.splice(0)) await page.context().close()
     for (const air of airs.splice(0)) air.close()
   })
-  return async (scenario = 'election', speed) => {
+  return async (mission = 'election', speed) => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     const air = await Air.to(() => at.served.running.port)
@@ -34,7 +34,7 @@ export function annAt(at: Site): (scenario?: string, speed?: 0.25) => Promise<An
     const page = await visit(at.browser, `${air.url}/play?code=${code}#name=Ann`)
     open.push(page)
     await until('Ann', () => host.lobby.here === 1)
-    await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5, minutes: 20 }))
+    await done(host.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5, minutes: 20 }))
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))
     if (speed !== undefined) await done(host.command({ kind: 'speed', speed }))

@@ -1,14 +1,14 @@
 import type { Page } from 'playwright-core'
 import { searchOf } from '#client/solo/choice-address.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 
 /** Opens `/solo` with a recording restored and paused at `untilMs`, as after a reload. */
 export async function takeUp(
   page: Page,
-  mission: Scenario,
+  mission: Mission,
   { header, entries }: Recording,
   untilMs: SimMs,
   hidden = false,

@@ -27,7 +27,7 @@ describe('the class lifecycle', () => {
     expect(host.lobby.phase).toBe('round')
     const ada = students[0]!
     const self = await ada.first('self')
-    expect(self).toMatchObject({ round: 1, scenario: 'election', level: 'L0', frozen: false, crashed: null })
+    expect(self).toMatchObject({ round: 1, mission: 'election', level: 'L0', frozen: false, crashed: null })
     expect(await ada.act({ kind: 'stand' })).toEqual({ ok: true })
     const step = await ada.first('step', one => one.seen.some(seen => seen.kind === 'acted'))
     expect(step.patch).toContainEqual({ op: 'replace', path: '/memory/role', value: 'candidate' })

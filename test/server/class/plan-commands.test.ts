@@ -9,7 +9,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
 
 /**
@@ -17,7 +17,7 @@ import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
  * any time.
  */
 
-const mission = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 const header = (seed: number, durationMs: number) =>
   headerOf(
     mission,

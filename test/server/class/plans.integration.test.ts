@@ -3,12 +3,12 @@ import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { readRecording, replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { begunIn, cut, endedIn, passed, plan, refused } from '../harness/chaos.ts'
 import { classOf, done, factsOf, serve, startRound, until } from '../harness/classroom.ts'
 import type { Answer, Served } from '../harness/classroom.ts'
 
-const registry = scenarios as { [id: string]: Scenario }
+const registry = scenarios as { [id: string]: Mission }
 let served: Served
 beforeAll(async () => {
   registry['bendable'] = { ...registry['election']!, id: 'bendable', bentClocks: true }
@@ -219,7 +219,7 @@ describe("the mission's plan", () => {
   ])('with same seed %s, two clusters have %i sets of fault times', async (sameLuck, sets) => {
     const { host } = await classOf(served.url, 6)
     // There are nine random times, so two seeds agree on all of them once in thirty million rounds.
-    await startRound(host, 3, true, { scenario: 'heartbeat', level: 'L2', sameLuck })
+    await startRound(host, 3, true, { mission: 'heartbeat', level: 'L2', sameLuck })
     const { clusters } = await host.first('cockpit')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
     expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.chaos.length))

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { figureFolds } from '#shared/analysis/figures.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { classOf, done, factsOf, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames, textOf } from '../harness/frames.ts'
@@ -20,11 +20,11 @@ describe('help level L3', () => {
   })
   afterAll(() => served.stop())
 
-  test.each(Object.keys(scenarios))('runs %s at speed 10 at L3, and refuses that speed at L2', async scenario => {
+  test.each(Object.keys(scenarios))('runs %s at speed 10 at L3, and refuses that speed at L2', async mission => {
     const { code, secret } = await openAt(served.url)
     const host = await joinAt(served.url, code, { role: 'host', secret, device: 'policy' })
     const student = await joinAt(served.url, code, { role: 'student', name: 'Ada' })
-    await done(host.command({ kind: 'set-up', scenario, level: 'L2', clusterSize: 5 }))
+    await done(host.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))
     expect(host.lobby.speed).toBe(1)
@@ -34,7 +34,7 @@ describe('help level L3', () => {
     })
     await done(host.command({ kind: 'end' }))
     await until('the debrief', () => host.lobby.phase === 'debrief')
-    await done(host.command({ kind: 'set-up', scenario, level: 'L3', clusterSize: 5 }))
+    await done(host.command({ kind: 'set-up', scenario: mission, level: 'L3', clusterSize: 5 }))
     await done(host.command({ kind: 'brief' }))
     await done(host.command({ kind: 'start', chaos: false }))
     await until('ten times as fast', () => host.lobby.speed === 10)
@@ -45,8 +45,8 @@ describe('help level L3', () => {
   })
   test("sends each student their cluster's metrics about twice a second, and final values on a pause", async () => {
     const { host, students } = await classOf(served.url, 4)
-    const scenario = scenarios['quorum-store'] as Scenario
-    await startRound(host, 3, true, { scenario: scenario.id, level: 'L3' })
+    const mission = scenarios['quorum-store'] as Mission
+    await startRound(host, 3, true, { mission: mission.id, level: 'L3' })
     await done(host.command({ kind: 'speed', speed: 10 }))
     expect(host.lobby.clusters.length).toBe(2)
     const seatOf = (name: string): number =>
@@ -69,7 +69,7 @@ describe('help level L3', () => {
     expect(new Set(told.map(one => JSON.stringify(one))).size).toBe(2)
     for (const [index, values] of told.entries()) {
       const cluster = seatOf(`Student ${index + 1}`)
-      const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' }))
+      const folds = figureFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
       for (const fact of factsOf(host, cluster)) for (const { figure, state } of folds) figure.fold(state, fact)
       // Skip `recovery`, whose value depends on the current time.
       const known = folds
@@ -88,7 +88,7 @@ describe('help level L3', () => {
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
       const told = page.all('figures').length
-      await startRound(host, 3, false, { scenario: 'heartbeat', level })
+      await startRound(host, 3, false, { mission: 'heartbeat', level })
       const times = host.all('times').length
       await until('some time', () => host.all('times').length > times + 4)
       const selves = page.all('self').length
@@ -104,7 +104,7 @@ describe('help level L3', () => {
       await until('the debrief', () => host.lobby.phase === 'debrief')
     }
     const before = page.all('figures').length
-    await startRound(host, 3, false, { scenario: 'heartbeat', level: 'L3' })
+    await startRound(host, 3, false, { mission: 'heartbeat', level: 'L3' })
     await until('figures while it runs', () => page.all('figures').length > before && host.lobby.phase === 'round')
     await done(host.command({ kind: 'pause' }))
     await page.leave()

@@ -13,11 +13,11 @@ import { tallyOf, Totals } from '#server/cli/swarm/tally.ts'
 import { UsageError } from '#server/cli/usage.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { going, netsplit } from './run.ts'
 import type { Going } from './run.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const size = z.object({ inputs: z.number(), nodes: z.number(), ms: z.number(), facts: z.number() })
 const report = z.object({
   rules: z.string(),
@@ -300,7 +300,7 @@ describe('Ctrl-C', () => {
 
 describe('a seed whose simulation throws', () => {
   /** A mission whose workload throws for some seeds. */
-  const cracked: Scenario = {
+  const cracked: Mission = {
     ...election,
     workload: {
       ...election.workload,

@@ -209,12 +209,12 @@ export async function startRound(
   clusterSize = 5,
   chaos = false,
   {
-    scenario = 'election',
+    mission = 'election',
     level = 'L0',
     sameLuck = false,
-  }: { scenario?: string; level?: Level; sameLuck?: boolean } = {},
+  }: { mission?: string; level?: Level; sameLuck?: boolean } = {},
 ): Promise<void> {
-  await done(host.command({ kind: 'set-up', scenario, level, clusterSize, sameLuck }))
+  await done(host.command({ kind: 'set-up', scenario: mission, level, clusterSize, sameLuck }))
   await done(host.command({ kind: 'brief' }))
   await done(host.command({ kind: 'start', chaos }))
   await done(host.command({ kind: 'speed', speed: 4 }))

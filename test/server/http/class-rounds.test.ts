@@ -48,7 +48,7 @@ describe('the rounds of a class', () => {
       expect(told(found)).toEqual(['2: Heron Plover', '1: Heron Plover'])
       expect(found.body.rounds[1]).toEqual({
         round: 1,
-        scenario: 'election',
+        mission: 'election',
         clusters: one.recordings.map((id, at) => ({ id, name: ['Heron', 'Plover'][at] })),
       })
       for (const { id } of found.body.rounds.flatMap(({ clusters }) => clusters))

@@ -37,7 +37,7 @@ test("restores a debrief's results after a restart, even if the next mission is 
   const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${secret}` } })
   const wall = (await answer.json()) as WallView
   expect(wall.clusters[0]?.broken.map(({ claim }) => claim)).toContain('quorum-to-lead')
-  expect([wall.scenario, (await cockpit.first('cockpit')).scenario]).toEqual(['election', 'election'])
+  expect([wall.mission, (await cockpit.first('cockpit')).mission]).toEqual(['election', 'election'])
   expect(factsOf(cockpit, 0)).toEqual(factsOf(host, 0))
   expect(await back.first('score')).toEqual(score)
   expect(await textOf('identity')).toBe(text)

@@ -10,7 +10,7 @@ import { election } from '#shared/missions/election/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -21,8 +21,8 @@ type Told = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToCl
  * updates are sent.
  */
 function still(): { put(input: Input): Told[]; told: Told[]; cluster: Cluster } {
-  const registry = scenarios as { [id: string]: Scenario }
-  const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Scenario
+  const registry = scenarios as { [id: string]: Mission }
+  const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Mission
   registry['bendable'] = bendable
   const settings = {
     ...settingsFor(bendable, 3, 3, 300_000, 'L0', ['student', 'student', 'student']),
@@ -140,8 +140,8 @@ test('sends a paused node no clock changes, and the current clock when it resume
 })
 
 test('timestamps past facts with the clock at that time when a round is restored', () => {
-  const registry = scenarios as { [id: string]: Scenario }
-  const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Scenario
+  const registry = scenarios as { [id: string]: Mission }
+  const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Mission
   registry['bendable'] = bendable
   try {
     const header = headerOf(bendable, 3, settingsFor(bendable, 3, 3, 300_000, 'L2', ['bot', 'bot', 'bot']), 'Heron', 1)

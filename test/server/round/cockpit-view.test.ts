@@ -10,7 +10,7 @@ afterEach(() => {
 })
 
 test('sends at most one snapshot every 5 s, and none after the page has left', () => {
-  const view = new CockpitView([], { round: 1, scenario: 'election', level: 'L2' })
+  const view = new CockpitView([], { round: 1, mission: 'election', level: 'L2' })
   const shown: number[] = []
   const page = {
     send: (kind: string) => {

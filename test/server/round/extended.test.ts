@@ -15,11 +15,11 @@ import { readRecording, replay, REPLAY_FACTS_MAX } from '#shared/recording/repla
 import { parRounds } from '#shared/report/par.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { until } from '../harness/classroom.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
-const mission = scenarios['quorum-store'] as Scenario
+const mission = scenarios['quorum-store'] as Mission
 const settings = settingsFor(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
 const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 

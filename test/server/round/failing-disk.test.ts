@@ -2,7 +2,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { StoreError } from '#server/store/types.ts'
 import type { Store, StoreErrorCode } from '#server/store/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -29,7 +29,7 @@ const store: Store = {
   },
 }
 
-const registry = scenarios as { [id: string]: Scenario }
+const registry = scenarios as { [id: string]: Mission }
 let served: Served
 const printed: string[] = []
 beforeAll(async () => {

@@ -8,14 +8,14 @@ import type { Store } from '#server/store/types.ts'
 import { headerOf, settingsFor } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /**
  * Tests planned inputs that fall due while the store refuses writes. The server must retry them, because no user will.
  */
 
-const mission = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 const ID = 'K7QX2M'
 const own: OwnPlan = {
   steps: [{ do: 'fault', id: 'cut', atMs: 100, type: 'partition', params: { side: ['A'] }, durationMs: null }],

@@ -6,13 +6,13 @@ import { headerOf, settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
 /** Watermarks are written up to one second ahead, which is four simulated seconds at speed 4. */
 const WATERMARK: Entry = { t: 'watermark', toMs: 10_000 }
 const BEGUN_MS = 500
 
-const mission = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 const settings = settingsFor(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student'])
 const cut = (step: Partial<PlannedFault>): PlannedFault => ({
   do: 'fault',

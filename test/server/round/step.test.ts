@@ -9,11 +9,11 @@ import { headerOf, settingsFor } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 
-const mission = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 const ID = 'K7QX2M'
 /** A plan whose condition, that there is no leader, becomes true in the middle of the first step. */
 const own: OwnPlan = {

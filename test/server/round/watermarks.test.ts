@@ -5,9 +5,9 @@ import { headerOf, settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
-const mission = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 const SECONDS = 240
 const STALL_EVERY = 40
 

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { unpackedAll } from '#shared/recording/compact-facts.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { ActionSpec, Out, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Out, Mission } from '#shared/sim/model/scenario.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
@@ -17,14 +17,14 @@ afterAll(dropFrames)
  */
 let messagesSent = 0
 
-function planted(scenario: Scenario): Scenario {
+function planted(mission: Mission): Mission {
   const spoken = (from: string, out: Out<Shape>): Out<Shape> => ({
     ...out,
     send: (to, message) =>
       out.send(to, { ...message, word: `zq-${from}>${to}-${++messagesSent}.` } as Shape['message']),
   })
   const actions = Object.fromEntries(
-    Object.entries(scenario.actions as { [kind: string]: ActionSpec<Shape, Shape['action']> }).map(([kind, spec]) => [
+    Object.entries(mission.actions as { [kind: string]: ActionSpec<Shape, Shape['action']> }).map(([kind, spec]) => [
       kind,
       {
         ...spec,
@@ -33,18 +33,18 @@ function planted(scenario: Scenario): Scenario {
     ]),
   )
   return {
-    ...scenario,
+    ...mission,
     id: 'planted',
     bentClocks: true,
-    actions: actions as Scenario['actions'],
+    actions: actions as Mission['actions'],
     state: (id, ...rest) => {
-      const { disk, memory } = scenario.state(id, ...rest)
+      const { disk, memory } = mission.state(id, ...rest)
       return { disk: { ...disk, word: `zq-disk-${id}.` }, memory: { ...memory, word: `zq-memory-${id}.` } }
     },
   }
 }
 
-const registry = scenarios as { [id: string]: Scenario }
+const registry = scenarios as { [id: string]: Mission }
 let served: Served
 beforeAll(async () => {
   registry['planted'] = planted(registry['election']!)
@@ -124,7 +124,7 @@ const wordOf = (fact: Fact): string =>
 describe('what a student receives over the wire', () => {
   test('contains nothing that the node could not know, under a partition, loss, a crash and a pause', async () => {
     const { host, students } = await classOf(served.url, 3)
-    await startRound(host, 5, false, { scenario: 'planted', level: 'L2' })
+    await startRound(host, 5, false, { mission: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
     await done(
       host.command({
@@ -201,7 +201,7 @@ describe('what a student receives over the wire', () => {
 
   test('contains no leak under clock faults, holds, rate limits, flapping and a fault plan', async () => {
     const { host, students } = await classOf(served.url, 3)
-    await startRound(host, 5, false, { scenario: 'planted', level: 'L2' })
+    await startRound(host, 5, false, { mission: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
     const links = { from: everybody, to: everybody }
     const fault = (

@@ -5,7 +5,7 @@ import type { Decision } from '#shared/analysis/decisions/judge-decision.ts'
 import { DECIDE_MS } from '#shared/analysis/decisions/offers.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { play } from './decisions.ts'
 import type { Play } from './decisions.ts'
@@ -17,8 +17,8 @@ const missions = Object.entries(engineMissions)
 const levels: readonly Level[] = ['L0', 'L1', 'L2']
 
 /** Collects a student's decisions over several rounds. */
-function over(scenario: Scenario, how: Omit<Play, 'seed'>): { offered: number; agreed: number; decisions: Decision[] } {
-  const all = SEEDS.flatMap(seed => play(scenario, { seed, ...how }).watched ?? [])
+function over(mission: Mission, how: Omit<Play, 'seed'>): { offered: number; agreed: number; decisions: Decision[] } {
+  const all = SEEDS.flatMap(seed => play(mission, { seed, ...how }).watched ?? [])
   return {
     offered: all.reduce((sum, one) => sum + one.offered, 0),
     agreed: all.reduce((sum, one) => sum + one.agreed, 0),
@@ -26,19 +26,19 @@ function over(scenario: Scenario, how: Omit<Play, 'seed'>): { offered: number; a
   }
 }
 const inWords = ({ atMs, about, choice }: Decision): string => `${atMs} ${about}: ${choice}`
-const election = scenarios['election'] as Scenario
-const heartbeat = scenarios['heartbeat'] as Scenario
+const election = scenarios['election'] as Mission
+const heartbeat = scenarios['heartbeat'] as Mission
 
-describe.each(missions)('decision quality in %s', (_id, scenario) => {
+describe.each(missions)('decision quality in %s', (_id, mission) => {
   test.each(levels)('a student who follows the rules at %s makes no unsound action', level => {
-    const { decisions, offered, agreed } = over(scenario, { level, who: 'good' })
+    const { decisions, offered, agreed } = over(mission, { level, who: 'good' })
     expect(decisions.filter(one => !one.agreed && one.choice !== 'nothing').map(inWords)).toEqual([])
     expect(offered).toBeGreaterThan(0)
     expect(agreed / offered).toBeGreaterThan(0.98)
   })
 
   test('an idle student makes only `nothing` decisions, many of them unsound', () => {
-    const { decisions, offered, agreed } = over(scenario, { level: 'L2', who: 'idle' })
+    const { decisions, offered, agreed } = over(mission, { level: 'L2', who: 'idle' })
     expect([...new Set(decisions.map(({ choice }) => choice))]).toEqual(['nothing'])
     expect(agreed / offered).toBeLessThan(0.7)
   })
@@ -59,21 +59,21 @@ test.each<[string, string, Level, string]>([
   ['quorum-store', 'last-clock-wins', 'L2', 'store-by-clock'],
   ['quorum-store', 'no-write-back', 'L2', 'reply-value'],
 ])('%s: misconception %s at %s makes only its %s decisions unsound', (id, who, level, choice) => {
-  const { decisions } = over(scenarios[id] as Scenario, { level, who })
+  const { decisions } = over(scenarios[id] as Mission, { level, who })
   const wrong = decisions.filter(({ agreed }) => !agreed)
   expect([...new Set(wrong.map(one => one.choice))]).toEqual([choice])
   expect(wrong.filter(({ choice: one, would }) => one === 'nothing' && would.length === 0)).toEqual([])
 })
 
 describe('decision quality edge cases', () => {
-  const first = (how: Partial<Play>, scenario = election): SeatQuality =>
-    play(scenario, { seed: 3, level: 'L2', who: 'idle', chaos: false, ...how }).watched as SeatQuality
+  const first = (how: Partial<Play>, mission = election): SeatQuality =>
+    play(mission, { seed: 3, level: 'L2', who: 'idle', chaos: false, ...how }).watched as SeatQuality
 
   test('gives the same result live and from the recording, without changing any fact', () => {
-    for (const [, scenario] of missions) {
-      const { recording, watched, digest } = play(scenario, { seed: 9, level: 'L1', who: 'good' })
-      expect(qualityOf(recording, scenario)).toEqual([watched])
-      expect(qualityOf(recording, scenario)).toEqual(qualityOf(recording, scenario))
+    for (const [, mission] of missions) {
+      const { recording, watched, digest } = play(mission, { seed: 9, level: 'L1', who: 'good' })
+      expect(qualityOf(recording, mission)).toEqual([watched])
+      expect(qualityOf(recording, mission)).toEqual(qualityOf(recording, mission))
       expect([replay(recording).digest, replay(recording).digestOk]).toEqual([digest, true])
     }
   })

@@ -10,7 +10,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { actionOf } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Dice, Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import type { Dice, Rule, Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, NodeEvent, Shape } from '#shared/sim/model/types.ts'
@@ -50,15 +50,15 @@ export interface Play {
 }
 
 export function play(
-  scenario: Scenario,
+  mission: Mission,
   { seed, level, who, role, together, minutes = 5, chaos = true, more = [] }: Play,
 ): Played {
   const seats = together === true ? NODES : 1
-  const changes = changesOf(scenario, who, role)
-  const belief = scenario.misconceptions[who]
+  const changes = changesOf(mission, who, role)
+  const belief = mission.misconceptions[who]
   const durationMs = minutes * MINUTE_MS
   const settings = settingsFor(
-    scenario,
+    mission,
     seed,
     NODES,
     durationMs,
@@ -66,26 +66,26 @@ export function play(
     Array.from({ length: NODES }, (_, seat) => (seat < seats ? ('student' as const) : ('bot' as const))),
   )
   const changed = Object.fromEntries(
-    Object.entries(changes).map(([id, change]) => [id, { ...scenario.rules[id], ...change } as Rule<Shape>]),
+    Object.entries(changes).map(([id, change]) => [id, { ...mission.rules[id], ...change } as Rule<Shape>]),
   )
-  const all = { ...scenario.rules, ...belief?.replaces, ...changed }
+  const all = { ...mission.rules, ...belief?.replaces, ...changed }
   const own = Object.entries(all).filter(
     (entry): entry is [string, Rule<Shape>] =>
       entry[1] !== null &&
       !(who === 'idle' && isOf(entry[1], role)) &&
-      (!scenario.levels[level].includes(entry[0]) || entry[0] in (belief?.replaces ?? {})),
+      (!mission.levels[level].includes(entry[0]) || entry[0] in (belief?.replaces ?? {})),
   )
   const events: { seat: number; event: NodeEvent }[] = []
   const dice: Dice = {
     between: (_purpose, key, least, most) =>
       least + ([...key].reduce((sum, one) => sum + one.charCodeAt(0), seed) % (most - least + 1)),
   }
-  const watch = watchQuality(scenario, () => sim)
-  const leaders = watchLeaders(scenario)
+  const watch = watchQuality(mission, () => sim)
+  const leaders = watchLeaders(mission)
   const inputs: Input[] = []
   const sim: Simulation = start(
     {
-      scenario,
+      mission,
       faults,
       sink: fact => {
         leaders.take(fact)
@@ -108,7 +108,7 @@ export function play(
     if (fact.kind === 'timer') hear({ on: 'alarm', name: fact.name, dueMs: fact.dueMs })
     if (fact.kind === 'restarted') hear({ on: 'start', restarted: true })
   }
-  const running = new RunningPlan(chaos ? missionSteps(scenario, seed, durationMs) : [], { seed: null })
+  const running = new RunningPlan(chaos ? missionSteps(mission, seed, durationMs) : [], { seed: null })
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
@@ -123,7 +123,7 @@ export function play(
         const self = { ...node.self, clockMs: sim.self(seat).clockMs }
         if (!rule.when(self, event)) continue
         for (const action of rule.act(self, event, dice)) {
-          const read = actionOf({ scenario, sim }, seat, action as never)
+          const read = actionOf({ mission, sim }, seat, action as never)
           if (read.ok) put({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
         }
       }
@@ -141,7 +141,7 @@ export function play(
   }
   put({ kind: 'end', atMs: durationMs })
   return {
-    recording: recordInputs(scenario, seed, settings, inputs),
+    recording: recordInputs(mission, seed, settings, inputs),
     watched: watch.result()[0],
     all: watch.result(),
     digest: sim.digest(),

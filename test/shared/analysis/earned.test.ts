@@ -7,14 +7,14 @@ import { recordInputs, recordRound, startOf } from '#shared/recording/play-headl
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../draws.ts'
 import { meanOf } from './nights.ts'
 import { play } from './decisions.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { engineMissions } from '../../missions.ts'
 
-const missions = Object.values(engineMissions) as Scenario[]
+const missions = Object.values(engineMissions) as Mission[]
 const NIGHTS = draws({ test: 4, soak: 500 })
 
 describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
@@ -32,7 +32,7 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
 })
 
 test('rewards a served client and penalises a wrong answer', () => {
-  const store = scenarios['quorum-store'] as Scenario
+  const store = scenarios['quorum-store'] as Mission
   const watch = watchEarned(store, { seed: 1, settings: { nodes: 3, level: 'L2', chosen: { wrongCosts: 7 } } })
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'value' } },
@@ -46,7 +46,7 @@ test('rewards a served client and penalises a wrong answer', () => {
 })
 
 test('penalises a cascade of violations once, and never rewards a wrong answer', () => {
-  const log = scenarios['replicated-log'] as Scenario
+  const log = scenarios['replicated-log'] as Mission
   const watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } })
   const { cascadeMs = 0 } = log.pay
   const breach = { kind: 'breached', severity: 'severe' }
@@ -61,7 +61,7 @@ test('penalises a cascade of violations once, and never rewards a wrong answer',
 })
 
 test('the reference score is a deterministic median close to what bots scored', () => {
-  const election = scenarios['election'] as Scenario
+  const election = scenarios['election'] as Mission
   const recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' })
   const replayed = replay(recording)
   const round = parRounds(originOf(election, replayed, 0))
@@ -83,7 +83,7 @@ test('the reference score is a deterministic median close to what bots scored', 
 })
 
 test('computes the reference score from text, but not for a damaged or foreign recording', () => {
-  const recording = recordRound(scenarios['election'] as Scenario, {
+  const recording = recordRound(scenarios['election'] as Mission, {
     seed: 3,
     nodes: 3,
     durationMs: 60_000,
@@ -101,7 +101,7 @@ test('computes the reference score from text, but not for a damaged or foreign r
 })
 
 test('penalises a stale read once even if it violates two invariants', () => {
-  const watch = watchEarned(scenarios['quorum-store'] as Scenario, startOf({ seed: 1, nodes: 3 }))
+  const watch = watchEarned(scenarios['quorum-store'] as Mission, startOf({ seed: 1, nodes: 3 }))
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
     { kind: 'replied', node: 'B', reply: { kind: 'value' } },
@@ -114,7 +114,7 @@ test('penalises a stale read once even if it violates two invariants', () => {
 })
 
 test('without clients, scores a seat by its share of correct beliefs minus its violations', () => {
-  const watch = watchEarned(scenarios['heartbeat'] as Scenario, startOf({ seed: 1, nodes: 3 }))
+  const watch = watchEarned(scenarios['heartbeat'] as Mission, startOf({ seed: 1, nodes: 3 }))
   // C is down for the second half of the round. A suspects it at once, and B never does.
   const facts = [
     { kind: 'crashed', node: 'C' },
@@ -127,7 +127,7 @@ test('without clients, scores a seat by its share of correct beliefs minus its v
 })
 
 test('correct bots match the reference score when faults target the leader', () => {
-  const election = scenarios['election'] as Scenario
+  const election = scenarios['election'] as Mission
   const overPar = seedsTo(12).map(seed => {
     const replayed = replay(
       recordRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
@@ -141,7 +141,7 @@ test('correct bots match the reference score when faults target the leader', () 
 })
 
 test('in heartbeat, never suspecting a peer loses a round with a long partition', () => {
-  const heartbeat = scenarios['heartbeat'] as Scenario
+  const heartbeat = scenarios['heartbeat'] as Mission
   const more = [
     { kind: 'fault', atMs: 20_000, id: 'cut', type: 'partition', params: { side: ['A', 'B'] }, durationMs: 90_000 },
   ] as const
@@ -163,7 +163,7 @@ test('in heartbeat, never suspecting a peer loses a round with a long partition'
 })
 
 test('reference bots fix non-overlapping quorums, so doing nothing cannot beat them', () => {
-  const store = scenarios['quorum-store'] as Scenario
+  const store = scenarios['quorum-store'] as Mission
   const replayed = seedsTo(12)
     .map(seed => {
       const settings = settingsFor(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })

@@ -17,7 +17,7 @@ import { cursorOf } from '#shared/recording/cursor.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { STEP_MS } from '#shared/missions/percentiles.ts'
 
@@ -126,10 +126,10 @@ describe('time series metrics', () => {
   test.each(['quorum-store', 'logical-clocks'])(
     'in %s, show a partitioned node lagging and catching up, and no missed heartbeats',
     id => {
-      const scenario = scenarios[id] as Scenario
-      const settings = settingsFor(scenario, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
+      const mission = scenarios[id] as Mission
+      const settings = settingsFor(mission, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
       const state = newMetrics(nodeIds(5))
-      const sim = start({ scenario, faults, sink: fact => foldMetrics(state, fact, scenario) }, 2, settings)
+      const sim = start({ mission, faults, sink: fact => foldMetrics(state, fact, mission) }, 2, settings)
       sim.submit({
         kind: 'fault',
         atMs: 60_000,
@@ -141,14 +141,14 @@ describe('time series metrics', () => {
       const lagsFrom = (fromMs: number): number[] =>
         Array.from({ length: 120 }, (_, second) => {
           sim.runUntil(fromMs + second * 1_000)
-          return metricsOf(state, scenario).behind?.by['E'] ?? NaN
+          return metricsOf(state, mission).behind?.by['E'] ?? NaN
         })
       const cut = lagsFrom(61_000)
       const after = lagsFrom(300_000)
       expect(cut.at(-1)).toBeGreaterThan(2)
       expect(after).toContain(0)
       expect(Math.max(...after)).toBeLessThan(cut.at(-1) ?? 0)
-      expect(metricsOf(state, scenario).missed).toBeNull()
+      expect(metricsOf(state, mission).missed).toBeNull()
     },
   )
 

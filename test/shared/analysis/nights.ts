@@ -3,7 +3,7 @@ import type { Earned } from '#shared/analysis/earned.ts'
 import { playRound, startOf } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { proposing } from '#shared/missions/paxos/rules.ts'
-import type { Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 
 /**
@@ -154,13 +154,13 @@ const agreeing: typeof refusing = {
 export const isOf = (rule: Rule<Shape> | undefined, role?: string): boolean => role === undefined || rule?.role === role
 
 /** Returns `undefined` (the whole cluster), followed by the mission's roles. */
-export const playersOf = ({ lesson }: Scenario): (string | undefined)[] => [
+export const playersOf = ({ lesson }: Mission): (string | undefined)[] => [
   undefined,
   ...Object.keys(lesson.roles ?? {}),
 ]
 
 /** Returns a strategy's rule overrides. Empty for correct play. */
-export const changesOf = (mission: Scenario, way: string, role?: string): { readonly [rule: string]: Changed } =>
+export const changesOf = (mission: Mission, way: string, role?: string): { readonly [rule: string]: Changed } =>
   Object.fromEntries(
     Object.entries((way === 'refusing' ? refusing : way === 'agreeing' ? agreeing : {})[mission.id] ?? {}).filter(
       ([id]) => isOf(mission.rules[id], role),
@@ -171,7 +171,7 @@ export const changesOf = (mission: Scenario, way: string, role?: string): { read
  * Returns the mission with a strategy applied: `good`, `idle`, `refusing`, `agreeing`, or a misconception that all
  * nodes hold. With `role`, only its nodes are idle, refusing or agreeing.
  */
-export function playedBy(mission: Scenario, way: string, level: 'L0' | 'L2' = 'L2', role?: string): Scenario {
+export function playedBy(mission: Mission, way: string, level: 'L0' | 'L2' = 'L2', role?: string): Mission {
   const { rules, levels, misconceptions } = mission
   const belief = misconceptions[way]
   if (belief !== undefined) return { ...mission, misconceptions: { [way]: { ...belief, heldBy: 'all' } } }
@@ -190,15 +190,15 @@ interface Nights {
 }
 
 function earnedBy(
-  mission: Scenario,
+  mission: Mission,
   way: string,
   seed: number,
   { role, chaos = seed % 2 === 0 ? 'default' : 'monkey' }: Nights,
 ): Earned {
-  const scenario = playedBy(mission, way, 'L2', role)
-  const earned = watchEarned(scenario, startOf({ seed, nodes: NODES }))
+  const variant = playedBy(mission, way, 'L2', role)
+  const earned = watchEarned(variant, startOf({ seed, nodes: NODES }))
   playRound(
-    scenario,
+    variant,
     {
       seed,
       nodes: NODES,
@@ -212,7 +212,7 @@ function earnedBy(
 }
 
 /** Returns a strategy's mean score over `rounds` rounds. */
-export function meanOf(mission: Scenario, way: string, nights: number, how: Nights = {}): Earned {
+export function meanOf(mission: Mission, way: string, nights: number, how: Nights = {}): Earned {
   const all = Array.from({ length: nights }, (_, n) => earnedBy(mission, way, n + 1, how))
   const mean = (of: Exclude<keyof Earned, 'seats' | 'degraded'>): number =>
     all.reduce((sum, one) => sum + one[of], 0) / nights

@@ -9,10 +9,10 @@ const LATE_MS = 20 * 60_000
 
 /** Starts a fault-free round with three students at L3. `after` advances to a time after the warm-up. */
 function lateIn(id: string) {
-  const scenario = scenarios[id]!
-  const settings = settingsFor(scenario, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student'])
-  const watch = watchFigures(scenario, { seed: 7, settings })
-  const sim = start({ scenario, faults, sink: fact => watch.take(fact) }, 7, settings)
+  const mission = scenarios[id]!
+  const settings = settingsFor(mission, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student'])
+  const watch = watchFigures(mission, { seed: 7, settings })
+  const sim = start({ mission, faults, sink: fact => watch.take(fact) }, 7, settings)
   const after = (ms: number) => {
     sim.runUntil(LATE_MS + ms)
     return watch.at(LATE_MS + ms)

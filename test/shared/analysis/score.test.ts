@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
 import type { Draft, Fact, Severity } from '#shared/sim/model/facts.ts'
-import type { Need, Scenario } from '#shared/sim/model/scenario.ts'
+import type { Need, Mission } from '#shared/sim/model/scenario.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { STEP_MS } from '#shared/missions/percentiles.ts'
 
@@ -48,7 +48,7 @@ const healed = (atMs: number, fault = 'f') => at(atMs, 'fault-ended', { fault, t
 const breach = (severity: Severity) => at(1, 'breached', { claim: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some replies are failures. */
-const mission: Pick<Scenario, 'outcome' | 'needs'> = {
+const mission: Pick<Mission, 'outcome' | 'needs'> = {
   outcome: ({ kind }) => (kind === 'sorry' ? 'refused' : kind === 'perhaps' ? 'unknown' : 'served'),
 }
 
@@ -196,7 +196,7 @@ test('over whole rounds, counts each request once and gives correct bots full sa
     const ended = new Set<string>()
     let ends = 0
     playRound(
-      scenarios['election'] as Scenario,
+      scenarios['election'] as Mission,
       { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' },
       fact => {
         foldScore(state, fact, mission)
@@ -217,9 +217,9 @@ test('over whole rounds, counts each request once and gives correct bots full sa
 })
 
 test('a cluster that fails every request serves nobody', () => {
-  const store = scenarios['quorum-store'] as Scenario
+  const store = scenarios['quorum-store'] as Mission
   const state = newScore(ids)
-  const refusers: Scenario = {
+  const refusers: Mission = {
     ...store,
     rules: {
       ...store.rules,

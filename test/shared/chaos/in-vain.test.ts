@@ -5,13 +5,13 @@ import { wrongPlan } from '#shared/chaos/validate-plan.ts'
 import { planErrorWords } from '#shared/describe/plan-errors.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
 test('rejects a plan with a condition that can never hold in its round', () => {
   const wrong = (when: PlanCondition, id: string, position: string | null = null): string | null => {
     const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
     const plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }
-    const error = wrongPlan(plan, { mission: scenarios[id] as Scenario, position })
+    const error = wrongPlan(plan, { mission: scenarios[id] as Mission, position })
     return error && planErrorWords(error)
   }
   const mended = { kind: 'reached', milestone: 'logs-mended' } as const

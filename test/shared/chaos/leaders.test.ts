@@ -5,11 +5,11 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 
-const english = scenarios['election'] as Scenario
-const spanish = inSpanish['election'] as Scenario
+const english = scenarios['election'] as Mission
+const spanish = inSpanish['election'] as Mission
 
 const at = (atMs: number, type: string, params: PlannedFault['params'], durationMs: number): PlanStep => ({
   do: 'fault',
@@ -27,7 +27,7 @@ const COUP: readonly PlanStep[] = [
 ]
 const SEEDS = Array.from({ length: 20 }, (_, n) => n + 1)
 
-const played = (mission: Scenario, seed: number): { inputs: Input[]; digest: string } => {
+const played = (mission: Mission, seed: number): { inputs: Input[]; digest: string } => {
   const { inputs, sim } = playRound(
     mission,
     {
@@ -43,7 +43,7 @@ const played = (mission: Scenario, seed: number): { inputs: Input[]; digest: str
 }
 
 /** Returns the mission with different node labels. */
-const labelled = (words: (badge: Badge) => Partial<Badge>): Scenario => ({
+const labelled = (words: (badge: Badge) => Partial<Badge>): Mission => ({
   ...english,
   badge(state, self) {
     const own = english.badge(state, self)
@@ -51,7 +51,7 @@ const labelled = (words: (badge: Badge) => Partial<Badge>): Scenario => ({
   },
 })
 
-test.each<[string, Scenario]>([
+test.each<[string, Mission]>([
   ['in Spanish', spanish],
   ['with the term written out', labelled(({ tab }) => ({ tab: `Mandato ${tab.slice(1)}` }))],
   ['with no word on any node', labelled(() => ({ tab: '', words: '', pennant: false, fill: 'empty' }))],

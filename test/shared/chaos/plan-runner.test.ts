@@ -8,7 +8,7 @@ import { botSettings } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -201,7 +201,7 @@ describe('RunningPlan', () => {
   })
 })
 
-const mission = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 const DURATION_MS = 200_000
 const STEPS: readonly PlanStep[] = [
   cut(20_000, { id: 'cut', when: { kind: 'leader', forMs: 6_000 }, durationMs: 25_000 }),
@@ -235,7 +235,7 @@ const STEPS: readonly PlanStep[] = [
 function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls = true): Input[] {
   const settings = botSettings(mission, { seed, nodes: 5, durationMs: DURATION_MS, rules: 'good', chaos: 'none' })
   const leaders = watchLeaders(mission)
-  const sim = start({ scenario: mission, faults, sink: fact => leaders.take(fact) }, seed, settings)
+  const sim = start({ mission: mission, faults, sink: fact => leaders.take(fact) }, seed, settings)
   const plan = new RunningPlan(STEPS)
   const inputs: Input[] = []
   const submit = (input: Input): void => {

@@ -8,7 +8,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { faultRefusalWords } from '#shared/describe/refusals.ts'
 import { notAllowed, wrongDuration, wrongParams } from '#shared/sim/fault-check.ts'
-import type { ChaosLimits, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ChaosLimits, Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { engineMissions } from '../../missions.ts'
@@ -18,7 +18,7 @@ const UNTIL_MS = 180_000
 const SEEDS = 300
 
 /** Returns a description of everything in the plan that exceeds the limits. */
-function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Scenario, ids: readonly NodeId[]): string[] {
+function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Mission, ids: readonly NodeId[]): string[] {
   const last = plan.at(-1)
   const wrong = last?.do === 'halt' && last.atMs === UNTIL_MS ? [] : ['it does not end with a halt']
   for (const step of plan.slice(0, -1)) {
@@ -68,7 +68,7 @@ describe('generateRandomPlan', () => {
   test.each(sizes)(
     '%s with %i nodes: stays within the limits, ends with a halt and uses every allowed fault',
     (id, nodes) => {
-      const mission = scenarios[id] as Scenario
+      const mission = scenarios[id] as Mission
       const ids = nodeIds(nodes)
       const met = new Set<string>()
       for (let seed = 1; seed <= SEEDS; seed++) {
@@ -83,7 +83,7 @@ describe('generateRandomPlan', () => {
   )
 
   test('the limit check used by these tests detects steps that exceed the limits', () => {
-    const mission = scenarios['election'] as Scenario
+    const mission = scenarios['election'] as Mission
     const good = monkeyPlan(4, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS)
     const fault = (type: string, params: FaultParams, durationMs: number | null, atMs = 10_000): PlanStep => ({
       do: 'fault',
@@ -107,7 +107,7 @@ describe('generateRandomPlan', () => {
   })
 
   test('gives the same plan for the same seed, and different plans for different seeds', () => {
-    const mission = scenarios['election'] as Scenario
+    const mission = scenarios['election'] as Mission
     const text = (seed: number): string =>
       JSON.stringify(monkeyPlan(seed, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS))
     const seeds = Array.from({ length: 100 }, (_, n) => n)
@@ -122,7 +122,7 @@ describe('generateRandomPlan', () => {
 
   test('starts every planned fault without refusal, and leaves none active after the halt', () => {
     for (const { id } of missions) {
-      const mission = scenarios[id] as Scenario
+      const mission = scenarios[id] as Mission
       for (let seed = 1; seed <= 10; seed++) {
         const facts: Fact[] = []
         const { sim, inputs } = playRound(

@@ -4,7 +4,7 @@ import { chosenSteps, LAP_MS, lapsOf, monkeyLap } from '#shared/chaos/repeat-pla
 import { idOf } from '#shared/chaos/plan-runner.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { engineMissions } from '../../missions.ts'
 
@@ -15,7 +15,7 @@ const inLap = (steps: readonly PlanStep[], lap: number): PlanStep[] =>
 /** Longest time that a step of a mission's plan may wait for its condition when bots play. */
 const WAIT_MS_MAX = 60_000
 
-describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission: Scenario) => {
+describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission: Mission) => {
   test('is unchanged within one lap, and repeats in a longer round', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
       expect(lapsOf(durationMs, () => mission.chaos)).toEqual(mission.chaos)

@@ -36,7 +36,7 @@ test('resolves a role selector to its nodes, and accepts it only in a mission wi
     to: ['E'],
   })
   const steps = [{ do: 'fault', atMs: 0, type: 'crash', params: { nodes: ['bank'] }, durationMs: 5_000 }]
-  const fits = (scenario: string): boolean =>
-    readPlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', scenario, seed: null, steps })).ok
+  const fits = (missionId: string): boolean =>
+    readPlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', missionId, seed: null, steps })).ok
   expect(['exactly-once', 'election'].map(fits)).toEqual([true, false])
 })

@@ -12,14 +12,14 @@ import { planErrorWords as inSpanish } from '#shared/describe/plan-errors-es.ts'
 import { PLAN_CHARS_MAX, PLAN_STEPS_MAX } from '#shared/chaos/plan-schema.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { englishIn, putIn } from '../../english.ts'
 import { runs } from '../../draws.ts'
 
-const election = scenarios['election'] as Scenario
-const lenient: Scenario = { ...election, bentClocks: true, garble: message => message }
+const election = scenarios['election'] as Mission
+const lenient: Mission = { ...election, bentClocks: true, garble: message => message }
 
 const cut: PlannedFault = {
   do: 'fault',
@@ -589,7 +589,7 @@ test.each([
     for (let n = 0; n < fieldCount; n++)
       Object.defineProperty(params, `field${n}`, { enumerable: true, get: () => ({ read: ++reads }) })
     const wrong = Array.from({ length: stepCount }, () => ({ ...cut, params }))
-    expect(readPlan({ format: PLAN_FORMAT, title: 'Wrong', scenario: null, seed: null, steps: wrong }).ok).toBe(false)
+    expect(readPlan({ format: PLAN_FORMAT, title: 'Wrong', mission: null, seed: null, steps: wrong }).ok).toBe(false)
     return reads
   }
   expect(readsOf(steps, fields)).toBeLessThanOrEqual(readsOf(1, 1))

@@ -133,10 +133,12 @@ describe('ClassRecord', () => {
   })
 
   test("converts a round's wall-clock minutes at the speed of its help level", () => {
-    for (const [scenario, mission] of Object.entries(scenarios)) {
+    for (const [missionId, mission] of Object.entries(scenarios)) {
       for (const level of LEVELS) {
         for (const minutes of [undefined, 3, 10]) {
-          const record = must(brief(must(setUp(newClass('A class'), { scenario, level, clusterSize: 5, minutes })), []))
+          const record = must(
+            brief(must(setUp(newClass('A class'), { scenario: missionId, level, clusterSize: 5, minutes })), []),
+          )
           const { durationMs = 0 } = must(startRound(record, named(record), true, new Set())).playing ?? {}
           expect([level, durationMs / mission.speed(level)]).toEqual([level, (minutes ?? 5) * 60_000])
         }

@@ -8,13 +8,13 @@ import { scenarios } from '#shared/missions/index.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { FACT_KINDS } from '#shared/sim/model/facts.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { englishIn, putIn } from '../../english.ts'
 import { samplesOfActions, samplesOfFaults } from './refusals.ts'
 import { CAUGHT_HOW } from '#shared/sim/model/inputs.ts'
 
 /** Returns the mission without its own descriptions, so that only the generic text is used. */
-function general(mission: Scenario): Scenario {
+function general(mission: Mission): Mission {
   const { tellFact: _own, tellOperation: _too, ...rest } = mission
   return { ...rest, tellReply: () => 'x 7' }
 }

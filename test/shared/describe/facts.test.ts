@@ -3,18 +3,18 @@ import { bodyWords, factWords } from '#shared/describe/facts.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { possible } from '../missions/kinds.ts'
 import { draws } from '../../draws.ts'
 
 /** Returns facts from runs with random faults, grouped by kind. */
 function factsByKind(id: string): Map<string, Fact[]> {
-  const scenario = scenarios[id]
-  if (scenario === undefined) throw new Error(`no mission ${id}`)
+  const mission = scenarios[id]
+  if (mission === undefined) throw new Error(`no mission ${id}`)
   const kinds = new Map<string, Fact[]>()
-  for (const rules of ['good', ...Object.keys(scenario.misconceptions)]) {
+  for (const rules of ['good', ...Object.keys(mission.misconceptions)]) {
     for (let seed = 1; seed <= draws({ test: 2, soak: 6 }); seed++) {
-      playRound(scenario, { seed, nodes: scenario.nodes.usual, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {
+      playRound(mission, { seed, nodes: mission.nodes.usual, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {
         const list = kinds.get(fact.kind) ?? []
         if (list.length < 400) list.push(fact)
         kinds.set(fact.kind, list)
@@ -26,13 +26,13 @@ function factsByKind(id: string): Map<string, Fact[]> {
 
 describe.each(Object.keys(scenarios))('mission %s', id => {
   const kinds = factsByKind(id)
-  const scenario = scenarios[id]
-  if (scenario === undefined) throw new Error(`no mission ${id}`)
+  const mission = scenarios[id]
+  if (mission === undefined) throw new Error(`no mission ${id}`)
 
   test('runs with random faults produce facts of nearly every kind', () => {
     expect([...kinds.keys()]).toEqual(
       expect.arrayContaining(
-        possible(scenario, [
+        possible(mission, [
           'requested',
           'sent',
           'delivered',
@@ -54,7 +54,7 @@ describe.each(Object.keys(scenarios))('mission %s', id => {
     )
   })
 
-  const told = [...kinds.values()].flat().map(fact => ({ fact, words: factWords(fact, scenario) }))
+  const told = [...kinds.values()].flat().map(fact => ({ fact, words: factWords(fact, mission) }))
 
   test('describes every fact as a capitalised sentence with a full stop and no raw data', () => {
     expect(
@@ -70,7 +70,7 @@ describe.each(Object.keys(scenarios))('mission %s', id => {
 })
 
 test('describes direct, redirected, queued and dequeued requests with their node and operation', () => {
-  const election = scenarios['election'] as Scenario
+  const election = scenarios['election'] as Mission
   const fact = (kind: 'asked' | 'requested', because: number[], hop = 0): Fact =>
     ({
       n: 9,

@@ -6,7 +6,7 @@ import { registry } from '#shared/faults/index.ts'
 import { inSpanish as faultsInSpanish } from '#shared/faults/spanish.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { englishIn, putIn } from '../../english.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { samplesOfActions, samplesOfFaults } from './refusals.ts'
@@ -40,8 +40,8 @@ describe('every refusal is a complete sentence in both languages', () => {
   )
   test.each(own)('of the mission %s: %s', (id, _code, refusal) =>
     expectSentences(
-      english.refusalWords(refusal, scenarios[id] as Scenario),
-      spanish.refusalWords(refusal, inSpanish[id] as Scenario),
+      english.refusalWords(refusal, scenarios[id] as Mission),
+      spanish.refusalWords(refusal, inSpanish[id] as Mission),
     ),
   )
   test('covers refusals of several missions', () => {

@@ -12,7 +12,7 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
 import type { ClusterInfo, Judge } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { HistorySpec, Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import type { HistorySpec, Rule, Mission } from '#shared/sim/model/scenario.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 import type { CheckReport } from '#server/cli/commands/check.ts'
 import { netsplit } from '../../server/cli/run.ts'
@@ -43,7 +43,7 @@ type Perform = (self: { requests: readonly { n: number }[] }, action: { request:
  * Returns the shop mission with a linearizability invariant, and with pauses, slow nodes and crashes. `values` is the
  * number of distinct values, or null if each write has its own.
  */
-function kept(keeping: Keeping, values: number | null): Scenario {
+function kept(keeping: Keeping, values: number | null): Mission {
   const rules: { [id: string]: Rule<Shop> } = {
     serve: {
       on: ['request'],
@@ -84,7 +84,7 @@ function kept(keeping: Keeping, values: number | null): Scenario {
       )
   }
   const low = (value: number): number => (values === null ? value : value % values)
-  const operation: Scenario['workload']['operation'] = (customer, n, dice) => {
+  const operation: Mission['workload']['operation'] = (customer, n, dice) => {
     const wish = shop.workload.operation(customer, n, dice, null, {}, {}, dice) as unknown as Wish
     const told: Wish =
       wish.kind === 'put'
@@ -115,16 +115,16 @@ interface Played {
   facts: readonly Fact[]
 }
 const played = (keeping: Keeping, values: number | null, seed: number): Played => {
-  const scenario = kept(keeping, values)
+  const mission = kept(keeping, values)
   const facts: Fact[] = []
   const { settings } = playRound(
-    scenario,
+    mission,
     { seed, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'monkey', level: 'L3' },
     fact => facts.push(fact),
   )
   return {
     name: `${keeping}-${values ?? 'own'}-${seed}`,
-    round: roundOf(scenario, seed, settings, facts),
+    round: roundOf(mission, seed, settings, facts),
     facts,
     online: facts.some(({ kind }) => kind === 'breached'),
   }

@@ -5,13 +5,13 @@ import { dialectOf, rowText } from '#shared/export/csv-dialect.ts'
 import { partsOf, plainJson } from '#shared/export/format.ts'
 import { edn } from '#shared/export/edn.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readCsv } from './csv-reader.ts'
 import { readEdn } from './edn-reader.ts'
 import { shop, textOf, wildRound } from './shop.ts'
 import { runs } from '../../draws.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 
 describe('CSV export', () => {
   test.each([

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { formats } from '#shared/export/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { historyComplaints, transactionComplaints } from './accepts.ts'
 import { shop, shopWith, textOf, wildRound } from './shop.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const all = { key: null }
 const { elle } = formats
 

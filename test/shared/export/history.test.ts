@@ -4,13 +4,13 @@ import { models } from '#shared/consistency/models/index.ts'
 import { formats } from '#shared/export/index.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { HistorySpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { shop, textOf, wildRound } from './shop.ts'
 
 const spec = shop.history as HistorySpec<Shape>
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const json = (round: Parameters<typeof formats.json.write>[0]): string =>
   textOf(formats.json.write(round, { key: null }))
 
@@ -242,15 +242,15 @@ describe('JSON export', () => {
       expect(file.facts).toEqual(round.facts)
       expect(text.split('\n').filter(line => line.startsWith('{"n":'))).toHaveLength(round.facts.length)
       expect((JSON.parse(json(round)) as File).format).toBe(
-        round.scenario === election ? 'netsplit-facts/1' : 'history/1',
+        round.mission === election ? 'netsplit-facts/1' : 'history/1',
       )
     }
   })
 
   test('writes valid JSON for an empty round', () => {
-    for (const scenario of [shop, election]) {
-      const round = { ...wildRound(scenario, 1, 1_000), facts: [] }
-      expect(JSON.parse(json(round))).toMatchObject(scenario === shop ? { ops: [], faults: [] } : { facts: [] })
+    for (const mission of [shop, election]) {
+      const round = { ...wildRound(mission, 1, 1_000), facts: [] }
+      expect(JSON.parse(json(round))).toMatchObject(mission === shop ? { ops: [], faults: [] } : { facts: [] })
     }
   })
 })

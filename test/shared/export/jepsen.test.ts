@@ -3,14 +3,14 @@ import { historyOf } from '#shared/export/history.ts'
 import { formats } from '#shared/export/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { HistorySpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { Json, Shape } from '#shared/sim/model/types.ts'
 import { historyComplaints, registerComplaints } from './accepts.ts'
 import { Keyword, readEdn, textOf as ednText } from './edn-reader.ts'
 import type { Edn } from './edn-reader.ts'
 import { shop, shopWith, textOf, wildRound } from './shop.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const all = { key: null }
 const { jepsen } = formats
 
@@ -259,7 +259,7 @@ describe('Jepsen export contents', () => {
       },
     ]) as unknown as Fact[]
     const round = { ...wildRound(shop, 1, 1_000), facts }
-    return textOf(jepsen.write({ ...round, scenario: { ...shop, history } }, all))
+    return textOf(jepsen.write({ ...round, mission: { ...shop, history } }, all))
       .trimEnd()
       .split('\n')
       .map(line => /:type :(\w+), .*(:f .*), :time/.exec(line)?.slice(1).join(' ') ?? line)
@@ -410,7 +410,7 @@ describe('Jepsen export contents', () => {
   test('parses back to the same clients, operations, keys, outcomes and order', () => {
     for (const seed of seeds) {
       const round = wildRound(shop, seed)
-      const { operations } = historyOf(round.facts, round.scenario.history as HistorySpec<Shape>)
+      const { operations } = historyOf(round.facts, round.mission.history as HistorySpec<Shape>)
       // Jepsen's format cannot distinguish a compare-and-set that did not match from a failure.
       const ours = operations.map(({ client, f, key, arg, status, result, call, ret }) => ({
         client,

@@ -9,13 +9,13 @@ import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { play } from '../analysis/decisions.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { logComplaints, readLog, readPasted } from './shiviz-reader.ts'
 import type { Event } from './shiviz-reader.ts'
 import { shop, textOf, wildRound } from './shop.ts'
 import { engineMissions } from '../../missions.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const textFor = (round: Round): string => textOf(formats.shiviz.write(round, { key: null }))
 const factOf = ({ text }: Event): number => Number(/Fact (\d+)\.$/.exec(text)?.[1] ?? NaN)
 
@@ -83,9 +83,9 @@ describe('ShiViz export', () => {
     "of a recording, %s, parses with ShiViz's default expression and obeys its rules for clocks",
     (_name, recorded) => {
       const { facts, recording, endMs, damage } = replay(recorded())
-      const mission = scenarios[recording.header.scenario] as Scenario
+      const mission = scenarios[recording.header.scenario] as Mission
       const events = readPasted(
-        textFor({ facts, scenario: mission, header: recording.header, endMs, damage }),
+        textFor({ facts, mission: mission, header: recording.header, endMs, damage }),
         String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`,
       )
       expect(events.map(factOf)).toEqual(facts.filter(({ node }) => node !== null).map(({ n }) => n))
@@ -95,7 +95,7 @@ describe('ShiViz export', () => {
   )
 
   test('orders events across nodes through messages and client sessions', () => {
-    const carried = (mission: Scenario): number =>
+    const carried = (mission: Mission): number =>
       readLog(textFor(wildRound(mission, 2, 60_000))).filter(({ clock }) => Object.keys(clock).length > 1).length
     expect(carried(election)).toBeGreaterThan(10)
     expect(carried(shop)).toBeGreaterThan(10)
@@ -148,7 +148,7 @@ describe('ShiViz export', () => {
 
   test('keeps a description with line breaks and braces as one event', () => {
     const hostile = { ...election, tellFact: () => 'one\r\ntwo\u2028B {"B":7}\u0085\u001b[2J' }
-    const events = readLog(textFor({ ...round, scenario: hostile }))
+    const events = readLog(textFor({ ...round, mission: hostile }))
     expect(events).toHaveLength(readLog(file).length)
     expect(
       events.every(({ text }) =>

@@ -3,7 +3,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { request, peer } from '#shared/sim/model/fields.ts'
 import { headerOf } from '#shared/recording/header.ts'
 import type { Round } from '#shared/export/format.ts'
-import type { Rule, Scenario, Workload } from '#shared/sim/model/scenario.ts'
+import type { Rule, Mission, Workload } from '#shared/sim/model/scenario.ts'
 import { probe } from '../sim/probe.ts'
 import { playWild } from '../sim/wild.ts'
 
@@ -85,7 +85,7 @@ const usualWish: Workload<Shop>['operation'] = (customer, n, dice) => {
 }
 
 const own: Pick<
-  Scenario<Shop>,
+  Mission<Shop>,
   'state' | 'actions' | 'refusals' | 'rules' | 'levels' | 'workload' | 'history' | 'misconceptions'
 > = {
   state: () => ({ disk: { value: 0, held: {} }, memory: { notes: [], ringAtMs: null, started: 0 } }),
@@ -169,23 +169,23 @@ const own: Pick<
 }
 
 export const shop = {
-  ...(probe as unknown as Scenario),
-  ...(own as unknown as Scenario),
+  ...(probe as unknown as Mission),
+  ...(own as unknown as Mission),
   id: 'shop',
   title: 'Shop',
   alarms: () => ({}),
   arrive: () => {},
-} as Scenario
+} as Mission
 
 /** Returns a variant of the shop with other operations, another model, or another initial value of each register. */
 export function shopWith(change: {
   operation?: (customer: number, n: number) => Wish
   init?: number
   model?: string
-}): Scenario {
+}): Mission {
   const { history } = shop
   if (history === undefined) throw new Error('the shop has lost its history')
-  const operation = (change.operation ?? usualWish) as unknown as Scenario['workload']['operation']
+  const operation = (change.operation ?? usualWish) as unknown as Mission['workload']['operation']
   const held = change.init === undefined ? {} : { x: change.init, y: change.init }
   const state = (): { disk: Shop['disk']; memory: Shop['memory'] } => ({
     disk: { value: 0, held: { ...held } },
@@ -201,14 +201,14 @@ export function shopWith(change: {
 
 /** Wraps facts as the round that an export format takes. */
 export function roundOf(
-  scenario: Scenario,
+  mission: Mission,
   seed: Seed,
   settings: Round['header']['settings'],
   facts: readonly Fact[],
 ): Round {
   return {
-    header: headerOf(scenario, seed, settings, 'Heron', 1),
-    scenario,
+    header: headerOf(mission, seed, settings, 'Heron', 1),
+    mission,
     facts,
     endMs: facts.at(-1)?.atMs ?? 0,
     damage: null,
@@ -216,8 +216,8 @@ export function roundOf(
 }
 
 /** Plays a round with random faults, actions and client requests. */
-export function wildRound(scenario: Scenario, seed: Seed, durationMs = 30_000, nodes = 4): Round {
-  const { settings, facts } = playWild(scenario, seed, {
+export function wildRound(mission: Mission, seed: Seed, durationMs = 30_000, nodes = 4): Round {
+  const { settings, facts } = playWild(mission, seed, {
     nodes,
     durationMs,
     gapMsMost: 1_500,
@@ -225,7 +225,7 @@ export function wildRound(scenario: Scenario, seed: Seed, durationMs = 30_000, n
     faults: true,
     level: 'L3',
   })
-  return roundOf(scenario, seed, settings, facts)
+  return roundOf(mission, seed, settings, facts)
 }
 
 /** Returns the whole output of an export as one string. Throws if the export failed. */

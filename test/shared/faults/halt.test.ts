@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import type { ChaosLimits, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ChaosLimits, Mission } from '#shared/sim/model/scenario.ts'
 import { probe } from '../sim/probe.ts'
 import { ensureCalm, halted } from './halt.ts'
 import type { Halted, Stage } from './halt.ts'
@@ -35,11 +35,11 @@ const MISSION_CALM_MS = 90_000
 const stages: [string, Stage][] = [
   [
     'a mission in which everything is allowed',
-    { scenario: probe as unknown as Scenario, limits: everything, hands: chatter, calmMs: 5_000 },
+    { mission: probe as unknown as Mission, limits: everything, hands: chatter, calmMs: 5_000 },
   ],
-  ...Object.values(engineMissions).map((scenario): [string, Stage] => [
-    scenario.id,
-    { scenario, limits: scenario.chaosLimits, hands: () => {}, calmMs: MISSION_CALM_MS },
+  ...Object.values(engineMissions).map((mission): [string, Stage] => [
+    mission.id,
+    { mission, limits: mission.chaosLimits, hands: () => {}, calmMs: MISSION_CALM_MS },
   ]),
 ]
 

@@ -8,7 +8,7 @@ import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import { CLOCK_START_MS } from '#shared/sim/model/limits.ts'
 import { plainMs } from '#shared/sim/network/links.ts'
-import type { ChaosLimits, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ChaosLimits, Mission } from '#shared/sim/model/scenario.ts'
 import { resume, start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { ensure, ensureEqual } from './statistics.ts'
@@ -30,7 +30,7 @@ export interface Halted {
 
 /** A mission, the limits of its random faults, and its players. */
 export interface Stage {
-  scenario: Scenario
+  mission: Mission
   limits: ChaosLimits
   /** Submits students' actions between two times. Bots act by themselves. */
   hands(sim: Simulation, fromMs: number, untilMs: number): void
@@ -55,18 +55,18 @@ const OF_FAULTS: ReadonlySet<FactKind> = new Set<FactKind>([
  * Runs the seed's random plan up to a random time and halts it there. `skipHalt` is for testing that the checks can
  * fail.
  */
-export function halted({ scenario, limits, hands }: Stage, seed: Seed, left = false): Halted {
-  const nodes = drawBetween(seed, 'halt nodes', 0, 0, Math.max(3, scenario.nodes.min), Math.min(7, scenario.nodes.max))
+export function halted({ mission, limits, hands }: Stage, seed: Seed, left = false): Halted {
+  const nodes = drawBetween(seed, 'halt nodes', 0, 0, Math.max(3, mission.nodes.min), Math.min(7, mission.nodes.max))
   const facts: Fact[] = []
   const settings = settingsFor(
-    scenario,
+    mission,
     seed,
     nodes,
     600_000,
     'L2',
     Array.from({ length: nodes }, () => 'bot' as const),
   )
-  const sim = start({ scenario, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
   const plan = new RunningPlan(monkeyPlan(seed, limits, sim.ids, ...PLAN_MS))
   const haltedMs = drawBetween(seed, 'halt', 0, 0, 15_000, 90_000)
   for (let atMs = plan.nextAtMs(); atMs !== null && atMs < haltedMs; atMs = plan.nextAtMs()) {
@@ -85,12 +85,12 @@ export function halted({ scenario, limits, hands }: Stage, seed: Seed, left = fa
  * Checks that a second after the halt no effect remains except clock offsets, and that only a reset of the clocks
  * removes those.
  */
-export function ensureCalm({ sim, facts, haltedMs }: Halted, { scenario, hands, calmMs }: Stage): void {
+export function ensureCalm({ sim, facts, haltedMs }: Halted, { mission, hands, calmMs }: Stage): void {
   const refused = facts.find(fact => fact.kind === 'fault-refused')
   ensure(refused === undefined, `the monkey asks for nothing that is refused: ${JSON.stringify(refused)}`)
   sim.runUntil(haltedMs + AFTER_MS)
   ensureNothingLeft(sim)
-  const twin = resume({ scenario, faults }, cloneJson(sim.world))
+  const twin = resume({ mission, faults }, cloneJson(sim.world))
   for (const one of [sim, twin]) {
     hands(one, haltedMs + AFTER_MS, haltedMs + TWINS_MS)
     one.runUntil(haltedMs + TWINS_MS)

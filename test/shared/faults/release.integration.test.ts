@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { fork, start } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
@@ -13,12 +13,12 @@ const TRIES = 3
 const UNTIL_MS = 290_000
 
 test('releases thousands of held messages quickly, in the order in which they were held', () => {
-  const mission = scenarios['election'] as Scenario
+  const mission = scenarios['election'] as Mission
   const everybody = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
   const links = { from: everybody, to: everybody }
   const facts: Fact[] = []
   const parts = {
-    scenario: mission,
+    mission: mission,
     faults,
     sink: (fact: Fact) => {
       facts.push(fact)

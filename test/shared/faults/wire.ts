@@ -4,7 +4,7 @@ import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { fateOf, linkAt, linkTable } from '#shared/sim/network/links.ts'
 import type { CopyFate, Fate } from '#shared/sim/network/links.ts'
 import type { LinkTable } from '#shared/sim/model/run.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { LatencyShape, NodeId } from '#shared/sim/model/types.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { probe } from '../sim/probe.ts'
@@ -37,7 +37,7 @@ export function wireWith(
   acting: readonly Acting[],
   { nodes = 2, seed = 1, latency = { shape: 'constant', ms: 0 } as LatencyShape } = {},
 ): Wire {
-  const world: World = createWorld(probe as unknown as Scenario, seed, {
+  const world: World = createWorld(probe as unknown as Mission, seed, {
     nodes,
     level: 'L0',
     clockOffsetsMs: Array.from({ length: nodes }, () => 0),

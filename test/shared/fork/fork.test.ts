@@ -10,7 +10,7 @@ import { faults } from '#shared/faults/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { resume } from '#shared/sim/simulation.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { play } from '../analysis/decisions.ts'
@@ -25,15 +25,15 @@ interface Branch {
 
 /** Forks a round, then encodes, parses and replays the fork's recording. */
 function fork(
-  scenario: Scenario,
+  mission: Mission,
   round: Replayed,
   atMs: number,
   changes: readonly Change[] = [],
   luck: number | null = null,
 ): Branch {
   const facts: Fact[] = []
-  const origin = originOf(scenario, round, atMs)
-  expect(wrongFork(scenario, round.recording, round.endMs, { atMs, changes })).toBeNull()
+  const origin = originOf(mission, round, atMs)
+  expect(wrongFork(mission, round.recording, round.endMs, { atMs, changes })).toBeNull()
   const forked = runFork(
     origin,
     { atMs, changes },
@@ -62,14 +62,14 @@ const ROUNDS = draws({ test: 1, soak: 3 })
 const FUTURES = draws({ test: 1, soak: 20 })
 
 describe.each(ids)('a fork of %s', id => {
-  const scenario = scenarios[id]!
+  const mission = scenarios[id]!
 
   test(`without changes reproduces the round, at ${TIMES} fork times`, () => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
       const round = roundOf(id, 'good', seed)
       expect(round.recording.entries.some(entry => entry.t === 'input' && entry.input.kind === 'act')).toBe(true)
       for (let n = 0; n < TIMES; n++) {
-        const { forked, again } = fork(scenario, round, Math.floor((round.endMs * n) / TIMES) + n)
+        const { forked, again } = fork(mission, round, Math.floor((round.endMs * n) / TIMES) + n)
         expect(forked.dropped).toEqual([])
         expect(forked.takenOver).toEqual([])
         expect(forked.inputs).toEqual(inputsOf(round.recording))
@@ -80,7 +80,7 @@ describe.each(ids)('a fork of %s', id => {
 
   test('has a different digest if it loses a decision', () => {
     const round = roundOf(id, 'good', 1)
-    const origin = originOf(scenario, round, 0)
+    const origin = originOf(mission, round, 0)
     const forked = runFork(origin, { atMs: 0, changes: [] })
     const lost = forked.inputs.findLastIndex(input => input.kind === 'act')
     const again = replay(recordingOf(origin, { ...forked, inputs: forked.inputs.toSpliced(lost, 1) }))
@@ -90,9 +90,9 @@ describe.each(ids)('a fork of %s', id => {
   test("shares the original's past, is deterministic and replays to the same facts", () => {
     const round = roundOf(id, 'good', 4)
     const atMs = 120_000
-    const changes: Change[] = [{ kind: 'play', seat: 1, belief: Object.keys(scenario.misconceptions)[0] ?? null }]
-    const one = fork(scenario, round, atMs, changes)
-    const other = fork(scenario, round, atMs, changes)
+    const changes: Change[] = [{ kind: 'play', seat: 1, belief: Object.keys(mission.misconceptions)[0] ?? null }]
+    const one = fork(mission, round, atMs, changes)
+    const other = fork(mission, round, atMs, changes)
     expect(other.again.digest).toBe(one.again.digest)
     expect(other.forked).toEqual(one.forked)
     const past = round.facts.filter(fact => fact.atMs < atMs)
@@ -106,7 +106,7 @@ describe.each(ids)('a fork of %s', id => {
     const no = inputs.findIndex(input => input.kind === 'fault')
     const fault = inputs[no]
     assert(fault?.kind === 'fault', 'the mission has a fault in its plan')
-    const { again } = fork(scenario, round, fault.atMs, [{ kind: 'drop-fault', input: no }])
+    const { again } = fork(mission, round, fault.atMs, [{ kind: 'drop-fault', input: no }])
     expect(again.facts.some(fact => fact.kind === 'fault-started' && fact.fault === fault.id)).toBe(false)
     // Messages sent in both histories mostly have identical latencies.
     const travel = (facts: readonly Fact[]): Map<string, string> =>
@@ -132,7 +132,7 @@ describe.each(ids)('a fork of %s', id => {
     assert(started?.kind === 'fault-started' && ended !== undefined, 'a fault began and ended')
     const no = inputs.findIndex(input => input.kind === 'fault' && input.id === started.fault)
     const atMs = Math.floor((started.atMs + ended.atMs) / 2)
-    const { again } = fork(scenario, round, atMs, [{ kind: 'drop-fault', input: no }])
+    const { again } = fork(mission, round, atMs, [{ kind: 'drop-fault', input: no }])
     expect(
       again.facts.filter(fact => fact.kind === 'fault-ended' && fact.fault === started.fault).map(({ atMs: at }) => at),
     ).toEqual([atMs])
@@ -146,7 +146,7 @@ describe.each(ids)('a fork of %s', id => {
     const chosen = answers.length > 0 ? answers[Math.floor(answers.length / 3)] : acts[Math.floor(acts.length / 3)]
     assert(chosen !== undefined, 'the student did something')
     const { input, no } = chosen
-    const { forked, again } = fork(scenario, round, input.atMs, [{ kind: 'withdraw', input: no }])
+    const { forked, again } = fork(mission, round, input.atMs, [{ kind: 'withdraw', input: no }])
     expect(forked.dropped[0]).toEqual({ input: no, cause: 'withdrawn', why: null })
     expect(forked.takenOver.map(({ seat }) => seat)).toEqual([0])
     const about = ({ message, request }: { message: string | null; request: string | null }): boolean =>
@@ -176,7 +176,7 @@ describe.each(ids)('a fork of %s', id => {
   test('with a new seed has the same past and a different, reproducible future', () => {
     const round = roundOf(id, 'good', 7)
     const atMs = 100_000
-    const [one, again, other] = [11, 11, 12].map(luck => fork(scenario, round, atMs, [], luck))
+    const [one, again, other] = [11, 11, 12].map(luck => fork(mission, round, atMs, [], luck))
     expect(one!.again.digest).toBe(again!.again.digest)
     expect(one!.again.digest).not.toBe(other!.again.digest)
     expect(one!.again.digest).not.toBe(round.digest)
@@ -187,7 +187,7 @@ describe.each(ids)('a fork of %s', id => {
   test('resumes from each of its checkpoints to the same digest', () => {
     const round = roundOf(id, 'good', 7)
     const { again } = fork(
-      scenario,
+      mission,
       round,
       100_000,
       [
@@ -203,7 +203,7 @@ describe.each(ids)('a fork of %s', id => {
       inputs.filter(input => input.kind === 'luck' || (input.kind === 'seat' && input.leaves !== undefined)),
     ).toHaveLength(2)
     for (const { world, inputs: done } of again.checkpoints) {
-      const sim = resume({ scenario, faults }, JSON.parse(world) as World)
+      const sim = resume({ mission, faults }, JSON.parse(world) as World)
       for (const input of inputs.slice(done)) sim.submit(input)
       expect(sim.digest()).toBe(again.digest)
     }
@@ -214,7 +214,7 @@ describe.each(ids)('a fork of %s', id => {
     const atMs = 60_000
     const changes: Change[] = round.recording.header.nodes.map((_, seat) => ({ kind: 'play', seat, belief: null }))
     for (let luck = 1; luck <= FUTURES; luck++) {
-      const { facts } = fork(scenario, round, atMs, changes, luck)
+      const { facts } = fork(mission, round, atMs, changes, luck)
       expect(
         facts.flatMap(fact =>
           fact.kind === 'breached' && fact.severity === 'severe' ? [`${luck}: ${fact.claim} ${fact.key}`] : [],
@@ -225,7 +225,7 @@ describe.each(ids)('a fork of %s', id => {
 })
 
 test('a bot leaves reserved messages alone, even with rules that scan the whole inbox', () => {
-  const scenario = scenarios['logical-clocks']!
+  const mission = scenarios['logical-clocks']!
   const SEEDS = draws({ test: 3, soak: 12 })
   let left = 0
   for (let seed = 1; seed <= SEEDS; seed++) {
@@ -233,7 +233,7 @@ test('a bot leaves reserved messages alone, even with rules that scan the whole 
     const inputs = inputsOf(round.recording)
     const no = inputs.findIndex(input => input.kind === 'act' && input.atMs >= 60_000)
     const first = inputs[no]!
-    const { again } = fork(scenario, round, first.atMs, [{ kind: 'withdraw', input: no }])
+    const { again } = fork(mission, round, first.atMs, [{ kind: 'withdraw', input: no }])
     for (const input of inputs.slice(no + 1)) {
       if (input.kind !== 'act' || input.action.letter === undefined) continue
       const early = again.facts.filter(
@@ -242,7 +242,7 @@ test('a bot leaves reserved messages alone, even with rules that scan the whole 
           fact.node === 'A' &&
           fact.rule !== null &&
           fact.message === input.action.letter &&
-          !scenario.levels.L1.includes(fact.rule),
+          !mission.levels.L1.includes(fact.rule),
       )
       expect(early.map(fact => `${seed}: ${fact.n} ${input.action.letter}`)).toEqual([])
       left++
@@ -252,11 +252,11 @@ test('a bot leaves reserved messages alone, even with rules that scan the whole 
 })
 
 test('a misconception introduced at the fork violates the invariant that it names', () => {
-  const scenario = scenarios['election']!
+  const mission = scenarios['election']!
   const broken = new Set<string>()
   for (let seed = 1; seed <= 20 && !broken.has('one-vote'); seed++) {
     const round = roundOf('election', 'good', seed)
-    for (const fact of fork(scenario, round, 20_000, [
+    for (const fact of fork(mission, round, 20_000, [
       { kind: 'play', seat: 1, belief: 'double-voter' },
       { kind: 'play', seat: 2, belief: 'double-voter' },
     ]).facts)
@@ -266,13 +266,13 @@ test('a misconception introduced at the fork violates the invariant that it name
 })
 
 test('a replaced decision is performed by the student at the original time', () => {
-  const scenario = scenarios['election']!
+  const mission = scenarios['election']!
   const round = roundOf('election', 'good', 3)
   const inputs = inputsOf(round.recording)
   const no = inputs.findIndex(input => input.kind === 'act' && input.action.kind === 'grant')
   const grant = inputs[no]
   assert(grant?.kind === 'act', 'the student granted a vote')
-  const { again, forked } = fork(scenario, round, grant.atMs, [
+  const { again, forked } = fork(mission, round, grant.atMs, [
     { kind: 'decide', input: no, action: { kind: 'deny', letter: grant.action.letter! } },
   ])
   const did = again.facts.find(
@@ -281,7 +281,7 @@ test('a replaced decision is performed by the student at the original time', () 
   expect(did).toMatchObject({ atMs: grant.atMs, action: { kind: 'deny' } })
   expect(forked.takenOver).toMatchObject([{ seat: 0, atMs: expect.any(Number) }])
   expect(forked.takenOver[0]!.atMs).toBeGreaterThanOrEqual(grant.atMs)
-  const cannot = fork(scenario, round, grant.atMs, [
+  const cannot = fork(mission, round, grant.atMs, [
     { kind: 'decide', input: no, action: { ...grant.action, kind: 'deny' } },
   ])
   expect(cannot.forked.dropped[0]).toEqual({
@@ -292,14 +292,14 @@ test('a replaced decision is performed by the student at the original time', () 
 })
 
 test('validateFork explains why a fork is invalid', () => {
-  const scenario = scenarios['election']!
+  const mission = scenarios['election']!
   const round = roundOf('election', 'good', 3)
   const inputs = inputsOf(round.recording)
   const act = inputs.findIndex(input => input.kind === 'act')
   const fault = inputs.find(input => input.kind === 'fault')
   assert(fault !== undefined, 'the mission has a fault in its plan')
   const wrong = (atMs: number, ...changes: Change[]): string | null =>
-    wrongFork(scenario, round.recording, round.endMs, { atMs, changes })
+    wrongFork(mission, round.recording, round.endMs, { atMs, changes })
   expect(wrong(-1)).toBe(`A fork is at a whole number of ms from 0 to ${round.endMs}, not at -1.`)
   expect(wrong(round.endMs + 1)).toContain('A fork is at a whole number')
   expect(wrong(1.5)).toContain('not at 1.5')

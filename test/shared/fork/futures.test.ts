@@ -16,13 +16,13 @@ const FUTURES = draws({ test: 18, soak: 60 })
 const numbers = (to: number): number[] => Array.from({ length: to }, (_, at) => at + 1)
 
 describe.each(Object.keys(engineMissions))('futures of %s', id => {
-  const scenario = scenarios[id]!
+  const mission = scenarios[id]!
 
   test('future n is the same from any checkpoint, prepared or not, with or without a digest', () => {
-    const played = replay(play(scenario, { seed: 5, level: 'L1', who: 'good' }).recording)
+    const played = replay(play(mission, { seed: 5, level: 'L1', who: 'good' }).recording)
     const atMs = 150_000
     const plan = { atMs, changes: [] }
-    const origin = originOf(scenario, played, atMs)
+    const origin = originOf(mission, played, atMs)
     const far = { ...origin, checkpoint: played.checkpoints[0]! }
     const ready = futuresOf(origin, plan)
     for (const n of firstOf([50, 1, 2], 1)) {
@@ -42,22 +42,22 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
 
   test('no future violates safety with correct rules, at several fork times', () => {
     const played = round(id, 'good', 3)
-    const safe = Object.keys(scenario.claims).filter(claim => scenario.claims[claim]!.severity !== 'liveness')
+    const safe = Object.keys(mission.claims).filter(claim => mission.claims[claim]!.severity !== 'liveness')
     for (const atMs of firstOf([90_000, 239_000, 0, 40_000, 150_000], 2)) {
-      const ready = futuresOf(originOf(scenario, played, atMs), { atMs, changes: [] })
+      const ready = futuresOf(originOf(mission, played, atMs), { atMs, changes: [] })
       expect(numbers(FUTURES / 6).flatMap(n => ready(n).filter(claim => safe.includes(claim)))).toEqual([])
     }
   })
 })
 
 test('a violation before the fork persists in all futures, and an earlier fix prevents it', () => {
-  const scenario = scenarios['quorum-store']!
+  const mission = scenarios['quorum-store']!
   const played = round('quorum-store', 'last-clock-wins', 36)
   const first = played.breaches.find(({ claim }) => claim === 'linearizable')!
   const sharesAt = (atMs: number, beliefs: boolean, of = FUTURES) =>
     numbers(of)
       .map(
-        futuresOf(originOf(scenario, played, atMs), {
+        futuresOf(originOf(mission, played, atMs), {
           atMs,
           changes: beliefs
             ? []

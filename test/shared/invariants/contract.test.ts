@@ -71,11 +71,11 @@ describe('every shared invariant has a violating example and a near miss', () =>
 })
 
 /** Returns the digest at the end of a recording, and the digest from replaying its encoded inputs. */
-function digestsOf({ scenario, recording }: Recorded): { recorded: string | undefined; again: string } {
+function digestsOf({ mission, recording }: Recorded): { recorded: string | undefined; again: string } {
   const read = decodeRecording(encodeRecording(recording), () => null, entryCheck(recording.header))
   if (!read.ok || read.damage !== null) throw new Error(read.ok ? (read.damage ?? '') : read.error)
   const { header, entries } = read.recording
-  const sim = start({ scenario, faults }, header.seed, header.settings)
+  const sim = start({ mission, faults }, header.seed, header.settings)
   for (const entry of entries) if (entry.t === 'input') sim.submit(entry.input)
   return { recorded: entries.flatMap(entry => (entry.t === 'closed' ? [entry.digest] : []))[0], again: sim.digest() }
 }

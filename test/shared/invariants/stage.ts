@@ -7,7 +7,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { choice, durable, peer, request } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Json, NodeId, RequestId, Settings, SimMs, Timings } from '#shared/sim/model/types.ts'
 
@@ -20,7 +20,7 @@ export interface Told {
 /** A run with its recording and its steps in order. */
 export interface Recorded extends Told {
   recording: Recording
-  scenario: Scenario
+  mission: Mission
   steps: readonly object[]
 }
 
@@ -86,10 +86,10 @@ const textsOf = (steps: readonly Step[]): string[] => [
 const read = (text: string): Json => JSON.parse(text) as Json
 
 /** Builds the mission for one script, with these invariants. */
-function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Scenario {
+function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Mission {
   const { asks = [], timings = {}, latencyMs = 100 } = stage
   const text = choice('Text', textsOf(steps))
-  const mission: Scenario<Puppet> = {
+  const mission: Mission<Puppet> = {
     id: 'puppets',
     title: 'Puppets',
     version: 1,
@@ -163,7 +163,7 @@ function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[
     chaosLimits: {},
     allows: () => true,
   }
-  return mission as unknown as Scenario
+  return mission as unknown as Mission
 }
 
 /**
@@ -172,14 +172,14 @@ function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[
  */
 export function script(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Played {
   const { nodes = 3 } = stage
-  const scenario = puppets(claims, steps, stage)
+  const mission = puppets(claims, steps, stage)
   const ids = nodeIds(nodes)
   const endMs = stage.untilMs ?? Math.max(0, ...steps.map(step => step.atMs)) + 10_000
   const settings: Settings = {
     nodes,
     level: 'L0',
     clockOffsetsMs: ids.map(() => 0),
-    latency: scenario.latency,
+    latency: mission.latency,
     syncMs: 30,
     beliefs: {},
     playedBy: ids.map(() => 'student'),
@@ -188,7 +188,7 @@ export function script(claims: { readonly [id: string]: Claim }, steps: readonly
   }
   const facts: Fact[] = []
   const inputs: Input[] = []
-  const sim = start({ scenario, faults, sink: fact => facts.push(fact) }, 1, settings)
+  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, 1, settings)
   const seatOf = (node: NodeId): number => ids.indexOf(node)
   const submit = (input: Input): void => {
     inputs.push(input)
@@ -223,11 +223,11 @@ export function script(claims: { readonly [id: string]: Claim }, steps: readonly
   }
   submit({ kind: 'end', atMs: endMs })
   return {
-    cluster: { nodes: ids, timings: scenario.timings('L0'), majority: (nodes >> 1) + 1 },
+    cluster: { nodes: ids, timings: mission.timings('L0'), majority: (nodes >> 1) + 1 },
     facts,
     breaches: facts.filter(fact => fact.kind === 'breached'),
-    recording: recordInputs(scenario, 1, settings, inputs),
-    scenario,
+    recording: recordInputs(mission, 1, settings, inputs),
+    mission,
     steps,
   }
 }

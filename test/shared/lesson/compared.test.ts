@@ -7,10 +7,10 @@ import { cardPlaces } from '#shared/lesson/cards/registry.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/registry.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { usualLimits } from '#shared/missions/usual/limits.ts'
 import { draws, seedsTo } from '../../draws.ts'
-import { goodPlan, scenarioOf } from '../missions/contract/rounds.ts'
+import { goodPlan, missionOf } from '../missions/contract/rounds.ts'
 
 /** Checks the statements of the card `compared` by running the missions. */
 
@@ -26,10 +26,10 @@ const planOf = (steps: readonly PlanStep[]): ChaosPlan => ({
 })
 
 /** Returns the invariants that correct bots violate in the given number of rounds. */
-function broken(scenario: Scenario, rounds: number, chaos: ChaosPlan | 'monkey'): string[] {
+function broken(mission: Mission, rounds: number, chaos: ChaosPlan | 'monkey'): string[] {
   const claims = new Set<string>()
   for (const seed of seedsTo(rounds))
-    playRound(scenario, { ...goodPlan(scenario, seed), chaos }, fact => {
+    playRound(mission, { ...goodPlan(mission, seed), chaos }, fact => {
       if (fact.kind === 'breached') claims.add(fact.claim)
     })
   return [...claims].toSorted()
@@ -42,8 +42,8 @@ test('the columns are named as on the course map, and the card lists those missi
 })
 
 describe('with clocks that jump and drift', () => {
-  const bent = (id: string): Scenario => ({
-    ...scenarioOf(id),
+  const bent = (id: string): Mission => ({
+    ...missionOf(id),
     bentClocks: true,
     chaosLimits: {
       partition: usualLimits.partition,
@@ -93,5 +93,5 @@ test.each(COLUMNS)('%s stays safe when each message takes a minute', id => {
   const steps = ['one', 'two'].map(
     name => ({ id: name, do: 'fault', atMs: 60_000, type: 'latency', params, durationMs: 400_000 }) as const,
   )
-  expect(broken(scenarioOf(id), ROUNDS, planOf(steps))).toEqual([])
+  expect(broken(missionOf(id), ROUNDS, planOf(steps))).toEqual([])
 })

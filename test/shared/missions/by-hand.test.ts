@@ -7,28 +7,28 @@ import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
-import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 import { startOf } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 
-const missionOf = (id: string): Scenario => scenarios[id] as Scenario
+const missionOf = (id: string): Mission => scenarios[id] as Mission
 const MINUTE_MS = 60_000
 
 /** The smallest cluster of students at L3, where every rule runs and their numbers are all that they have. */
-function atL3(scenario: Scenario, seed = 4, sink: (fact: Fact) => void = () => undefined): Simulation {
+function atL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => undefined): Simulation {
   const sim = start(
-    { scenario, faults, sink },
+    { mission, faults, sink },
     seed,
     settingsFor(
-      scenario,
+      mission,
       seed,
-      scenario.nodes.min,
+      mission.nodes.min,
       20 * MINUTE_MS,
       'L3',
-      nodeIds(scenario.nodes.min).map(() => 'student'),
+      nodeIds(mission.nodes.min).map(() => 'student'),
     ),
   )
   sim.runUntil(MINUTE_MS)
@@ -38,30 +38,30 @@ function atL3(scenario: Scenario, seed = 4, sink: (fact: Fact) => void = () => u
 /** The third of them, who leads no election at first: a leader has no timeout to set. */
 const SEAT = 2
 /** The sliders that their page shows once B is picked. */
-const dials = (scenario: Scenario, sim: Simulation): Dial[] => dialsOf(scenario, sim.self(SEAT), 'B')
+const dials = (mission: Mission, sim: Simulation): Dial[] => dialsOf(mission, sim.self(SEAT), 'B')
 const act = (sim: Simulation, action: object): void =>
   sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: SEAT, action: action as RecordedAction })
 const move = (sim: Simulation, { name, action }: Dial, value: number): void => act(sim, { ...action, [name]: value })
 /** What the number is now, whether or not it has a slider at the moment. */
-const valueOf = (scenario: Scenario, sim: Simulation, { name, action }: Dial): number | undefined => {
-  const specs: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = scenario.actions
+const valueOf = (mission: Mission, sim: Simulation, { name, action }: Dial): number | undefined => {
+  const specs: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = mission.actions
   return specs[action.kind]?.now?.(sim.self(SEAT), 'B')[name]
 }
 
 describe.each(Object.keys(scenarios))('numbers of %s', id => {
-  const scenario = missionOf(id)
+  const mission = missionOf(id)
 
   test('there are some, and each stays where a student put it: for minutes in which every rule runs, through a crash and a power cut', () => {
-    const ids = dials(scenario, atL3(scenario)).map(dial => dial.id)
+    const ids = dials(mission, atL3(mission)).map(dial => dial.id)
     expect(ids).not.toEqual([])
     for (const one of ids) {
-      const sim = atL3(scenario)
-      const dial = dials(scenario, sim).find(each => each.id === one) as Dial
+      const sim = atL3(mission)
+      const dial = dials(mission, sim).find(each => each.id === one) as Dial
       const wanted = Math.min(dial.most, Math.max(dial.least, dial.now > dial.least ? dial.least : dial.most))
       expect(wanted).not.toBe(dial.now)
       move(sim, dial, wanted)
       sim.runUntil(2 * MINUTE_MS)
-      expect([one, valueOf(scenario, sim, dial)]).toEqual([one, wanted])
+      expect([one, valueOf(mission, sim, dial)]).toEqual([one, wanted])
       for (const [at, type] of (['crash', 'power-cut'] as const).entries())
         sim.submit({
           kind: 'fault',
@@ -72,7 +72,7 @@ describe.each(Object.keys(scenarios))('numbers of %s', id => {
           durationMs: 5_000,
         })
       sim.runUntil(5 * MINUTE_MS)
-      expect([one, valueOf(scenario, sim, dial)]).toEqual([one, wanted])
+      expect([one, valueOf(mission, sim, dial)]).toEqual([one, wanted])
     }
   })
 })
@@ -88,9 +88,9 @@ describe('a number that a rule sets too', () => {
   test.each(cases)(
     "of %s (%s) is the rule's until a student takes it, and again once they hand it back",
     (id, name, wanted) => {
-      const scenario = missionOf(id)
-      const sim = atL3(scenario)
-      const dial = (): Dial => dials(scenario, sim).find(one => one.id === name) as Dial
+      const mission = missionOf(id)
+      const sim = atL3(mission)
+      const dial = (): Dial => dials(mission, sim).find(one => one.id === name) as Dial
       expect(dial().handBack).toEqual([])
       move(sim, dial(), wanted)
       sim.runUntil(3 * MINUTE_MS)
@@ -105,25 +105,25 @@ describe('a number that a rule sets too', () => {
   )
 
   test('is set for one peer alone: the timeouts of the others go on following their gaps', () => {
-    const scenario = missionOf('heartbeat')
-    const sim = atL3(scenario)
-    const dial = dials(scenario, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Dial
+    const mission = missionOf('heartbeat')
+    const sim = atL3(mission)
+    const dial = dials(mission, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Dial
     move(sim, dial, 33_000)
     const tuned = new Set<number>()
     for (let minute = 2; minute < 12; minute++) {
       sim.runUntil(minute * MINUTE_MS)
-      tuned.add(dialsOf(scenario, sim.self(SEAT), 'A')[0]?.now ?? 0)
-      expect(valueOf(scenario, sim, dial)).toBe(33_000)
+      tuned.add(dialsOf(mission, sim.self(SEAT), 'A')[0]?.now ?? 0)
+      expect(valueOf(mission, sim, dial)).toBe(33_000)
     }
     expect(tuned.size).toBeGreaterThan(1)
   })
 })
 
 test('logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
-  const scenario = missionOf('logical-clocks')
+  const mission = missionOf('logical-clocks')
   const after = (repeatMs: number): { [figure: string]: number | null } => {
-    const folds = figureFolds(scenario, startOf({ seed: 1, nodes: 3, level: 'L3' }))
-    const sim = atL3(scenario, 7, fact => foldFigures(folds, fact))
+    const folds = figureFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
+    const sim = atL3(mission, 7, fact => foldFigures(folds, fact))
     sim.submit({
       kind: 'fault',
       atMs: MINUTE_MS,

@@ -1,7 +1,7 @@
 import type { Claim, ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Draft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, Json, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
 import { ofBreach } from '../invariants/contract.ts'
 
@@ -39,10 +39,10 @@ export interface Court {
 const empty = { before: [], because: [] } as const
 
 /** A claim of a mission in a cluster of so many nodes. */
-export function court(scenario: Scenario, id: string, nodes = 5): Court {
-  const claim = scenario.claims[id] as Claim<unknown> | undefined
-  if (claim === undefined) throw new Error(`mission ${scenario.id} has no claim ${id}`)
-  const cluster: ClusterInfo = { nodes: nodeIds(nodes), timings: scenario.timings('L2'), majority: (nodes >> 1) + 1 }
+export function court(mission: Mission, id: string, nodes = 5): Court {
+  const claim = mission.claims[id] as Claim<unknown> | undefined
+  if (claim === undefined) throw new Error(`mission ${mission.id} has no claim ${id}`)
+  const cluster: ClusterInfo = { nodes: nodeIds(nodes), timings: mission.timings('L2'), majority: (nodes >> 1) + 1 }
   const verdicts: Verdict[] = []
   const facts: Fact[] = []
   const checks: { atMs: SimMs; key: string }[] = []

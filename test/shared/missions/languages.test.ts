@@ -12,7 +12,7 @@ import { inSpanish } from './in-spanish.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { Timed } from '#shared/sim/model/shown/screen.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 
@@ -20,7 +20,7 @@ import type { Self } from '#shared/sim/model/types.ts'
  * Everything a student's screen says of a node: the view, its letters and requests, and its keys with their warnings
  * and refusals.
  */
-function said(mission: Scenario, self: Self, { refusalWords }: Refusing): string[] {
+function said(mission: Mission, self: Self, { refusalWords }: Refusing): string[] {
   const view = mission.view(self)
   const peers = Object.values(view.peers)
   const on = [null, ...self.inbox, ...self.requests]
@@ -71,7 +71,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
   test('is the same mission: the same seed gives the same history to the digest', () => {
     for (let seed = 1; seed <= draws({ test: 1, soak: 3 }); seed++) {
       const plan = { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' } as const
-      const digestOf = (mission: Scenario): string => playRound(mission, plan, () => undefined).sim.digest()
+      const digestOf = (mission: Mission): string => playRound(mission, plan, () => undefined).sim.digest()
       expect(digestOf(spanish)).toBe(digestOf(english))
     }
   })
@@ -84,7 +84,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       rules: 'good',
       chaos: 'monkey',
     })
-    const sim = start({ scenario: english, faults, sink: () => undefined }, header.seed, header.settings)
+    const sim = start({ mission: english, faults, sink: () => undefined }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     const words = new Set<string>()
     const same = new Set<string>()
@@ -110,8 +110,8 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
   })
 
   test('has every text of the lesson, the rules, the alarms and the figures', () => {
-    const inWords = (text: Timed, mission: Scenario): string => saidAt(text, mission, 'L0')
-    const all = (mission: Scenario): string[] => [
+    const inWords = (text: Timed, mission: Mission): string => saidAt(text, mission, 'L0')
+    const all = (mission: Mission): string[] => [
       mission.title,
       mission.lesson.brief,
       ...mission.lesson.ruleCard.rules.flatMap(({ strong, rest }) => [
@@ -132,7 +132,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
     expect(spanish.lesson.runbook.map(({ atMs, does, table }) => [atMs, does, table?.rows])).toEqual(
       english.lesson.runbook.map(({ atMs, does, table }) => [atMs, does, table?.rows]),
     )
-    const heads = (mission: Scenario): string[] =>
+    const heads = (mission: Mission): string[] =>
       mission.lesson.runbook.flatMap(({ table }) => (table === undefined ? [] : [table.head.join()]))
     expect(heads(spanish).filter(head => heads(english).includes(head))).toEqual([])
   })

@@ -1,20 +1,20 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { faults } from '#shared/faults/index.ts'
 import { faultRefusalWords, refusalWords } from '#shared/describe/refusals.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
 /**
  * A round as a text that a person reads from top to bottom: who decided what, what was said, what broke. Chores
  * (heartbeats and the like) and what they send are left out, unless a witness names them.
  */
-export function storyOf(scenario: Scenario, facts: readonly Fact[]): string[] {
+export function storyOf(mission: Mission, facts: readonly Fact[]): string[] {
   const witness = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [...fact.because] : [])))
   const told: Fact[] = []
   const chore = new Map<NodeId, boolean>()
   const small = new Set<string>()
   for (const fact of facts) {
-    if (fact.kind === 'acted') chore.set(fact.node, fact.rule !== null && scenario.rules[fact.rule]?.sort === 'chore')
+    if (fact.kind === 'acted') chore.set(fact.node, fact.rule !== null && mission.rules[fact.rule]?.sort === 'chore')
     if (fact.kind === 'timer' || fact.kind === 'delivered') chore.delete(fact.node)
     if (fact.kind === 'sent' && chore.get(fact.node) === true) small.add(fact.message)
     const quiet =
@@ -26,7 +26,7 @@ export function storyOf(scenario: Scenario, facts: readonly Fact[]): string[] {
     if (!quiet || witness.has(fact.n)) told.push(fact)
   }
   return told.map(
-    fact => `${witness.has(fact.n) ? '*' : ' '} ${time(fact.atMs)}  ${fact.node ?? ' '}  ${sentence(scenario, fact)}`,
+    fact => `${witness.has(fact.n) ? '*' : ' '} ${time(fact.atMs)}  ${fact.node ?? ' '}  ${sentence(mission, fact)}`,
   )
 }
 
@@ -43,7 +43,7 @@ const plain = (value: object): string =>
 const called = (value: { kind: string }): string => [value.kind, plain(value)].filter(part => part !== '').join(' ')
 const at = (numbers: readonly FactNo[]): string => numbers.join(', ')
 
-function sentence(scenario: Scenario, fact: Fact): string {
+function sentence(mission: Mission, fact: Fact): string {
   switch (fact.kind) {
     case 'requested':
       return `customer ${fact.customer} asks: ${called(fact.operation)} (${fact.request})`
@@ -72,7 +72,7 @@ function sentence(scenario: Scenario, fact: Fact): string {
     case 'chosen':
       return `goes by what ${fact.by} set for all: ${plain(fact.values)}`
     case 'refused':
-      return `cannot: ${refusalWords(fact.reason, scenario)}`
+      return `cannot: ${refusalWords(fact.reason, mission)}`
     case 'stored':
       return `has on disk: ${plain(fact.disk)}`
     case 'timer':
@@ -102,7 +102,7 @@ function sentence(scenario: Scenario, fact: Fact): string {
     case 'level-changed':
       return `plays at ${fact.level}`
     case 'breached':
-      return `BREACH of ${fact.claim}: ${scenario.claims[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${at(fact.because)} and ${fact.n})`
+      return `BREACH of ${fact.claim}: ${mission.claims[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${at(fact.because)} and ${fact.n})`
     case 'ended':
       return 'The round is over.'
   }

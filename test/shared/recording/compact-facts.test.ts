@@ -4,13 +4,13 @@ import { FactPacker, packedAll, unpackedAll } from '#shared/recording/compact-fa
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
-function roundOf(scenario: Scenario, minutes: number, chaos: 'none' | 'monkey'): Fact[] {
+function roundOf(mission: Mission, minutes: number, chaos: 'none' | 'monkey'): Fact[] {
   const facts: Fact[] = []
-  playRound(scenario, { seed: 5, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos, level: 'L3' }, fact =>
+  playRound(mission, { seed: 5, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos, level: 'L3' }, fact =>
     facts.push(fact),
   )
   return facts
@@ -18,8 +18,8 @@ function roundOf(scenario: Scenario, minutes: number, chaos: 'none' | 'monkey'):
 
 test.each(Object.entries(engineMissions))(
   'facts of %s round-trip through packing, in bulk or singly, and unpacked facts pass unchanged',
-  (_id, scenario) => {
-    const facts = roundOf(scenario, 6, 'monkey')
+  (_id, mission) => {
+    const facts = roundOf(mission, 6, 'monkey')
     const sent = JSON.parse(JSON.stringify(packedAll(facts))) as PackedFact[]
     expect(unpackedAll(sent)).toEqual(facts)
     expect(unpackedAll(facts)).toEqual(facts)
@@ -30,7 +30,7 @@ test.each(Object.entries(engineMissions))(
 )
 
 test('the packed size of a fact stays constant while a log grows', () => {
-  const facts = roundOf(scenarios['logical-clocks'] as Scenario, draws({ test: 20, soak: 50 }), 'none')
+  const facts = roundOf(scenarios['logical-clocks'] as Mission, draws({ test: 20, soak: 50 }), 'none')
   const third = Math.floor(facts.length / 3)
   const bytes = (some: readonly PackedFact[]): number => JSON.stringify(some).length / some.length
   const packed = packedAll(facts)

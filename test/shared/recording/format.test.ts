@@ -4,9 +4,9 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { decodeRecording, encodeLine, encodeRecording, endOf } from '#shared/recording/format.ts'
 import type { Decoded } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
-const recording = recordRound(scenarios['election'] as Scenario, {
+const recording = recordRound(scenarios['election'] as Mission, {
   seed: 11,
   nodes: 3,
   durationMs: 600_000,

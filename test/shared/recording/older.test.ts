@@ -12,7 +12,7 @@ import { isVouched, missionOf, readRecording, replay } from '#shared/recording/r
 import type { Replayed } from '#shared/recording/replay.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { eager, keptInSpanish, refusedInSpanish } from './simulation-5/index.ts'
 
@@ -33,8 +33,8 @@ const refusalsIn = ({ facts, recording: { header } }: Pick<Replayed, 'facts' | '
     .map(fact => [factWords(fact, missionOf(header)), enEspanol(fact, inSpanish[header.scenario]!)])
 
 /** The mission as it was then, so that only the simulation differs: other clients, and no short first timeout. */
-const election = scenarios['election'] as Scenario
-const electionThen: Scenario = {
+const election = scenarios['election'] as Mission
+const electionThen: Mission = {
   ...election,
   workload: { ...election.workload, customers: nodes => nodes >> 1, stickyPercent: 50 },
   state(...given) {

@@ -9,10 +9,10 @@ import { wrongSettings } from '#shared/sim/create.ts'
 import { FactsDigest } from '#shared/sim/engine/digest.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { CLOCK_OFFSET_MS_MAX } from '#shared/sim/model/limits.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const plan = (change: Partial<RoundPlan> = {}): RoundPlan => ({
   seed: 4,
   nodes: 5,
@@ -60,7 +60,7 @@ describe('a headless round', () => {
     const { inputs, settings, sim } = playRound(election, plan({ chaos: 'monkey' }), fact =>
       first.push(JSON.stringify(fact)),
     )
-    const other = start({ scenario: election, faults, sink: fact => again.push(JSON.stringify(fact)) }, 4, settings)
+    const other = start({ mission: election, faults, sink: fact => again.push(JSON.stringify(fact)) }, 4, settings)
     for (const input of inputs) other.submit(input)
     expect(again).toEqual(first)
     expect(other.digest()).toBe(sim.digest())

@@ -7,7 +7,7 @@ import { letterIdOf } from '#shared/sim/engine/inbox.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
-import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Json, Settings, Shape } from '#shared/sim/model/types.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
@@ -17,17 +17,17 @@ import { engineMissions } from '../../missions.ts'
 
 const UNTIL_MS = 60_000
 const SEED = 3
-const settingsOf = (mission: Scenario): Settings =>
+const settingsOf = (mission: Mission): Settings =>
   botSettings(mission, { seed: SEED, nodes: 5, durationMs: UNTIL_MS, rules: 'good', chaos: 'none' })
 
 /** Simulates a student who tries every action every few seconds, on the latest message or request. */
-function reckless(mission: Scenario): { inputs: Input[]; refused: FactOf<'refused'>[] } {
+function reckless(mission: Mission): { inputs: Input[]; refused: FactOf<'refused'>[] } {
   const refused: FactOf<'refused'>[] = []
   const inputs: Input[] = []
   const sink = (fact: { kind: string }): void => {
     if (fact.kind === 'refused') refused.push(fact as FactOf<'refused'>)
   }
-  const sim = start({ scenario: mission, faults, sink }, SEED, settingsOf(mission))
+  const sim = start({ mission: mission, faults, sink }, SEED, settingsOf(mission))
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
@@ -73,13 +73,13 @@ function reckless(mission: Scenario): { inputs: Input[]; refused: FactOf<'refuse
 }
 
 /** Returns the recording of these inputs under this mission. */
-const recorded = (mission: Scenario, inputs: readonly Input[]) =>
+const recorded = (mission: Mission, inputs: readonly Input[]) =>
   recordInputs(mission, SEED, settingsOf(mission), inputs)
 
 test.each(Object.entries(engineMissions))(
   '%s: refused actions give the same recording and digest in Spanish and in English',
   (id, english) => {
-    const spanish = inSpanish[id] as Scenario
+    const spanish = inSpanish[id] as Mission
     const { inputs, refused } = reckless(spanish)
     const own = new Set(refused.flatMap(({ reason }) => (typeof reason === 'string' ? [reason] : [reason.code])))
     expect(own.size).toBeGreaterThan(0)
@@ -93,12 +93,12 @@ test.each(Object.entries(engineMissions))(
 )
 
 test('rewording a refusal changes no digest, unless the refusal value contains the text', () => {
-  const mission = scenarios['election'] as Scenario
+  const mission = scenarios['election'] as Mission
   const { inputs } = reckless(mission)
   const before = recorded(mission, inputs)
-  const reworded = (words: string): Scenario => ({ ...mission, refusals: { 'not-standing': () => words } })
+  const reworded = (words: string): Mission => ({ ...mission, refusals: { 'not-standing': () => words } })
   expect(recorded(reworded('Stand first.'), inputs)).toEqual(before)
-  const holding = (words: string): Scenario => {
+  const holding = (words: string): Mission => {
     const { actions } = mission as { actions: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } }
     const again = { ...actions['ask-again']!, refusal: () => ({ code: 'not-standing', words }) }
     return { ...mission, actions: { ...actions, 'ask-again': again } }

@@ -155,7 +155,7 @@ describe('the cursor', () => {
     expect(done.checkpoints.length).toBeGreaterThan(1)
     const cursor = cursorOf(done)
     for (const atMs of [0, 150_000, 149_999, 20_000, 20_001, 299_999, 300_000, 61_234, 61_234, 5]) {
-      const sim = start({ scenario: election, faults }, recording.header.seed, recording.header.settings)
+      const sim = start({ mission: election, faults }, recording.header.seed, recording.header.settings)
       for (const entry of recording.entries)
         if (entry.t === 'input' && entry.input.atMs <= atMs) sim.submit(entry.input)
       sim.runUntil(Math.max(atMs, sim.world.nowMs))

@@ -148,9 +148,9 @@ export function looked(
   everyMs: number,
 ): { skewMs: number; offsets: number[]; leaderlessMs: number } {
   const { header } = recording
-  const scenario = missionOf(header)
+  const mission = missionOf(header)
   const inputs = inputsOf(recording)
-  const sim = start({ scenario, faults, sink: () => {} }, header.seed, header.settings)
+  const sim = start({ mission, faults, sink: () => {} }, header.seed, header.settings)
   const bends = of(facts, 'clock-bent').flatMap(({ atMs }) => [atMs - 1, atMs])
   const times = [
     ...new Set([

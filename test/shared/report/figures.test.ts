@@ -28,9 +28,9 @@ const rounds = Object.keys(engineMissions).flatMap(id =>
 const MINUTES = draws({ test: 2, soak: 3 })
 
 function made(id: string, chaos: 'default' | 'monkey', seed: number): { replayed: Replayed; report: Report } {
-  const scenario = scenarios[id]!
-  const replayed = replay(recordRound(scenario, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
-  return { replayed, report: reportOf(replayed, scenario) }
+  const mission = scenarios[id]!
+  const replayed = replay(recordRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
+  return { replayed, report: reportOf(replayed, mission) }
 }
 
 describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute force', (id, chaos, seed) => {
@@ -136,7 +136,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     expect(percentOf(figures.leaderless)).toBe(
       timeWithout === undefined
         ? percentOf(told.figures.leaderless)
-        : report.mission.find(one => one.id === timeWithout)?.value,
+        : report.missionMetrics.find(one => one.id === timeWithout)?.value,
     )
   })
 })
@@ -149,17 +149,17 @@ test('the comparison detects a missing client timeout', () => {
 })
 
 test('counts a wrong answer for each violation that cites a reply, however old', () => {
-  const scenario = scenarios['quorum-store']!
+  const fullMission = scenarios['quorum-store']!
   const replayed = replay(
-    recordRound(scenario, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
+    recordRound(fullMission, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
   )
   const { facts, breaches } = replayed
   const wrong = breaches.filter(({ before, because }) =>
     [...before, ...because].some(n => facts[n]?.kind === 'replied'),
   )
-  expect(reportOf(replayed, scenario).figures.errors.wrong).toBe(wrong.length)
+  expect(reportOf(replayed, fullMission).figures.errors.wrong).toBe(wrong.length)
   expect(wrong.length).toBeGreaterThan(5)
-  const burdens = watchBurdens(['A'], scenario)
+  const burdens = watchBurdens(['A'], fullMission)
   const base = { before: [], atMs: 1_000 }
   const answer = (n: number): Fact =>
     ({
@@ -192,9 +192,9 @@ test('counts a wrong answer for each violation that cites a reply, however old',
 
 describe('rare fault combinations', () => {
   const planned = (id: string, steps: ChaosPlan['steps']): { replayed: Replayed; report: Report } => {
-    const scenario = scenarios[id]!
+    const fullMission = scenarios[id]!
     const replayed = replay(
-      recordRound(scenario, {
+      recordRound(fullMission, {
         seed: 1,
         nodes: 5,
         durationMs: 150_000,
@@ -202,7 +202,7 @@ describe('rare fault combinations', () => {
         chaos: { format: PLAN_FORMAT, title: id, scenario: null, seed: null, steps },
       }),
     )
-    return { replayed, report: reportOf(replayed, scenario) }
+    return { replayed, report: reportOf(replayed, fullMission) }
   }
 
   test('a node that crashes while paused is running after its restart', () => {

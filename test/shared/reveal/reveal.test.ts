@@ -6,7 +6,7 @@ import type { Json } from '#shared/sim/model/json.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Reveal } from '#shared/reveal/reveal.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { dealt, undealtOf } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
@@ -30,8 +30,8 @@ const heartbeat = scenarios['heartbeat']!
 const election = scenarios['election']!
 
 /** Records a round with a student at A, four bots and the given inputs. */
-const recorded = (scenario: Scenario, endMs: number, ...inputs: Input[]): Recording =>
-  recordInputs(scenario, 1, settingsFor(scenario, 1, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']), [
+const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recording =>
+  recordInputs(mission, 1, settingsFor(mission, 1, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']), [
     ...inputs,
     { kind: 'end', atMs: endMs },
   ])
@@ -142,7 +142,7 @@ describe('debrief', () => {
   })
 
   test('highlights a violation, else a leaderless period, else the greatest belief error', () => {
-    const shown = (scenario: Scenario, ...all: Recording[]) => runThrough(highlightSteps(scenario, all))
+    const shown = (mission: Mission, ...all: Recording[]) => runThrough(highlightSteps(mission, all))
     const calm = recorded(heartbeat, 30_000, cutA)
     expect(shown(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
       why: 'breach',

@@ -6,7 +6,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Level, Seed, Self, Settings, Shape, SimMs } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { headerOf, settingsFor } from '#shared/recording/header.ts'
@@ -45,8 +45,8 @@ export interface Thing {
 }
 
 /** Returns the offered actions that take no numeric input. */
-function anyKeys(scenario: Scenario, self: Self, pick: (count: number) => number): Shape['action'][] {
-  return Object.entries(scenario.actions).flatMap(([kind, spec]) => {
+function anyKeys(mission: Mission, self: Self, pick: (count: number) => number): Shape['action'][] {
+  return Object.entries(mission.actions).flatMap(([kind, spec]) => {
     const fields = Object.entries(spec.fields)
     const has = (type: string): boolean => fields.some(([, field]) => field.type === type)
     const things = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
@@ -75,7 +75,7 @@ function anyKeys(scenario: Scenario, self: Self, pick: (count: number) => number
  * Plays a round under the mission's fault plan. `events` has a list for each of `seats`. The recording has no digests.
  */
 export function sit(
-  scenario: Scenario,
+  mission: Mission,
   {
     seed,
     level = 'L2',
@@ -88,10 +88,10 @@ export function sit(
     onFact,
   }: Sitting,
 ): { recording: Recording; things: Thing[][] } {
-  const nodes = positionOf(scenario, position)?.nodes ?? 5
+  const nodes = positionOf(mission, position)?.nodes ?? 5
   const settings = {
     ...settingsFor(
-      scenario,
+      mission,
       seed,
       nodes,
       durationMs,
@@ -101,12 +101,12 @@ export function sit(
     ),
     ...(position === undefined ? {} : { position }),
   }
-  const leaders = watchLeaders(scenario)
-  const plan = new RunningPlan(missionSteps(scenario, seed, durationMs, position))
+  const leaders = watchLeaders(mission)
+  const plan = new RunningPlan(missionSteps(mission, seed, durationMs, position))
   const inputs: Input[] = []
   const students = seats.map(seat => ({
     seat,
-    bets: watchBets(scenario, 0, () => durationMs),
+    bets: watchBets(mission, 0, () => durationMs),
     dueMs: new Map<string, SimMs>(),
     things: [] as Thing[],
   }))
@@ -120,7 +120,7 @@ export function sit(
           fact.kind === 'paused' ? { atMs: fact.atMs + 2_000, what: 'bet' } : { atMs: fact.atMs, what: fact.kind },
         )
   }
-  const sim: Simulation = start({ scenario, faults, sink }, seed, settings)
+  const sim: Simulation = start({ mission, faults, sink }, seed, settings)
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
@@ -143,16 +143,16 @@ export function sit(
         seat,
         bet: asked.bet,
         values: asked.values,
-        answer: pick(scenario.bets![asked.bet]!.answers.length),
+        answer: pick(mission.bets![asked.bet]!.answers.length),
         agoMs: atMs - asked.aboutMs,
       })
-    const open = openQuestions(scenario, level, self).filter(({ action }) => action !== null)
+    const open = openQuestions(mission, level, self).filter(({ action }) => action !== null)
     student.dueMs = new Map(
       open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 1_000 * (soonS + pick(lateS - soonS + 1))]),
     )
-    const keys = pick(100) < slips ? anyKeys(scenario, self, pick) : []
+    const keys = pick(100) < slips ? anyKeys(mission, self, pick) : []
     const action = keys[pick(keys.length)] ?? open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ?? null
-    const read = action === null ? null : actionOf({ scenario, sim }, seat, action as never)
+    const read = action === null ? null : actionOf({ mission, sim }, seat, action as never)
     if (read?.ok === true) put({ kind: 'act', atMs, seat, action: read.action })
   }
   for (let atMs = 1_000; atMs < durationMs; atMs += 1_000) {
@@ -163,7 +163,7 @@ export function sit(
   put({ kind: 'end', atMs: durationMs })
   return {
     recording: {
-      header: headerOf(scenario, seed, settings, 'Test', 1),
+      header: headerOf(mission, seed, settings, 'Test', 1),
       entries: inputs.map(input => ({ t: 'input', input })),
     },
     things: students.map(({ things }) => things),

@@ -30,7 +30,7 @@ class Seat implements SeatPage {
 
   constructor(sim: Simulation, seat: number) {
     this.view = new SeatView(
-      { header: { round: 1, scenario: sim.world.scenario }, scenario: scenarios[sim.world.scenario]!, sim },
+      { header: { round: 1, scenario: sim.world.missionId }, mission: scenarios[sim.world.missionId]!, sim },
       seat,
     )
   }
@@ -63,7 +63,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
       const chance = chanceOf(seed, 'pages')
       const sim = start(
         {
-          scenario: mission,
+          mission: mission,
           faults,
           sink: fact => {
             for (const { view } of seats) view.take(fact)

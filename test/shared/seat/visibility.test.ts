@@ -5,7 +5,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { clockAt, trueClock } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
@@ -66,14 +66,14 @@ function wronglySeen(fact: Fact, node: NodeId, seen: Seen | null): string | null
     : `${node} sees ${shown} of ${JSON.stringify(fact)}`
 }
 
-describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
+describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
   test("a student sees only their own node's facts, on its clock, with only the allowed fields", () => {
     const met = new Set<FactKind>()
     const wrong: string[] = []
     for (let seed = 1; seed <= SEEDS; seed++) {
-      const { facts } = playWild(scenario, seed, {
-        nodes: scenario.nodes.usual,
-        durationMs: Math.max(60_000, scenario.workload.deadlineMs + 20_000),
+      const { facts } = playWild(mission, seed, {
+        nodes: mission.nodes.usual,
+        durationMs: Math.max(60_000, mission.workload.deadlineMs + 20_000),
         gapMsMost: 1_500,
         clicks: 'any',
         faults: true,
@@ -89,13 +89,13 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
       }
     }
     expect(wrong.slice(0, 5)).toEqual([])
-    const rare = possible(scenario, ['unreached', 'expired', 'refused', 'resumed', 'lost', 'breached'])
+    const rare = possible(mission, ['unreached', 'expired', 'refused', 'resumed', 'lost', 'breached'])
     for (const kind of rare) expect(met, `no round had a fact of kind ${kind}`).toContain(kind)
   })
 
   test('the check detects an extra field and a fact of another node', () => {
-    const { facts } = playWild(scenario, 1, {
-      nodes: scenario.nodes.usual,
+    const { facts } = playWild(mission, 1, {
+      nodes: mission.nodes.usual,
       durationMs: 60_000,
       gapMsMost: 1_500,
       clicks: 'any',
@@ -111,8 +111,8 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
   })
 
   test('visible facts contain no global message or request ids', () => {
-    const { facts } = playWild(scenario, 7, {
-      nodes: scenario.nodes.min,
+    const { facts } = playWild(mission, 7, {
+      nodes: mission.nodes.min,
       durationMs: 120_000,
       gapMsMost: 1_000,
       clicks: 'legal',
@@ -128,9 +128,9 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
 
   test('`self` contains only what the node may know', () => {
     playWild(
-      scenario,
+      mission,
       9,
-      { nodes: scenario.nodes.min, durationMs: 60_000, gapMsMost: 1_000, clicks: 'any', faults: true, level: 'L1' },
+      { nodes: mission.nodes.min, durationMs: 60_000, gapMsMost: 1_000, clicks: 'any', faults: true, level: 'L1' },
       sim => () => {
         for (const { self } of sim.world.nodes) {
           expect(Object.keys(self).toSorted()).toEqual([
@@ -141,7 +141,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, scenario) => {
             'memory',
             'peers',
             'requests',
-            ...(scenario.cast === undefined ? [] : ['role', 'roles']),
+            ...(mission.cast === undefined ? [] : ['role', 'roles']),
             'timings',
           ])
           for (const letter of self.inbox)
@@ -174,12 +174,12 @@ const REACHES = new Set<FactKind>([
   'level-changed',
 ])
 
-function lifeOf(scenario: Scenario, seed: number, settings: Settings, inputs: readonly Input[], seat: number): Life {
+function lifeOf(mission: Mission, seed: number, settings: Settings, inputs: readonly Input[], seat: number): Life {
   const node = 'ABCDEFG'.charAt(seat)
   const life: Life = { screen: [], stimuli: [], selves: [] }
   const sim = start(
     {
-      scenario,
+      mission,
       faults,
       sink(fact) {
         if (fact.node !== node) return
@@ -206,7 +206,7 @@ function lifeOf(scenario: Scenario, seed: number, settings: Settings, inputs: re
 }
 
 test('events elsewhere change nothing for a student until their effects reach the node', () => {
-  const scenario = scenarios['election'] as Scenario
+  const mission = scenarios['election'] as Mission
   const elsewhere: ((atMs: number) => Input)[] = [
     atMs => ({ kind: 'act', atMs, seat: 1, action: { kind: 'stand' } }),
     atMs => ({ kind: 'fault', atMs, id: 'e', type: 'one-way', params: { from: ['B'], to: ['C'] }, durationMs: null }),
@@ -235,14 +235,14 @@ test('events elsewhere change nothing for a student until their effects reach th
   let compared = 0
   let differed = 0
   for (let seed = 1; seed <= 40; seed++) {
-    const settings = settingsFor(scenario, seed, 3, 120_000, 'L2', ['student', 'bot', 'bot'])
+    const settings = settingsFor(mission, seed, 3, 120_000, 'L2', ['student', 'bot', 'bot'])
     const atMs = 20_000 + 500 * (seed % 40)
     const extra = elsewhere[seed % elsewhere.length]
     if (extra === undefined) throw new Error('nothing to do elsewhere')
     const end: Input = { kind: 'end', atMs: 120_000 }
     const [plain, other] = [
-      lifeOf(scenario, seed, settings, [end], 0),
-      lifeOf(scenario, seed, settings, [extra(atMs), end], 0),
+      lifeOf(mission, seed, settings, [end], 0),
+      lifeOf(mission, seed, settings, [extra(atMs), end], 0),
     ]
     const first = plain.stimuli.findIndex((one, n) => one !== other.stimuli[n])
     const at = (life: Life): number => Number((life.stimuli[first] ?? `${Infinity}`).split(' ')[0])
@@ -261,7 +261,7 @@ test('events elsewhere change nothing for a student until their effects reach th
 })
 
 test('a clock offset shifts all times that a student sees, so true time stays hidden', () => {
-  const scenario = scenarios['election'] as Scenario
+  const mission = scenarios['election'] as Mission
   const inputs: Input[] = [
     { kind: 'act', atMs: 5_000, seat: 0, action: { kind: 'set-timeout', timeoutMs: 30_000 } },
     { kind: 'act', atMs: 9_000, seat: 0, action: { kind: 'stand' } },
@@ -270,13 +270,13 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
   ]
   const shown = (offsetMs: number): unknown[] => {
     const settings = {
-      ...settingsFor(scenario, 3, 3, 60_000, 'L2', ['student', 'student', 'student']),
+      ...settingsFor(mission, 3, 3, 60_000, 'L2', ['student', 'student', 'student']),
       clockOffsetsMs: [offsetMs, 0, 0],
     }
     const all: unknown[] = []
     const sim = start(
       {
-        scenario,
+        mission,
         faults,
         sink(fact) {
           const seen = visibleTo(fact, { kind: 'student', node: 'A', clock: trueClock(offsetMs) })

@@ -4,14 +4,14 @@ import type { Failure, Round } from '#shared/shrink/failure.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { wrongWith } from '#shared/shrink/shrink.ts'
 import type { Shrunk } from '#shared/shrink/shrink.ts'
 
 /** Returns the failures that a misconception declares: violated invariants or a missed objective. */
-export function failuresOf(scenario: Scenario, rules: string): Failure[] {
-  const { breaks = [], misses } = scenario.misconceptions[rules] ?? {}
+export function failuresOf(mission: Mission, rules: string): Failure[] {
+  const { breaks = [], misses } = mission.misconceptions[rules] ?? {}
   return [
     ...breaks.map((id): Failure => ({ kind: 'claim', id })),
     ...(misses === undefined ? [] : [{ kind: 'figure' as const, id: misses }]),
@@ -19,9 +19,9 @@ export function failuresOf(scenario: Scenario, rules: string): Failure[] {
 }
 
 /** Returns a run with random faults for this seed. */
-export function monkeyRound(scenario: Scenario, rules: string, seed: Seed, nodes = scenario.nodes.usual): Round {
+export function monkeyRound(mission: Mission, rules: string, seed: Seed, nodes = mission.nodes.usual): Round {
   const { settings, inputs } = playRound(
-    scenario,
+    mission,
     { seed, nodes, durationMs: 300_000, rules, chaos: 'monkey' },
     () => {},
   )
@@ -29,26 +29,20 @@ export function monkeyRound(scenario: Scenario, rules: string, seed: Seed, nodes
 }
 
 /** Returns the first run, from seed `from` on, that shows the failure. */
-export function firstFailing(
-  scenario: Scenario,
-  rules: string,
-  failure: Failure,
-  from: Seed = 1,
-  nodes?: number,
-): Round {
+export function firstFailing(mission: Mission, rules: string, failure: Failure, from: Seed = 1, nodes?: number): Round {
   for (let seed = from; seed < from + 1_000; seed++) {
-    const round = monkeyRound(scenario, rules, seed, nodes)
-    if (shownIn(scenario, round, failure) !== null) return round
+    const round = monkeyRound(mission, rules, seed, nodes)
+    if (shownIn(mission, round, failure) !== null) return round
   }
   throw new Error(`no seed from ${from} on shows ${failure.id} with ${rules}`)
 }
 
 /** Measures a run's fact count and end time, independently of the shrinker. */
-function lengthOf(scenario: Scenario, { seed, settings, inputs }: Round): { facts: number; ms: number } {
+function lengthOf(mission: Mission, { seed, settings, inputs }: Round): { facts: number; ms: number } {
   let facts = 0
   const sim = start(
     {
-      scenario,
+      mission,
       faults,
       sink: () => {
         facts++
@@ -79,15 +73,15 @@ function faultTotals(inputs: readonly Input[]): { durationMs: number; named: num
  * original in any dimension, and its reported sizes must be correct.
  */
 export function wrongsOf(
-  scenario: Scenario,
+  mission: Mission,
   from: Round,
   failure: Failure,
   { round, text, before, after }: Pick<Shrunk, 'round' | 'text' | 'before' | 'after'>,
 ): string[] {
-  const unshown = wrongWith(scenario, text, failure)
+  const unshown = wrongWith(mission, text, failure)
   const [was, is] = [
-    { ...lengthOf(scenario, from), ...faultTotals(from.inputs) },
-    { ...lengthOf(scenario, round), ...faultTotals(round.inputs) },
+    { ...lengthOf(mission, from), ...faultTotals(from.inputs) },
+    { ...lengthOf(mission, round), ...faultTotals(round.inputs) },
   ]
   const sizes: [string, number, number][] = [
     ['inputs', from.inputs.length, round.inputs.length],
@@ -99,7 +93,7 @@ export function wrongsOf(
   ]
   return [
     ...(unshown === null ? [] : [`its recording ${unshown}`]),
-    ...(shownIn(scenario, round, failure) === null ? ['it does not fail so'] : []),
+    ...(shownIn(mission, round, failure) === null ? ['it does not fail so'] : []),
     ...sizes.flatMap(([what, most, value]) => (value <= most ? [] : [`${value} ${what}, more than ${most}`])),
     ...(before.inputs === from.inputs.length &&
     before.nodes === from.settings.nodes &&

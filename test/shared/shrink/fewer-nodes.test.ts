@@ -4,9 +4,9 @@ import type { Round } from '#shared/shrink/failure.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const fault = (type: string, params: Extract<Input, { kind: 'fault' }>['params']): Input => ({
   kind: 'fault',
   atMs: 1,

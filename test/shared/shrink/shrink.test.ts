@@ -6,7 +6,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { wrongSettings } from '#shared/sim/create.ts'
 import { DURATION_MS_MIN } from '#shared/sim/model/limits.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { shrink, SHRINK_RUNS_MAX, wrongWith } from '#shared/shrink/shrink.ts'
 import type { Shrunk } from '#shared/shrink/shrink.ts'
 import { shorter, simplicityOf } from '#shared/shrink/simpler-faults.ts'
@@ -14,7 +14,7 @@ import { playWild } from '../sim/wild.ts'
 import { failuresOf, firstFailing, monkeyRound, wrongsOf } from './failing.ts'
 import { draws, firstOf, seedsTo } from '../../draws.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const all = { runsMax: SHRINK_RUNS_MAX }
 
 function shrunkOf(round: Round, failure: Failure, options: Parameters<typeof shrink>[3] = all): Shrunk {

@@ -23,8 +23,8 @@ function clocksOf(facts: readonly Fact[]): Map<NodeId, number>[] {
 describe('happened-before', () => {
   test('agrees with vector clocks for every sampled pair of facts', () => {
     for (let seed = 1; seed <= draws({ test: 3, soak: 12 }); seed++) {
-      for (const scenario of Object.values(scenarios)) {
-        const { facts } = playWild(scenario, seed, {
+      for (const mission of Object.values(scenarios)) {
+        const { facts } = playWild(mission, seed, {
           nodes: 4,
           durationMs: 30_000,
           gapMsMost: 1_000,
@@ -48,8 +48,8 @@ describe('happened-before', () => {
 
   test('never has a fault, a violation or a loss as a predecessor', () => {
     for (let seed = 1; seed <= draws({ test: 5, soak: 20 }); seed++) {
-      for (const scenario of Object.values(scenarios)) {
-        const { facts } = playWild(scenario, seed, {
+      for (const mission of Object.values(scenarios)) {
+        const { facts } = playWild(mission, seed, {
           nodes: 5,
           durationMs: 30_000,
           gapMsMost: 800,

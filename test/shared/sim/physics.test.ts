@@ -5,18 +5,18 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { createWorld } from '#shared/sim/create.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { physics } from './physics.ts'
 
 /** Tests the history checker: a real round that was tampered with in one place must be rejected. */
-const scenario = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 const plan: RoundPlan = { seed: 6, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'monkey' }
-const settings = botSettings(scenario, plan)
+const settings = botSettings(mission, plan)
 const facts: Fact[] = []
-const { sim } = playRound(scenario, plan, fact => facts.push(fact))
+const { sim } = playRound(mission, plan, fact => facts.push(fact))
 
 function judge(history: readonly Fact[]): void {
-  const laws = physics(createWorld(scenario, plan.seed, settings), settings, faults)
+  const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
   // Renumber the facts, so that a case never fails merely because of its numbers.
   history.forEach((fact, n) => laws.watch({ ...fact, n }))
   laws.finish(sim.world)
@@ -45,7 +45,7 @@ test.each<[string, () => readonly Fact[], RegExp]>([
   [
     'a fact whose number was skipped',
     () => {
-      const laws = physics(createWorld(scenario, plan.seed, settings), settings, faults)
+      const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
       laws.watch({ ...at(0), n: 1 })
       return []
     },
@@ -231,14 +231,14 @@ test.each<[string, () => readonly Fact[], RegExp]>([
 })
 
 test('rejects a message that was neither delivered nor lost, at the end', () => {
-  const laws = physics(createWorld(scenario, plan.seed, settings), settings, faults)
+  const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
   const sent = index('sent')
   facts.slice(0, sent + 1).forEach(fact => laws.watch(fact))
   expect(() => laws.finish(sim.world)).toThrow(/neither delivered nor lost/)
 })
 
 test('rejects a disk that changed without a `stored` fact', () => {
-  const world = createWorld(scenario, plan.seed, settings)
+  const world = createWorld(mission, plan.seed, settings)
   const laws = physics(world, settings, faults)
   const n = index('crashed')
   facts.slice(0, n).forEach(fact => laws.watch(fact))

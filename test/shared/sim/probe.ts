@@ -4,7 +4,7 @@ import type { Seed, Level, PlayedBy, Settings } from '#shared/sim/model/types.ts
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
-import type { Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
@@ -48,7 +48,7 @@ const rules: { [id: string]: Rule<Probe> } = {
   mark: { on: ['alarm ring', 'start'], sort: 'chore', sentence: '', when: () => true, act: () => [{ kind: 'mark' }] },
 }
 
-export const probe: Scenario<Probe> = {
+export const probe: Mission<Probe> = {
   id: 'probe',
   title: 'Probe',
   version: 1,
@@ -187,7 +187,7 @@ export function bench(
     level?: Level
     seed?: Seed
     registry?: FaultRegistry
-    mission?: Partial<Scenario>
+    mission?: Partial<Mission>
   } = {},
 ): Bench {
   const { by = 'student', nodes = 3, seed = 1, registry = faults, mission = {}, ...rest } = change
@@ -205,7 +205,7 @@ export function bench(
     ...rest,
   }
   const sim = start(
-    { scenario: { ...(probe as unknown as Scenario), ...mission }, faults: registry, sink: fact => facts.push(fact) },
+    { mission: { ...(probe as unknown as Mission), ...mission }, faults: registry, sink: fact => facts.push(fact) },
     seed,
     settings,
   )

@@ -6,7 +6,7 @@ import type { Field } from '#shared/sim/model/fields.ts'
 import { CAUGHT_HOW } from '#shared/sim/model/inputs.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import { letterIdOf } from '#shared/sim/engine/inbox.ts'
-import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
@@ -69,15 +69,15 @@ function sampleField(field: Field, node: NodeWorld, chance: Chance): Json | unde
 }
 
 type Spec = ActionSpec<Shape, Shape['action']>
-const specsOf = (scenario: Scenario): [string, Spec][] => Object.entries(scenario.actions as { [kind: string]: Spec })
+const specsOf = (mission: Mission): [string, Spec][] => Object.entries(mission.actions as { [kind: string]: Spec })
 
 /** Returns a random action that the page currently offers at this node, or null if there is none. */
-function legalClick(scenario: Scenario, node: NodeWorld, chance: Chance): RecordedAction | null {
+function legalClick(mission: Mission, node: NodeWorld, chance: Chance): RecordedAction | null {
   const { self } = node
   // A crashed node's screen has no buttons.
   if (!node.up) return null
   const offers: RecordedAction[] = []
-  for (const [kind, spec] of specsOf(scenario)) {
+  for (const [kind, spec] of specsOf(mission)) {
     const on = 'letter' in spec.fields ? self.inbox : 'request' in spec.fields ? self.requests : [null]
     for (const target of on) {
       if (!spec.offered(self, target)) continue
@@ -99,8 +99,8 @@ function legalClick(scenario: Scenario, node: NodeWorld, chance: Chance): Record
 }
 
 /** Returns an arbitrary action, which may have an unknown kind, or missing, extra or invalid fields. */
-function anyClick(scenario: Scenario, node: NodeWorld, chance: Chance): RecordedAction {
-  const [kind, spec] = one(chance, specsOf(scenario))
+function anyClick(mission: Mission, node: NodeWorld, chance: Chance): RecordedAction {
+  const [kind, spec] = one(chance, specsOf(mission))
   const action: RecordedAction = {
     kind: chance(0, 19) === 0 ? one(chance, ['fly', '', 'constructor', '__proto__']) : kind,
   }
@@ -161,16 +161,16 @@ export interface Wild {
 }
 
 /** Returns settings with a random mix of students and bots. */
-function wildSettings(scenario: Scenario, seed: Seed, options: WildOptions): Settings {
+function wildSettings(mission: Mission, seed: Seed, options: WildOptions): Settings {
   const chance = chanceOf(seed, 'settings')
   const playedBy = Array.from({ length: options.nodes }, (): PlayedBy => (chance(0, 2) === 0 ? 'bot' : 'student'))
   return {
-    ...settingsFor(scenario, seed, options.nodes, options.durationMs, options.level, playedBy),
+    ...settingsFor(mission, seed, options.nodes, options.durationMs, options.level, playedBy),
     syncMs: one(chance, [0, 1, 30, 400, 3_000]),
   }
 }
 
-function nextInput(scenario: Scenario, sim: Simulation, chance: Chance, options: WildOptions, n: number): Input | null {
+function nextInput(mission: Mission, sim: Simulation, chance: Chance, options: WildOptions, n: number): Input | null {
   const atMs = sim.world.nowMs + chance(0, options.gapMsMost)
   sim.runUntil(atMs)
   const seat = chance(0, sim.ids.length - 1)
@@ -179,7 +179,7 @@ function nextInput(scenario: Scenario, sim: Simulation, chance: Chance, options:
   sim.self(seat)
   const what = options.clicks === 'legal' && !options.faults ? 0 : chance(0, 99)
   if (what < 60) {
-    const action = options.clicks === 'legal' ? legalClick(scenario, node, chance) : anyClick(scenario, node, chance)
+    const action = options.clicks === 'legal' ? legalClick(mission, node, chance) : anyClick(mission, node, chance)
     return action === null ? null : { kind: 'act', atMs, seat, action }
   }
   if (what < 78)
@@ -209,18 +209,18 @@ function nextInput(scenario: Scenario, sim: Simulation, chance: Chance, options:
 
 /** Plays a round of random inputs, determined by the seed. `watch` receives each fact as it happens. */
 export function playWild(
-  scenario: Scenario,
+  mission: Mission,
   seed: Seed,
   options: WildOptions,
   watch: (sim: Simulation) => (fact: Fact) => void = () => () => {},
 ): Wild {
-  const settings = wildSettings(scenario, seed, options)
+  const settings = wildSettings(mission, seed, options)
   const facts: Fact[] = []
   const inputs: Input[] = []
   let tell: (fact: Fact) => void = () => {}
   const sim = start(
     {
-      scenario,
+      mission,
       faults,
       sink: fact => {
         facts.push(fact)
@@ -233,7 +233,7 @@ export function playWild(
   tell = watch(sim)
   const chance = chanceOf(seed, 'inputs')
   for (let n = 0; sim.world.nowMs < options.durationMs; n++) {
-    const input = nextInput(scenario, sim, chance, options, n)
+    const input = nextInput(mission, sim, chance, options, n)
     if (input === null) continue
     inputs.push(input)
     sim.submit(input)

@@ -18,7 +18,7 @@ import { Setup } from '../setup/setup.tsx'
 import { texts as hostTexts } from '../../../texts/host.ts'
 import { clockText, secondsText } from '#shared/i18n/format.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
@@ -41,29 +41,29 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
     ({ id }) => id,
   )
   const pars = usePars(ids)
-  const scenario = session.scenario()
+  const mission = session.mission()
   // Use the recordings: the lobby switches to the next mission and start position as soon as they are chosen.
   const start = session.recordings.value
-  const played = start === null ? null : missionNow(start.scenario)
+  const played = start === null ? null : missionNow(start.mission)
   const position = positionOf(played, start?.position)
-  const questions = scenario?.lesson.questions ?? []
+  const questions = mission?.lesson.questions ?? []
   const question = session.question.value
   return (
     <div class="host-debrief">
       <HostBar session={session} lobby={lobby} />
       <main>
         <section class="debrief-main" aria-label={words.what}>
-          <h1>{words.round(lobby.round, session.scenario()?.title ?? '')}</h1>
+          <h1>{words.round(lobby.round, session.mission()?.title ?? '')}</h1>
           {played !== null && position !== undefined
             ? ids.length > 0 && <OfPosition mission={played} position={position} ids={ids} />
-            : scenario !== null && ids.length > 0 && <OnTheWall lobby={lobby} mission={scenario} ids={ids} />}
+            : mission !== null && ids.length > 0 && <OnTheWall lobby={lobby} mission={mission} ids={ids} />}
           {seen === null ? (
             <p role="status">{common.readback[lobby.readback || 'reading']}</p>
           ) : (
             <>
               <WatchThis session={session} replayOf={replayOf} pars={pars} />
               <Figures session={session} replayOf={replayOf} pars={pars} />
-              {scenario?.counterfactual !== undefined && <OfAllClusters scenario={scenario} ids={ids} />}
+              {mission?.counterfactual !== undefined && <OfAllClusters mission={mission} ids={ids} />}
               <Broken session={session} replayOf={replayOf} />
             </>
           )}
@@ -109,7 +109,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
               )
             })}
           </ol>
-          <WallCards session={session} mission={(played ?? scenario)?.id ?? lobby.scenario} />
+          <WallCards session={session} missionId={(played ?? mission)?.id ?? lobby.missionId} />
         </section>
         <section class="next" aria-label={hostTexts.setup.title}>
           <h2>{hostTexts.setup.title}</h2>
@@ -133,14 +133,14 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
  * Describes the moment that a session plan is showing on the projector. Loaded on demand because it needs the
  * simulation.
  */
-function OnTheWall({ lobby: { shown }, ...props }: { lobby: LobbyView; mission: Scenario; ids: readonly string[] }) {
+function OnTheWall({ lobby: { shown }, ...props }: { lobby: LobbyView; mission: Mission; ids: readonly string[] }) {
   const part = shown?.slide.kind === 'result' && shown.slide.part !== 'clusters' ? shown.slide.part : null
   const parts = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
   return parts && part && <parts.WallWords {...props} part={part} />
 }
 
 /** Shows the mission's counterfactual for the whole class. Loaded on demand because it needs the simulation. */
-function OfAllClusters(props: { scenario: Scenario; ids: readonly string[] }) {
+function OfAllClusters(props: { mission: Mission; ids: readonly string[] }) {
   const parts = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
   return parts && <parts.CounterfactualOfRounds {...props} />
 }
@@ -149,7 +149,7 @@ function OfAllClusters(props: { scenario: Scenario; ids: readonly string[] }) {
  * Shows the question of a start position and how the clusters answered it. Loaded on demand because it needs the
  * simulation.
  */
-function OfPosition(props: { mission: Scenario; position: Position; ids: readonly string[] }) {
+function OfPosition(props: { mission: Mission; position: Position; ids: readonly string[] }) {
   const parts = useLoaded(() => import('../../../components/position/closing.tsx'), [])
   return parts && <parts.ClassClosing {...props} />
 }
@@ -228,7 +228,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
     cause?.breach ?? (found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined)
   const why =
     found.why === 'breach'
-      ? (session.scenario()?.claims[breach?.claim ?? '']?.sentence(breach?.values ?? {}) ?? '')
+      ? (session.mission()?.claims[breach?.claim ?? '']?.sentence(breach?.values ?? {}) ?? '')
       : found.why === 'leaderless'
         ? words.noLeader(secondsText(found.forMs, 'running'))
         : words.offPar(found.overPar)

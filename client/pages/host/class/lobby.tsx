@@ -110,7 +110,7 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
         <JoinPanel session={session} />
         <Roster session={session} lobby={lobby}>
           {lobby.phase === 'briefing' && <RunbookList session={session} />}
-          <WallCards session={session} mission={lobby.scenario} />
+          <WallCards session={session} missionId={lobby.missionId} />
         </Roster>
         {lobby.phase === 'briefing' ? (
           <Briefing session={session} lobby={lobby} />
@@ -137,14 +137,14 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
 
 /** Shows the briefing and rules that the students see, and the button that starts the round. */
 function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  const mission = session.scenario()
+  const mission = session.mission()
   if (mission === null) return null
   const position = positionOf(mission, lobby.position)
   const { brief } = position ?? mission.lesson
   const back = (): void => {
     void session.command({
       kind: 'set-up',
-      scenario: lobby.scenario,
+      scenario: lobby.missionId,
       level: lobby.level,
       clusterSize: lobby.clusterSize,
       minutes: lobby.minutes,

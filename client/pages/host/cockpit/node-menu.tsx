@@ -67,7 +67,7 @@ export function NodeMenu({
   const [editing, setEditing] = useState(false)
   const menu = useRef<HTMLDivElement>(null)
   const [refused, setRefused] = useState<string | null>(null)
-  const mission = session.scenario()
+  const mission = session.mission()
   // Use a layout effect to record the focused element before anything else moves the focus.
   useLayoutEffect(() => {
     const before = document.activeElement

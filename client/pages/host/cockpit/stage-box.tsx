@@ -62,7 +62,7 @@ export function StageBox(props: StageBoxProps) {
   useTearing(session, cluster)
   const sceneNow = (): StageScene => {
     const nowMs = cluster.clock.at(performance.now())
-    const mission = session.scenario()
+    const mission = session.mission()
     const known = eyes === null ? null : knownTo(eyes)
     return eyes !== null && known !== null && mission !== null
       ? seenScene(
@@ -90,7 +90,7 @@ export function StageBox(props: StageBoxProps) {
         if (event.target instanceof Element && event.target.closest('.node-menu') === null) setMenu(null)
       }}
     >
-      {eyes === null && <HeldTable mission={lobby.scenario} nodes={cluster.nodes} badges={cluster.badges} />}
+      {eyes === null && <HeldTable missionId={lobby.missionId} nodes={cluster.nodes} badges={cluster.badges} />}
       <Stage
         theme={theme.value}
         label={eyes === null ? texts.stage.truth(cluster.name) : texts.eyes.seen(eyes.node)}
@@ -151,7 +151,7 @@ export function StageBox(props: StageBoxProps) {
         <div class="stage-foot">
           <span class="stage-keys">{texts.stage.keys}</span>
           <span class="stage-legend">
-            <PacketLegend mission={session.scenario()} />
+            <PacketLegend mission={session.mission()} />
           </span>
         </div>
       )}

@@ -16,7 +16,7 @@ const texts = all.judge
  */
 export function Witness({ session, item, onClose }: { session: Session; item: FeedItem; onClose: () => void }) {
   const cluster = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster)
-  const mission = session.scenario()
+  const mission = session.mission()
   const facts = witnessOf(session, item)
   const list = useRef<HTMLOListElement>(null)
   const breach = cluster?.fact(item.n)

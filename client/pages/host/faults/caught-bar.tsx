@@ -86,9 +86,9 @@ export function CaughtBar({
     onDone()
   }
   const { body, node, to } = caught.fact
-  const name = (
-    session.scenario()?.messages as { readonly [kind: string]: { name: string } | undefined } | undefined
-  )?.[body.kind]?.name
+  const name = (session.mission()?.messages as { readonly [kind: string]: { name: string } | undefined } | undefined)?.[
+    body.kind
+  ]?.name
   return (
     <div class="cut-bar caught-bar" ref={place} tabIndex={-1} role="group" aria-label={texts.label}>
       <p role="status">{texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, leftMs) / 1_000))}</p>

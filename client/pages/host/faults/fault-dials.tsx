@@ -36,7 +36,7 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
   const [pointed, setPointed] = useState<number | null>(null)
   const values = formOf(type, fault)
   const lastsMs = durationOf(type, fault)
-  const mission = session.scenario()
+  const mission = session.mission()
   const unled = mission !== null && mission.leading === undefined
   const presets = presetsFor(fault, unled)
   const preset = pointed === null ? undefined : presets[pointed]

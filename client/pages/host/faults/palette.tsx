@@ -60,7 +60,7 @@ export function Palette({ session, cluster }: { session: Session; cluster: Clust
 }
 
 function Keys({ session, onChoose }: { session: Session; onChoose: (type: string, byKeyboard: boolean) => void }) {
-  const mission = session.scenario()
+  const mission = session.mission()
   return (
     <div class="fault-groups">
       {grouped(Object.entries(faults), ([, fault]) => fault).map(({ group, title, entries }) => (

@@ -3,7 +3,7 @@ import { monkeyLap } from '#shared/chaos/repeat-plan.ts'
 import type { PlanUse } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { fileName } from '../../../model/faults/plan-script.ts'
 import { texts } from '../../../texts/host.ts'
 import { planErrorWords } from '../../../localized/plan-errors.ts'
@@ -55,7 +55,7 @@ export const isMonkey = (plan: ChaosPlan): boolean => plan.title === monkeyTitle
 /**
  * Returns a new random plan within the mission's limits. In a long round, the server extends it using the same seed.
  */
-export function monkey(mission: Scenario, clusterSize: number): ChaosPlan {
+export function monkey(mission: Mission, clusterSize: number): ChaosPlan {
   const seed = 1 + Math.floor(Math.random() * seedsMost)
   return {
     format: PLAN_FORMAT,

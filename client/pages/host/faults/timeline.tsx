@@ -47,13 +47,13 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
   const nowMs = cluster.clock.at(performance.now())
   const { plans } = cluster
   const file = loaded.value
-  const mission = session.scenario()
+  const mission = session.mission()
   const place = useRef<HTMLElement>(null)
   const [link, setLink] = useState<string | null>(null)
   const scriptNow = (): ChaosPlan =>
     scriptOf(
       texts.plans.savedTitle(lobby.title, lobby.round, cluster.name),
-      lobby.scenario,
+      lobby.missionId,
       cluster.above.faults,
       plans,
       nowMs,

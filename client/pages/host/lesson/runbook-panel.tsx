@@ -26,7 +26,7 @@ function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry)
 
 /** Returns the runbook of the round's start position, or else that of the mission. */
 function runbookOf(session: Session): readonly RunbookEntry[] {
-  const mission = session.scenario()
+  const mission = session.mission()
   return (positionOf(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
 }
 
@@ -109,7 +109,7 @@ export function Runbook({
 
 /** Lists the whole runbook for reading before the round, noting what the fault plan will do automatically. */
 export function RunbookList({ session }: { session: Session }) {
-  const mission = session.scenario()
+  const mission = session.mission()
   const runbook = runbookOf(session)
   const lobby = session.link.lobby.value
   // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.

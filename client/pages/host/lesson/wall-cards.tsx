@@ -4,7 +4,7 @@ import { cardName } from '../session/names.ts'
 import type { Session } from '../state/session.ts'
 
 /** Lists a mission's concept cards. Clicking one shows it on the projector. */
-export function WallCards({ session, mission }: { session: Session; mission: string }) {
+export function WallCards({ session, missionId: mission }: { session: Session; missionId: string }) {
   const cards = cardsOfMission(mission)
   if (cards.length === 0) return null
   return (

@@ -17,14 +17,14 @@ import { texts } from '../../../texts/session.ts'
 export const cardName = (id: string): string => (isCardId(id) ? cardPlaces[id][language].title : id)
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
 
-export function missionName(scenario: string): string {
-  const stop = stopOf(scenario)
-  return stop === undefined ? scenario : wordsOf(stop).name
+export function missionName(missionId: string): string {
+  const stop = stopOf(missionId)
+  return stop === undefined ? missionId : wordsOf(stop).name
 }
 
 /** Uses the id of a start position until its mission has loaded. */
-const roundName = (scenario: string, position: string | undefined): string =>
-  position === undefined ? missionName(scenario) : (positionOf(missionNow(scenario), position)?.title ?? position)
+const roundName = (missionId: string, position: string | undefined): string =>
+  position === undefined ? missionName(missionId) : (positionOf(missionNow(missionId), position)?.title ?? position)
 
 export function planName(plan: SessionPlan): string {
   if (plan.title !== undefined) return plan.title

@@ -1,7 +1,7 @@
 import type { ResultPart } from '#shared/classroom/session/shown.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { highlightSteps } from '#shared/reveal/highlight.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { texts as reveal } from '../../../texts/reveal.ts'
@@ -9,7 +9,7 @@ import { texts } from '../../../texts/session.ts'
 import { highlightWords } from '../../wall/highlight.tsx'
 
 interface WallWordsProps {
-  mission: Scenario
+  mission: Mission
   /** Recording ids of the round, in cluster order. */
   ids: readonly string[]
   part: Exclude<ResultPart, 'clusters'>

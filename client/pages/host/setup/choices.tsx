@@ -1,5 +1,5 @@
 import { WRONG_COSTS, WRONG_COSTS_MAX } from '#shared/sim/model/limits.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { ownChoices } from '../../../model/cluster/own-choices.ts'
 import { texts } from '../../../texts/host.ts'
 
@@ -12,7 +12,7 @@ export function Choices({
   chosen,
   onChoose,
 }: {
-  mission: Scenario
+  mission: Mission
   nodes: number
   chosen: { readonly [name: string]: number }
   onChoose: (chosen: { readonly [name: string]: number }) => void

@@ -31,7 +31,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
   const [picked, setPicked] = useState<string | null>(null)
   useEffect(() => {
     void askRounds(session.code, session.secret).then(rounds =>
-      setPlayed(typeof rounds === 'string' ? 'unknown' : rounds.map(round => round.scenario)),
+      setPlayed(typeof rounds === 'string' ? 'unknown' : rounds.map(round => round.mission)),
     )
   }, [session])
   const progress = { course: followed.value, played: new Set(played === 'unknown' ? [] : played) }

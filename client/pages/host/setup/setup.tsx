@@ -39,12 +39,12 @@ const roundMinutes: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
 
 /** Form for the next round: mission, help level, cluster size, length and source of faults. */
 export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  const mission = session.scenario()
+  const mission = session.mission()
   const speed = mission?.speed(lobby.level) ?? 1
   const wished = useRef<Wish | null>(null)
   const setUp = (change: Partial<Wish>): void => {
     const wish: Wish = {
-      scenario: lobby.scenario,
+      scenario: lobby.missionId,
       level: lobby.level,
       clusterSize: lobby.clusterSize,
       minutes: lobby.minutes,
@@ -54,14 +54,14 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
       ...wished.current,
       ...change,
     }
-    const { scenario } = wish
-    const next = missionNow(scenario)
+    const { scenario: missionId } = wish
+    const next = missionNow(missionId)
     const { min = 3, max = 7 } = next?.nodes ?? {}
     const size = (wish.clusterSize =
       positionOf(next, wish.position)?.nodes ?? Math.max(min, Math.min(max, wish.clusterSize)))
     if (next !== null) wish.minutes = Math.min(wish.minutes, minutesMost(next, wish.level))
     // Parameters chosen for another mission or cluster size may be invalid here.
-    if (scenario !== lobby.scenario || size !== lobby.clusterSize) wish.chosen = {}
+    if (missionId !== lobby.missionId || size !== lobby.clusterSize) wish.chosen = {}
     // The command carries all fields. Until the lobby reflects it, further changes build on this value and not on the
     // stale lobby.
     wished.current = wish
@@ -71,7 +71,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
       }, lobbyShowsMs),
     )
     // A random plan names specific nodes, so regenerate it for a new size or mission.
-    if (next !== null && whoOf(session) === 'monkey' && (size !== lobby.clusterSize || scenario !== lobby.scenario))
+    if (next !== null && whoOf(session) === 'monkey' && (size !== lobby.clusterSize || missionId !== lobby.missionId))
       void session.command({ kind: 'plan', plan: monkey(next, size) })
   }
   const only = positionOf(mission, lobby.position)?.nodes
@@ -81,13 +81,13 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
     <div class="setup">
       <MissionField
         session={session}
-        current={lobby.scenario}
-        onChoose={(scenario, position) => {
-          const next = missionNow(scenario)
+        current={lobby.missionId}
+        onChoose={(missionId, position) => {
+          const next = missionNow(missionId)
           const { usualLevel } = next ?? {}
           const { minutes } = positionOf(next, position) ?? {}
           setUp({
-            scenario,
+            scenario: missionId,
             position,
             ...(minutes === undefined ? {} : { minutes }),
             ...(usualLevel === undefined ? {} : { level: usualLevel }),
@@ -179,7 +179,7 @@ function whoOf(session: Session): Who {
  */
 function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const [error, setError] = useState<string | null>(null)
-  const mission = session.scenario()
+  const mission = session.mission()
   const use = async (plan: ChaosPlan | null): Promise<void> => {
     if (await session.command({ kind: 'plan', plan })) setPlanRuns(true)
   }
@@ -277,7 +277,7 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
 /** Returns a sentence about the faults that the next round will inject automatically. */
 export function planWords(session: Session, lobby: LobbyView): string {
   const plan = session.plan.value
-  const mission = session.scenario()
+  const mission = session.mission()
   const durationMs = mission === null ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
   const steps =
     mission === null

@@ -1,7 +1,7 @@
 // Lets the instructor view a cluster as one of its nodes sees it.
 
 import { signal } from '@preact/signals'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { CLOCK_START_MS } from '#shared/sim/model/limits.ts'
 import type { ClockMs, SimMs } from '#shared/sim/model/types.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
@@ -50,7 +50,7 @@ export function seenScene(
   cluster: ClusterSeen,
   eyes: Eyes,
   known: SelfSnapshot,
-  scenario: Scenario,
+  mission: Mission,
   nowMs: SimMs,
   isBot: (node: string) => boolean,
 ): StageScene {
@@ -58,7 +58,7 @@ export function seenScene(
   const crashed = known.crashed !== null
   const clockMs = clockOf(cluster, eyes, known, nowMs)
   const flights = frozen || crashed ? [] : passing(cluster.above, eyes.node, nowMs)
-  return sceneOf(self.id, self.peers, scenario.view({ ...self, clockMs }), {
+  return sceneOf(self.id, self.peers, mission.view({ ...self, clockMs }), {
     clockMs,
     shownMs: nowMs,
     flights,

@@ -3,7 +3,7 @@ import type { ReadonlySignal, Signal } from '@preact/signals'
 import { missionNow, missionToCome } from '../../../localized/missions.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { HostCommand, IdleSeat, ToClient } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -65,7 +65,7 @@ export interface Session {
   say(text: string): void
   /** Sends a command and resolves to whether it was accepted. A refusal is shown as a notice. */
   command(command: HostCommand): Promise<boolean>
-  scenario(): Scenario | null
+  mission(): Mission | null
   close(): void
 }
 
@@ -146,14 +146,14 @@ export function openSession(code: string, secret: string): Session {
     code,
     secret,
     inOrder(handlers, (name, message) =>
-      name === 'cockpit' ? missionToCome((message as ToClient['cockpit']).scenario) : null,
+      name === 'cockpit' ? missionToCome((message as ToClient['cockpit']).mission) : null,
     ),
   )
-  const scenario = (): Scenario | null => missionNow(link.lobby.value?.scenario ?? '')
+  const mission = (): Mission | null => missionNow(link.lobby.value?.missionId ?? '')
 
   /** Uses the mission in the message, because during a debrief the lobby may already name the next one. */
   function build(message: ToClient['cockpit']): void {
-    const mission = missionNow(message.scenario)
+    const mission = missionNow(message.mission)
     if (mission === null) return
     const next = cockpit(mission, message.level)
     next.snapshot(message, performance.now())
@@ -203,7 +203,7 @@ export function openSession(code: string, secret: string): Session {
     selected,
     tick,
     said,
-    scenario,
+    mission,
     async command(command) {
       const reason = await link.command(command)
       if (reason !== null) say(refusedWords(reason))

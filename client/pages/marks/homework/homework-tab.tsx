@@ -9,7 +9,7 @@ import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { changeExercise } from '../../../link/api/homework.ts'
 import { followOrigins } from '../../../link/api/origins.ts'
-import { scenarios } from '../../../localized/all-missions.ts'
+import { allMissions } from '../../../localized/all-missions.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 import { pieceInAddress } from '../piece-address.ts'
 import type { TabProps } from '../tab.ts'
@@ -37,7 +37,7 @@ function useMissingPar({ access, refresh }: TabProps, tasks: readonly Task[]): v
 export function HomeworkTab(props: TabProps) {
   const { work } = props
   const tasks = work.exercises.toReversed().flatMap((exercise): Task[] => {
-    const mission = scenarios[exercise.mission]
+    const mission = allMissions[exercise.mission]
     return mission === undefined ? [] : [{ exercise, mission }]
   })
   const named = pieceInAddress(work.pieces)

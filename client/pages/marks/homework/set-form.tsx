@@ -3,12 +3,12 @@ import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercis
 import type { WantedExercise } from '#shared/classroom/exercises.ts'
 import { sheetsAfter, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { fail } from '#shared/sim/model/assert.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { Button, Segmented } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/slips.tsx'
 import { setExercise } from '../../../link/api/homework.ts'
-import { scenarios } from '../../../localized/all-missions.ts'
+import { allMissions } from '../../../localized/all-missions.ts'
 import { stops, wordsOf } from '../../../localized/course.ts'
 import { freshSeed, isSeed } from '../../../solo/choice-address.ts'
 import { texts as common } from '../../../texts/common.ts'
@@ -23,11 +23,11 @@ import { dayOf, endOfDay, LastDay } from './last-day.tsx'
 const texts = tabTexts.form
 const WEEK_MS = 7 * 86_400_000
 
-type Choice = Pick<WantedExercise, 'level' | 'sheets' | 'role'> & { mission: Scenario }
+type Choice = Pick<WantedExercise, 'level' | 'sheets' | 'role'> & { mission: Mission }
 
 /** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
 function usualChoice(id: string, done: ReadonlySet<string>): Choice {
-  const mission = scenarios[id] ?? fail(`there is no mission ${id}`)
+  const mission = allMissions[id] ?? fail(`there is no mission ${id}`)
   return {
     mission,
     level: mission.usualLevel ?? 'L2',

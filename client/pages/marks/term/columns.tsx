@@ -145,11 +145,11 @@ const partTitle = ({ cluster, node, level, played, decisions, earned, par }: Pla
   ].join('\n')
 
 export const roundColumns = ({ rounds }: Term, measure: Measure, naming: Naming): Column[] =>
-  rounds.map(({ round, scenario }, at) => ({
+  rounds.map(({ round, mission }, at) => ({
     key: `round ${round}`,
     kind: 'round',
     title: words.round(round),
-    about: missionTitle(scenario, naming),
+    about: missionTitle(mission, naming),
     value({ parts }) {
       const part = parts[at]
       return part?.is === 'played' ? measured[measure](part) : null

@@ -2,7 +2,7 @@ import { texts } from '../../../texts/reveal.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { MomentList } from './moment-list.tsx'
 import type { Reveal } from '#shared/reveal/reveal.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { isDoubtful } from '#shared/reveal/moments.ts'
 
@@ -11,11 +11,11 @@ const DOUBTFUL_SHOWN = 12
 /** Lists the outcome of each bet and the doubtful decisions with their reasons. */
 export function Details({
   reveal: { bets, moments },
-  scenario,
+  mission,
   onReplay,
 }: {
   reveal: Reveal
-  scenario: Scenario
+  mission: Mission
   onReplay: (hash: string) => void
 }) {
   const doubtful = moments.filter(isDoubtful)
@@ -45,7 +45,7 @@ export function Details({
       {doubtful.length > 0 && (
         <section>
           <h2>{texts.moment.doubtful}</h2>
-          <MomentList moments={doubtful.slice(0, DOUBTFUL_SHOWN)} scenario={scenario} onReplay={onReplay} />
+          <MomentList moments={doubtful.slice(0, DOUBTFUL_SHOWN)} mission={mission} onReplay={onReplay} />
           {doubtful.length > DOUBTFUL_SHOWN && <p>{texts.moment.more(doubtful.length - DOUBTFUL_SHOWN)}</p>}
         </section>
       )}

@@ -14,7 +14,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { Result } from './result.tsx'
 import type { Reveal } from '#shared/reveal/reveal.ts'
 import { STEADY_MS } from '../../../model/student/selection.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { clockText } from '#shared/i18n/format.ts'
@@ -38,8 +38,8 @@ const LIFTING_MS = 2_400
 const REVEAL_SLICE_MS = 250
 
 /** Counts the futures forked at `atMs` that violate an invariant, in the same way as the replay's "what if". */
-function* brokenFutures(scenario: Scenario, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
-  const future = futuresOf(originOf(scenario, yield* replaySteps(recording), atMs), { atMs, changes: [] })
+function* brokenFutures(mission: Mission, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
+  const future = futuresOf(originOf(mission, yield* replaySteps(recording), atMs), { atMs, changes: [] })
   let broken = 0
   for (let n = 1; n <= FUTURES; n++) {
     if (future(n).length > 0) broken++
@@ -50,14 +50,14 @@ function* brokenFutures(scenario: Scenario, recording: Recording, atMs: SimMs): 
 
 /** Computes a seat's debrief in time slices. Returns null until it is done. */
 export const useReveal = (
-  scenario: Scenario | null,
+  mission: Mission | null,
   recording: Recording | null,
   seat: number,
   onFailed: () => void,
 ): Reveal | null =>
   useSteps(
-    () => (scenario === null || recording === null ? null : revealSteps(scenario, recording, seat)),
-    [scenario, recording, seat],
+    () => (mission === null || recording === null ? null : revealSteps(mission, recording, seat)),
+    [mission, recording, seat],
     {
       sliceMs: REVEAL_SLICE_MS,
       onFailed,
@@ -72,7 +72,7 @@ export const StillFog = () => (
 )
 
 interface Props {
-  scenario: Scenario
+  mission: Mission
   recording: Recording
   reveal: Reveal
   par: Par | null
@@ -85,7 +85,7 @@ interface Props {
 }
 
 /** Summarises a round: the student's beliefs against the true state, the key moments, the score and the next steps. */
-export function FogLifts({ scenario, recording, reveal, par, figures, before, onAgain, onReplay }: Props) {
+export function FogLifts({ mission, recording, reveal, par, figures, before, onAgain, onReplay }: Props) {
   const [isLifting, setLifting] = useState(true)
   const below = useRef<HTMLDivElement>(null)
   const shownMs = useMemo(() => performance.now(), [])
@@ -96,13 +96,13 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
   const own = useMemo(() => chiefMoments(reveal.moments), [reveal])
   const moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(reveal, par)])), [own, par])
   const recordings = useMemo(() => [recording], [recording])
-  const position = positionOf(scenario, recording.header.settings.position)
+  const position = positionOf(mission, recording.header.settings.position)
   const say = texts.keys
   const doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful)
   const forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0)
   // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
   const isCounted = par !== null && doubtful !== undefined
-  const broken = useSteps(() => (isCounted ? brokenFutures(scenario, recording, forkMs) : null), [reveal, isCounted])
+  const broken = useSteps(() => (isCounted ? brokenFutures(mission, recording, forkMs) : null), [reveal, isCounted])
   const settled = reveal.bets.flatMap(({ outcome }) => outcome ?? [])
   const ways = [
     { label: say.again, note: say.beat(reveal.earned.total), go: onAgain },
@@ -133,7 +133,7 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
         {position === undefined ? (
           <LiftedMap reveal={reveal} />
         ) : (
-          <OwnClosing mission={scenario} position={position} recordings={recordings} own={reveal.node} />
+          <OwnClosing mission={mission} position={position} recordings={recordings} own={reveal.node} />
         )}
         <div class="reveal-story">
           <Course reveal={reveal} par={par} moments={moments} />
@@ -141,9 +141,9 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
           {moments.length === 0 ? (
             <p>{texts.moment.none}</p>
           ) : (
-            <MomentList moments={moments} scenario={scenario} onReplay={onReplay} isNumbered />
+            <MomentList moments={moments} mission={mission} onReplay={onReplay} isNumbered />
           )}
-          <Counterfactual scenario={scenario} recordings={recordings} />
+          <Counterfactual mission={mission} recordings={recordings} />
           <div class="reveal-ways">
             {ways.map(({ label, note }, at) => (
               <KeyButton
@@ -157,10 +157,10 @@ export function FogLifts({ scenario, recording, reveal, par, figures, before, on
             ))}
           </div>
         </div>
-        <Result scenario={scenario} reveal={reveal} par={par} before={before} figures={figures} />
+        <Result mission={mission} reveal={reveal} par={par} before={before} figures={figures} />
       </section>
       <div class="reveal-details" ref={below} tabIndex={-1}>
-        <Details reveal={reveal} scenario={scenario} onReplay={onReplay} />
+        <Details reveal={reveal} mission={mission} onReplay={onReplay} />
       </div>
     </>
   )

@@ -11,7 +11,7 @@ import type { Par } from '#shared/report/par.ts'
 import type { SoloChoice } from '../../../solo/solo-game.ts'
 import { startSolo } from '../../../solo/solo-game.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { headerOf, settingsFor } from '#shared/recording/header.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
@@ -48,19 +48,19 @@ export function ClassReveal({
   const recordings = useRecordings(id === null ? [] : [id])
   const recording = recordings?.[0] ?? null
   const seat = NODE_IDS.indexOf(node)
-  const scenario = recording === null ? null : missionNow(recording.header.scenario)
-  const reveal = useReveal(scenario, recording, seat, () => onDone('failed'))
+  const mission = recording === null ? null : missionNow(recording.header.scenario)
+  const reveal = useReveal(mission, recording, seat, () => onDone('failed'))
   useEffect(() => {
     if (reveal !== null) onDone('shown')
     else if (id !== null && recordings?.length === 0) onDone('failed')
   }, [reveal, recordings])
-  if (recording === null || scenario === null || reveal === null) return <StillFog />
+  if (recording === null || mission === null || reveal === null) return <StillFog />
   const { seed, settings } = recording.header
   // Reuse a start position's own fault plan: its steps wait for node behaviour, so their times differ between attempts.
-  const steps = positionOf(scenario, settings.position)?.chaos ?? reveal.faults
+  const steps = positionOf(mission, settings.position)?.chaos ?? reveal.faults
   const again = (): void =>
     onAgain({
-      mission: scenario,
+      mission: mission,
       seed,
       level: settings.level,
       nodes: settings.nodes,
@@ -73,7 +73,7 @@ export function ClassReveal({
     })
   return (
     <FogLifts
-      scenario={scenario}
+      mission={mission}
       recording={recording}
       reveal={reveal}
       par={par}
@@ -103,20 +103,20 @@ export function Rematch({ choice, onBack }: { choice: SoloChoice; onBack: () => 
 const WARM_UP_MS = 200_000
 
 /** Computes and discards the debrief of a dummy round to warm up the JIT. Cold code is several times slower. */
-export async function warmUp(scenario: Scenario, signal: AbortSignal): Promise<void> {
+export async function warmUp(mission: Mission, signal: AbortSignal): Promise<void> {
   const settings = settingsFor(
-    scenario,
+    mission,
     1,
-    scenario.nodes.usual,
+    mission.nodes.usual,
     WARM_UP_MS,
     'L2',
-    nodeIds(scenario.nodes.usual).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
+    nodeIds(mission.nodes.usual).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
   )
   const recording = playableIn(
     encodeRecording({
-      header: headerOf(scenario, 1, settings, 'Practice', 1),
+      header: headerOf(mission, 1, settings, 'Practice', 1),
       entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
     }),
   )
-  if (recording !== null) await inSlices(revealSteps(scenario, recording, 0), signal, () => undefined)
+  if (recording !== null) await inSlices(revealSteps(mission, recording, 0), signal, () => undefined)
 }

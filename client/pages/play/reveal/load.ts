@@ -3,7 +3,7 @@ import '../../../components/stage/true-map.css'
 import { useEffect } from 'preact/hooks'
 import { signal } from '@preact/signals'
 import type * as InClass from './in-class.tsx'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { loadAhead } from '../../../link/page/updates.ts'
 
 /** The debrief needs the whole simulation, which is not in the class page's initial bundle. */
@@ -24,17 +24,17 @@ export function revealParts(): typeof InClass | null {
  * Preloads and warms up the debrief during a round; pass null otherwise. A random delay lets the stage load first and
  * spreads the students' requests.
  */
-export function useRevealReady(scenario: Scenario | null): void {
+export function useRevealReady(mission: Mission | null): void {
   const parts = loaded.value
   useEffect(() => {
-    if (scenario === null) return
+    if (mission === null) return
     const timer = setTimeout(() => void loadAhead(load), 5_000 + Math.random() * 10_000)
     const mine = new AbortController()
     // Rejects if the round ends first.
-    parts?.warmUp(scenario, mine.signal).catch(() => undefined)
+    parts?.warmUp(mission, mine.signal).catch(() => undefined)
     return () => {
       clearTimeout(timer)
       mine.abort()
     }
-  }, [scenario, parts])
+  }, [mission, parts])
 }

@@ -1,6 +1,6 @@
 import { texts } from '../../../texts/reveal.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { momentWords } from '../../../localized/reveal-words.ts'
@@ -12,12 +12,12 @@ export const justBefore = (atMs: SimMs): SimMs => Math.max(0, atMs - RUN_UP_MS)
 /** Lists moments with their explanations. Each one opens the replay at that time. */
 export function MomentList({
   moments,
-  scenario,
+  mission,
   onReplay,
   isNumbered = false,
 }: {
   moments: readonly Moment[]
-  scenario: Scenario
+  mission: Mission
   onReplay: (hash: string) => void
   /** Numbers the items to match the timeline. Only one list may do so, or a moment would have two numbers. */
   isNumbered?: boolean
@@ -25,9 +25,9 @@ export function MomentList({
   return (
     <ol class="moment-list">
       {moments.map((moment, at) => {
-        const [what, why] = momentWords(moment, scenario)
+        const [what, why] = momentWords(moment, mission)
         const time = clockText(moment.atMs, 'm:ss')
-        const broken = moment.kind === 'decision' ? scenario.claims[moment.broke ?? ''] : undefined
+        const broken = moment.kind === 'decision' ? mission.claims[moment.broke ?? ''] : undefined
         return (
           <li key={at}>
             <button

@@ -3,7 +3,7 @@ import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/reveal.ts'
 import type { FiguresTold } from '#shared/wire/messages.ts'
 import type { Par } from '#shared/report/par.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { meets } from '#shared/analysis/figures.ts'
 import type { Reveal } from '#shared/reveal/reveal.ts'
 
@@ -12,7 +12,7 @@ import type { Reveal } from '#shared/reveal/reveal.ts'
  * metrics are unavailable.
  */
 export function Result({
-  scenario,
+  mission,
   reveal: {
     node,
     moments,
@@ -22,18 +22,18 @@ export function Result({
   before,
   figures,
 }: {
-  scenario: Scenario
+  mission: Mission
   reveal: Reveal
   par: Par | null
   before: number | undefined
   figures: FiguresTold['values'] | null
 }) {
   const say = texts.number
-  const paid = scenario.figures[scenario.pay.figure ?? '']
+  const paid = mission.figures[mission.pay.figure ?? '']
   const ownCost = moments
-    .filter(one => one.kind !== 'breach' || scenario.pay.payer?.(one.breach) === node)
+    .filter(one => one.kind !== 'breach' || mission.pay.payer?.(one.breach) === node)
     .reduce((sum, { cost }) => sum + cost, 0)
-  const missed = Object.entries(scenario.figures).flatMap(([id, figure]) =>
+  const missed = Object.entries(mission.figures).flatMap(([id, figure]) =>
     meets(figure, figures?.[id] ?? null) === false
       ? [
           say.missedBy(

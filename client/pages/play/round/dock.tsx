@@ -43,7 +43,7 @@ export function Dock({
       ? policyLine(seat)
       : nowLine(desk, clockMs)
   const [hinting, setHinting] = useState(false)
-  const hints = hinting && !crashed ? hintsOf(seat.scenario, seat.level, { ...seat.self, clockMs }, desk) : []
+  const hints = hinting && !crashed ? hintsOf(seat.mission, seat.level, { ...seat.self, clockMs }, desk) : []
   return (
     <section class="dock" aria-label={texts.dock}>
       {hinting && !crashed && (
@@ -53,7 +53,7 @@ export function Dock({
             ? texts.noHint
             : hints.map(sentence => (
                 <span>
-                  <Glossed text={sentence} glossary={seat.scenario.lesson.glossary} />
+                  <Glossed text={sentence} glossary={seat.mission.lesson.glossary} />
                 </span>
               ))}
         </div>

@@ -1,4 +1,4 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import { Card } from '../../../components/slips.tsx'
 import type { Desk, LetterCard } from '../../../model/student/desk.ts'
@@ -13,21 +13,21 @@ import { secondsText } from '#shared/i18n/format.ts'
 function Slip({
   game,
   card,
-  scenario,
+  mission,
   clockMs,
   desk,
 }: {
   game: Game
   card: LetterCard
-  scenario: Scenario
+  mission: Mission
   clockMs: ClockMs
   desk: Desk
 }) {
-  const spec = scenario.messages[card.letter.message.kind]
+  const spec = mission.messages[card.letter.message.kind]
   if (spec === undefined) return null
   const answered = card.letter.handled ? game.student.answered.get(card.letter.n) : undefined
   const pickable = card.choices.length > 0 && card.state !== 'hot'
-  const { glossary } = scenario.lesson
+  const { glossary } = mission.lesson
   const why = answered === undefined ? card.told.why : texts.youDid(answered)
   return (
     <Card
@@ -62,14 +62,14 @@ function Slip({
 export function Inbox({
   game,
   desk,
-  scenario,
+  mission,
   level,
   clockMs,
   onRules,
 }: {
   game: Game
   desk: Desk
-  scenario: Scenario
+  mission: Mission
   level: Level
   clockMs: ClockMs
   onRules: () => void
@@ -87,10 +87,10 @@ export function Inbox({
           <p class="side-empty">{game.student.crash.value === null ? texts.inboxEmpty : texts.inboxDown}</p>
         )}
         {desk.cards.map(card => (
-          <Slip key={card.letter.n} game={game} card={card} scenario={scenario} clockMs={clockMs} desk={desk} />
+          <Slip key={card.letter.n} game={game} card={card} mission={mission} clockMs={clockMs} desk={desk} />
         ))}
       </div>
-      <RuleCard scenario={scenario} level={level} onOpen={onRules} />
+      <RuleCard mission={mission} level={level} onOpen={onRules} />
     </section>
   )
 }

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { meets } from '#shared/analysis/figures.ts'
 import { RECENT_MS } from '#shared/analysis/recent-figures.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FiguresTold } from '#shared/wire/messages.ts'
 import { OpenSlider } from '../../../components/controls.tsx'
 import { Verdict } from '../../../components/verdict.tsx'
@@ -15,9 +15,9 @@ import type { Game } from '../../../model/student/game.ts'
 import { RuleCard } from './rule-card.tsx'
 
 /** Returns the student's task at L3, as lines to display and as text for screen readers. */
-export function policyLine({ scenario }: Seat): { seen: string[]; spoken: string } {
-  const can = settable(scenario)
-  const seen = can === 'nothing' ? [texts.nothingToSet] : [scenario.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
+export function policyLine({ mission }: Seat): { seen: string[]; spoken: string } {
+  const can = settable(mission)
+  const seen = can === 'nothing' ? [texts.nothingToSet] : [mission.chart?.task ?? texts.setNow(RECENT_MS / 60_000)]
   if (can === 'peers too') seen.push(texts.pickPeer)
   return { seen, spoken: seen.join(' ') }
 }
@@ -73,13 +73,13 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
 }
 
 const RecentFigures = ({ game: { student, dials }, seat }: { game: Game; seat: Seat }) => (
-  <MissionFigures scenario={seat.scenario} values={student.recentFigures.value} before={dials.before.value} />
+  <MissionFigures mission={seat.mission} values={student.recentFigures.value} before={dials.before.value} />
 )
 
 /**
  * Whether the L3 metrics go beside the stage, which is the case when a mission's drawing needs the stage's full height.
  */
-export const hasFiguresAside = ({ scenario, level }: Seat): boolean => level === 'L3' && scenario.drawing !== undefined
+export const hasFiguresAside = ({ mission, level }: Seat): boolean => level === 'L3' && mission.drawing !== undefined
 
 /** Side panel with the metrics, in place of the client requests. */
 export const FiguresAside = ({ game, seat, children }: { game: Game; seat: Seat; children: ComponentChildren }) => (
@@ -93,7 +93,7 @@ export const FiguresAside = ({ game, seat, children }: { game: Game; seat: Seat;
 /**
  * Side panel with the settings that the cluster has used before. Replaces the inbox at L3 in a mission with a chart.
  */
-export function TriedAside({ game, scenario, onRules }: { game: Game; scenario: Scenario; onRules: () => void }) {
+export function TriedAside({ game, mission, onRules }: { game: Game; mission: Mission; onRules: () => void }) {
   const told = game.student.chart.value
   return (
     <section class="side side-left" aria-label={texts.tried}>
@@ -102,15 +102,15 @@ export function TriedAside({ game, scenario, onRules }: { game: Game; scenario: 
         <span>{texts.newestFirst}</span>
       </h2>
       <div class="side-list" tabIndex={0} role="group" aria-label={texts.tried}>
-        {told !== undefined && scenario.chart !== undefined && <ViewPanels panels={[scenario.chart.tried(told)]} />}
+        {told !== undefined && mission.chart !== undefined && <ViewPanels panels={[mission.chart.tried(told)]} />}
       </div>
-      <RuleCard scenario={scenario} level="L3" onOpen={onRules} />
+      <RuleCard mission={mission} level="L3" onOpen={onRules} />
     </section>
   )
 }
 
 interface MissionFiguresProps {
-  scenario: Scenario
+  mission: Mission
   values: FiguresTold['values'] | null
   before?: FiguresTold['values'] | null
   over?: boolean
@@ -120,12 +120,12 @@ interface MissionFiguresProps {
  * Table of the cluster's metrics with their objectives. `before` has the values from when a parameter was last changed.
  * `isFinal` means that the values cover the whole round, so missing ones will never arrive.
  */
-export function MissionFigures({ scenario, values, before = null, over = false }: MissionFiguresProps) {
+export function MissionFigures({ mission, values, before = null, over = false }: MissionFiguresProps) {
   const none = over ? texts.noneAtAll : texts.none
   return (
     <table class="policy-figures" aria-label={texts.clusterFigures}>
       <tbody>
-        {Object.entries(scenario.figures).map(([id, figure]) => {
+        {Object.entries(mission.figures).map(([id, figure]) => {
           const value = values?.[id] ?? null
           const was = before?.[id] ?? null
           const met = meets(figure, value)

@@ -166,8 +166,8 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   const self = { ...seat.self, clockMs: student.clockMs() }
   const crashed = student.crash.value !== null
   const desk = crashed
-    ? emptyDesk(seat.scenario.view(seat.self))
-    : deskOf(seat.scenario, self, seat.level, hands.picked.value, hands.target.value)
+    ? emptyDesk(seat.mission.view(seat.self))
+    : deskOf(seat.mission, self, seat.level, hands.picked.value, hands.target.value)
   const question = student.question.value
   // A layout effect, so that the controls are registered before any key can be pressed.
   useLayoutEffect(() => hands.see(desk, question?.open === true ? `question ${question.n}` : null))
@@ -177,12 +177,12 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   const isAsleep = asleepMs >= ASLEEP_AFTER_MS && question === null && watched !== true
   const alarms = useMemo(alarmWatch, [])
   useSounds(game, desk, self.clockMs, seat.level, watched !== true)
-  const { glossary } = seat.scenario.lesson
+  const { glossary } = seat.mission.lesson
   const glossed = (text: string) => <Glossed text={text} glossary={glossary} />
   const nodes = self.peers.length + 1
-  const asked = isAskedAt(seat.scenario, nodes, self.id, self.roles)
-  const told = useMemo(() => inRole(seat.scenario, self.role), [seat.scenario, self.role])
-  const framed = seat.scenario.drawing !== undefined
+  const asked = isAskedAt(seat.mission, nodes, self.id, self.roles)
+  const told = useMemo(() => inRole(seat.mission, self.role), [seat.mission, self.role])
+  const framed = seat.mission.drawing !== undefined
   const figuresAside = hasFiguresAside(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
   useKeys(event => {
@@ -192,14 +192,14 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   const scene = (): StageScene => {
     const clockMs = student.clockMs()
     const now = student.seat.value ?? seat
-    return sceneOf(now.self.id, now.self.peers, now.scenario.view({ ...now.self, clockMs }), {
+    return sceneOf(now.self.id, now.self.peers, now.mission.view({ ...now.self, clockMs }), {
       clockMs,
       shownMs: student.shownMs(),
       flights: student.flights(),
       frozen: student.frozen.value,
       crashed: student.crash.value !== null,
       picked: hands.target.value,
-      alarms: alarms(now.scenario, { ...now.self, clockMs }, clockMs),
+      alarms: alarms(now.mission, { ...now.self, clockMs }, clockMs),
       framed,
       isBot: id => game.place.value?.seats.find(each => each.node === id)?.playedBy === 'bot',
     })
@@ -208,13 +208,13 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   return (
     <div class={crashed ? 'play play-round is-crashed' : isAsleep ? 'play play-round is-asleep' : 'play play-round'}>
       <Top game={game}>
-        <b>{seat.scenario.title}</b>
+        <b>{seat.mission.title}</b>
         {!game.alone && <span class="wide-only">{texts.round(lobby.round)}</span>}
         {coach === null && <Timer lobby={lobby} game={game} />}
         {game.place.value !== null && !game.alone && (
           <span class="wide-only">{texts.cluster(game.place.value.cluster)}</span>
         )}
-        {student.score.value !== null && <Scores score={student.score.value} asked={isAsked(seat.scenario, nodes)} />}
+        {student.score.value !== null && <Scores score={student.score.value} asked={isAsked(seat.mission, nodes)} />}
         {lobby.paused && !game.alone && student.question.value === null && (
           <span class="stopped" role="status">
             {lobby.whyPaused === '' ? texts.stopped : texts.stoppedItself}
@@ -226,16 +226,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
       {isAsleep && <Asleep game={game} seat={seat} forMs={asleepMs} />}
       <div class="round">
         {seat.level === 'L3' && told.chart !== undefined ? (
-          <TriedAside game={game} scenario={told} onRules={openRules} />
+          <TriedAside game={game} mission={told} onRules={openRules} />
         ) : (
-          <Inbox
-            game={game}
-            desk={desk}
-            scenario={told}
-            level={seat.level}
-            clockMs={self.clockMs}
-            onRules={openRules}
-          />
+          <Inbox game={game} desk={desk} mission={told} level={seat.level} clockMs={self.clockMs} onRules={openRules} />
         )}
         <main class="centre">
           <div class={framed ? 'world is-framed' : 'world'}>
@@ -249,7 +242,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
             />
             {framed && !crashed && (
               <MissionDrawing
-                scenario={seat.scenario}
+                mission={seat.mission}
                 self={self}
                 request={desk.tickets.find(({ hot }) => hot)?.request ?? null}
                 letter={desk.cards.find(({ state }) => state === 'hot')?.letter}
@@ -298,7 +291,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
         )}
       </div>
       <LostBanner game={game} />
-      {rulesOpen && <RuleSheet scenario={told} level={seat.level} asked={asked} onClose={() => setRulesOpen(false)} />}
+      {rulesOpen && <RuleSheet mission={told} level={seat.level} asked={asked} onClose={() => setRulesOpen(false)} />}
       {watched !== true && <Meanings />}
     </div>
   )

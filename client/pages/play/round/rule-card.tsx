@@ -1,4 +1,4 @@
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { useCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Icon } from '../../../components/icon.tsx'
@@ -8,11 +8,11 @@ import { texts } from '../../../texts/play.ts'
 import { Glossed } from './glossed.tsx'
 
 /** Lists a mission's rules in order, as they apply at a help level. */
-export function Rules({ scenario, level }: { scenario: Scenario; level: Level }) {
-  const { glossary } = scenario.lesson
+export function Rules({ mission, level }: { mission: Mission; level: Level }) {
+  const { glossary } = mission.lesson
   return (
-    <ol class="rules-list" key={`${scenario.id} ${level}`} translate>
-      {rulesAt(scenario, level).map(rule => (
+    <ol class="rules-list" key={`${mission.id} ${level}`} translate>
+      {rulesAt(mission, level).map(rule => (
         <li>
           <span>
             <b>
@@ -41,25 +41,25 @@ export function HowTo({ level, asked }: { level: Level; asked: boolean }) {
 }
 
 /** The rule card below the inbox. A short screen shows only its title, which opens the full rule sheet. */
-export function RuleCard({ scenario, level, onOpen }: { scenario: Scenario; level: Level; onOpen: () => void }) {
+export function RuleCard({ mission, level, onOpen }: { mission: Mission; level: Level; onOpen: () => void }) {
   return (
     <section class="rules">
       <button type="button" class="rules-title" aria-keyshortcuts="?" title={texts.rulesKey} onClick={onOpen}>
         <Icon name="book" />
-        <b>{scenario.lesson.ruleCard.title}</b>
+        <b>{mission.lesson.ruleCard.title}</b>
         <kbd>?</kbd>
       </button>
-      <Rules scenario={scenario} level={level} />
+      <Rules mission={mission} level={level} />
     </section>
   )
 }
 
 /** Lists which rules are left to the student at a help level and which run automatically. */
-function Shares({ scenario, level }: { scenario: Scenario; level: Level }) {
-  const { rules, levels } = scenario
+function Shares({ mission, level }: { mission: Mission; level: Level }) {
+  const { rules, levels } = mission
   const own = (runs: boolean): string[] =>
     Object.entries(rules).flatMap(([id, { sentence }]) =>
-      levels[level].includes(id) === runs ? [saidAt(sentence, scenario, level)] : [],
+      levels[level].includes(id) === runs ? [saidAt(sentence, mission, level)] : [],
     )
   return (
     <div class="rule-sheet-pair">
@@ -90,21 +90,21 @@ function Shares({ scenario, level }: { scenario: Scenario; level: Level }) {
  * glossary. Escape closes it.
  */
 export function RuleSheet({
-  scenario,
+  mission,
   level,
   asked,
   onClose,
 }: {
-  scenario: Scenario
+  mission: Mission
   level: Level
   asked: boolean
   onClose: () => void
 }) {
-  const { brief, ruleCard, glossary } = scenario.lesson
+  const { brief, ruleCard, glossary } = mission.lesson
   const terms = Object.entries(glossary)
   const cards = useCardLinks()
   return (
-    <Sheet title={scenario.title} closeWords={texts.rulesClose} onClose={onClose}>
+    <Sheet title={mission.title} closeWords={texts.rulesClose} onClose={onClose}>
       <div class="rule-sheet">
         <div class="rule-sheet-pair">
           <section>
@@ -119,7 +119,7 @@ export function RuleSheet({
           </section>
           <section>
             <h3>{ruleCard.title}</h3>
-            <Rules scenario={scenario} level={level} />
+            <Rules mission={mission} level={level} />
           </section>
         </div>
         {brief !== '' && (
@@ -127,7 +127,7 @@ export function RuleSheet({
             <h3>
               {texts.levelName(level)} {texts.levels[level]}
             </h3>
-            <Shares scenario={scenario} level={level} />
+            <Shares mission={mission} level={level} />
           </>
         )}
         {terms.length > 0 && (

@@ -4,7 +4,7 @@ import { Icon, PacketGlyph } from '../../../components/index.ts'
 import { NO_FILTER } from '../../../model/diagram/chart.ts'
 import type { Filter } from '../../../model/diagram/chart.ts'
 import type { AxisKind } from '../../../model/diagram/axis.ts'
-import type { MessageSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { MessageSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import type { Search } from './use-search.ts'
@@ -13,7 +13,7 @@ const texts = all.spaceTime
 
 export interface BarProps {
   nodes: readonly NodeId[]
-  scenario: Scenario
+  mission: Mission
   filter: Filter
   onFilter: (filter: Filter) => void
   search: Search
@@ -65,7 +65,7 @@ export function DiagramBar(props: BarProps) {
 
 function Parts({
   nodes,
-  scenario,
+  mission,
   filter,
   onFilter,
   search,
@@ -78,7 +78,7 @@ function Parts({
   onLeave,
 }: BarProps) {
   const [asked, setAsked] = useState(0)
-  const kinds = Object.entries(scenario.messages as { readonly [kind: string]: MessageSpec<never> })
+  const kinds = Object.entries(mission.messages as { readonly [kind: string]: MessageSpec<never> })
   const keys = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') {
       setAsked(asked + 1)

@@ -228,7 +228,7 @@ export function Diagram({
   const pointer = usePointer({ picture, geometry, show, onSeek, onFact })
   const narrow =
     width - (hasSwitch ? switchPx : 0) <
-    barPx + nodes.length * nodePx + Object.keys(round.scenario.messages).length * kindPx
+    barPx + nodes.length * nodePx + Object.keys(round.mission.messages).length * kindPx
   const tip = pointer.over === null ? undefined : facts[pointer.over.fact]
 
   return (
@@ -259,7 +259,7 @@ export function Diagram({
       </p>
       <DiagramBar
         nodes={nodes}
-        scenario={round.scenario}
+        mission={round.mission}
         filter={filter}
         onFilter={setFilter}
         search={search}
@@ -286,7 +286,7 @@ export function Diagram({
             top: `${pointer.over.y > height / 2 ? pointer.over.y - 52 : pointer.over.y + 14}px`,
           }}
         >
-          <time class="mono">{clockText(tip.atMs)}</time> {factWords(tip, round.scenario)}
+          <time class="mono">{clockText(tip.atMs)}</time> {factWords(tip, round.mission)}
         </p>
       )}
       <DiagramLegend

@@ -21,7 +21,7 @@ export function useSearch(round: Round): Search {
   useEffect(() => {
     if (!wanted || texts !== null) return
     const mine = new AbortController()
-    inSlices(searchTexts(round.replayed.facts, round.scenario), mine.signal, () => undefined)
+    inSlices(searchTexts(round.replayed.facts, round.mission), mine.signal, () => undefined)
       .then(made => setRead({ round, texts: made }))
       .catch(() => undefined)
     return () => mine.abort()

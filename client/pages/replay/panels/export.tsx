@@ -33,12 +33,12 @@ export function Export({
 }) {
   const [refused, setRefused] = useState<string | null>(null)
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
-  const { replayed, scenario } = round
+  const { replayed, mission } = round
   const save = (form: FormatName): void => {
     const written = formats[form].write(
       {
         header: replayed.recording.header,
-        scenario,
+        mission,
         facts: replayed.facts,
         endMs: replayed.endMs,
         damage: replayed.damage,

@@ -1,6 +1,6 @@
 import { factWords } from '../../../localized/fact-words.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { Icon, LampGlyph } from '../../../components/index.ts'
 import { factsAround } from '../../../model/replay/replay.ts'
@@ -15,7 +15,7 @@ export function FactList({
   title,
   parts = null,
   facts,
-  scenario,
+  mission,
   index,
   node,
   playing,
@@ -26,7 +26,7 @@ export function FactList({
   /** The fact at which this history diverges from the one that it is compared with. */
   parts?: FactNo | null
   facts: readonly Fact[]
-  scenario: Scenario
+  mission: Mission
   index: FactNo
   node: NodeId | null
   playing: boolean
@@ -43,7 +43,7 @@ export function FactList({
       </h3>
       {title === undefined && (
         <p class="sr-only" aria-live="polite">
-          {playing || now === undefined ? '' : factWords(now, scenario)}
+          {playing || now === undefined ? '' : factWords(now, mission)}
         </p>
       )}
       {index < 0 && <p class="quiet">{texts.factsLeft}</p>}
@@ -51,7 +51,7 @@ export function FactList({
         {shown.map(n => {
           const fact = facts[n]
           if (fact === undefined) return null
-          const words = factWords(fact, scenario)
+          const words = factWords(fact, mission)
           return (
             <li
               key={n}

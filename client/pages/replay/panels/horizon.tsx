@@ -43,7 +43,7 @@ export function Horizon({
               <li key={n}>
                 <button type="button" onClick={() => onPick(n)}>
                   <time class="mono">{clockText(one.atMs)}</time>
-                  <span>{factWords(one, round.scenario)}</span>
+                  <span>{factWords(one, round.mission)}</span>
                 </button>
               </li>
             )

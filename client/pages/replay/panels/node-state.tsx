@@ -2,7 +2,7 @@ import { bodyWords } from '#shared/describe/facts.ts'
 import type { StateAt } from '#shared/recording/cursor.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { PeerView } from '#shared/sim/model/shown/screen.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { Icon } from '../../../components/index.ts'
 import { offsetText } from '../../../model/cluster/figure-words.ts'
 import type { Round } from '../../../model/replay/replay.ts'
@@ -39,7 +39,7 @@ export function NodeState({
           <time class="mono">{clockText(self.clockMs)}</time>, {offsetText(round.above.offsetMs(self.id, nowMs))}
         </small>
       </h3>
-      {state.up[seat] === true ? <Known scenario={round.scenario} self={self} /> : <Disk self={self} />}
+      {state.up[seat] === true ? <Known mission={round.mission} self={self} /> : <Disk self={self} />}
     </section>
   )
 }
@@ -56,8 +56,8 @@ function Disk({ self }: { self: Self }) {
   )
 }
 
-function Known({ scenario, self }: { scenario: Scenario; self: Self }) {
-  const view = scenario.view(self)
+function Known({ mission, self }: { mission: Mission; self: Self }) {
+  const view = mission.view(self)
   const open = self.inbox.filter(letter => !letter.handled).length
   return (
     <div class="node-known">

@@ -52,7 +52,7 @@ export function Truth({
   return (
     <div class={bare ? 'replay-stage is-bare' : 'replay-stage'} ref={place}>
       {badges !== null && (
-        <HeldTable mission={round.scenario.id} nodes={round.replayed.recording.header.nodes} badges={badges.value} />
+        <HeldTable missionId={round.mission.id} nodes={round.replayed.recording.header.nodes} badges={badges.value} />
       )}
       <Stage
         theme={theme}
@@ -75,7 +75,7 @@ export function Truth({
         {greyFor !== null && <span class="replay-grey">{texts.greyFor(greyFor)}</span>}
       </p>
       <div class="replay-legend">
-        <PacketLegend mission={round.scenario} />
+        <PacketLegend mission={round.mission} />
       </div>
     </div>
   )

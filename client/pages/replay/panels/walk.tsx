@@ -55,7 +55,7 @@ export function Walk({ round, chosen, index, onChoose, onFact, onTry, children }
           <div class="walk-rule">
             <span>{texts.ask}</span>
             <ul>
-              {round.scenario.lesson.questions.map(question => (
+              {round.mission.lesson.questions.map(question => (
                 <li key={question.ask}>{question.ask}</li>
               ))}
             </ul>

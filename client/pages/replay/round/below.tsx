@@ -14,7 +14,7 @@ export function Below({ page, states, name }: { page: Page; states: Cursor; name
   const { round, cursor, branches, picked, below } = page
   const { branch } = branches
   const { nowMs, index, playing, seek, goTo } = cursor
-  const { replayed, scenario } = round
+  const { replayed, mission } = round
   if (branch !== null)
     return (
       <BranchPanel
@@ -49,7 +49,7 @@ export function Below({ page, states, name }: { page: Page; states: Cursor; name
         <div class="replay-below">
           <FactList
             facts={replayed.facts}
-            scenario={scenario}
+            mission={mission}
             index={index}
             node={picked}
             playing={playing}

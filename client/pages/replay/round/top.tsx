@@ -19,7 +19,7 @@ export interface RoundTopProps {
 
 /** Shows the round's name and digest status, the node selector and the tool buttons. */
 export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
-  const { replayed, scenario } = page.round
+  const { replayed, mission } = page.round
   const { header } = replayed.recording
   return (
     <TopBar
@@ -27,7 +27,7 @@ export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
         <>
           <h1 class="replay-title">{texts.title}</h1>
           <span class="replay-name" title={texts.seed(header.seed)}>
-            {texts.which(header.cluster, header.round, scenario.title)}
+            {texts.which(header.cluster, header.round, mission.title)}
             {header.whatIf !== undefined && (
               <b> {texts.whatIfOf(clockText(header.whatIf.fromMs), header.whatIf.words)}</b>
             )}

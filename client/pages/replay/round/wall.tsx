@@ -72,7 +72,7 @@ export function WallCaption({ round, index, below }: { round: Round; index: Fact
             all.factsLeft
           ) : (
             <>
-              <time class="mono">{clockText(fact.atMs)}</time> {factWords(fact, round.scenario)}
+              <time class="mono">{clockText(fact.atMs)}</time> {factWords(fact, round.mission)}
             </>
           )}
         </p>

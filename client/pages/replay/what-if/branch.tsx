@@ -47,7 +47,7 @@ export function BranchPanel({
 }: BranchPanelProps) {
   const { facts } = branch.round.replayed
   const parts = branch.firstDifference
-  const { scenario } = round
+  const { mission } = round
   const { fork } = branch
   // Among facts of the same millisecond, select the diverging one in the other list.
   const its = parts?.its ?? -1
@@ -58,7 +58,7 @@ export function BranchPanel({
         title={fork === null ? namesOf(round, branch.round)[0] : texts.original}
         parts={parts?.own ?? null}
         facts={round.replayed.facts}
-        scenario={scenario}
+        mission={mission}
         index={index}
         node={node}
         playing={playing}
@@ -68,7 +68,7 @@ export function BranchPanel({
         title={branch.title}
         parts={parts?.its ?? null}
         facts={facts}
-        scenario={scenario}
+        mission={mission}
         index={itsIndex}
         node={node}
         playing={playing}

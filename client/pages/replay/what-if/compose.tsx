@@ -109,7 +109,7 @@ function FaultPart({
   const { nodes } = round.replayed.recording.header
   const leader = useMemo(() => leaderAt(round, atMs), [round, atMs])
   const offered = grouped(
-    Object.entries(faults).filter(([, fault]) => neverAllowed(fault, round.scenario) === null),
+    Object.entries(faults).filter(([, fault]) => neverAllowed(fault, round.mission) === null),
     ([, fault]) => fault,
   )
   const [type, setType] = useState('partition')
@@ -118,7 +118,7 @@ function FaultPart({
   const [wantedMs, setWantedMs] = useState<number | null>(USUAL_MS)
   if (fault === undefined) return null
   const params = paramsFor(fault, values, castOf(nodes, leader, 0))
-  const preview = previewOf(fault, params, nodes, round.scenario)
+  const preview = previewOf(fault, params, nodes, round.mission)
   const lastsMs = durationFor(fault, wantedMs)
   const choose = (next: string): void => {
     setType(next)
@@ -153,7 +153,7 @@ function FaultPart({
           field={field}
           value={values[name] ?? ''}
           nodes={nodes}
-          unled={round.scenario.leading === undefined}
+          unled={round.mission.leading === undefined}
           resolved={[params[name] ?? []].flat().filter(one => typeof one === 'string')}
           onChange={value => setValues({ ...values, [name]: value })}
         />
@@ -231,7 +231,7 @@ function WithoutPart({
 
 function PlayerPart({ round, onAdd }: { round: Round; onAdd: (part: Alternative) => void }) {
   const { nodes } = round.replayed.recording.header
-  const { misconceptions } = round.scenario
+  const { misconceptions } = round.mission
   const [node, setNode] = useState<NodeId>(nodes[0] ?? '')
   const [belief, setBelief] = useState('')
   return (

@@ -91,7 +91,7 @@ export function WhatIfPanel({
     return () => clearTimeout(timer)
   }, [round, atMs, playing, chosen?.key])
   const seen = claimsIn([...shares.values(), ...curve.map(point => point.shares)])
-  const claims = Object.keys(round.scenario.claims).filter(one => one === claim || seen.has(one))
+  const claims = Object.keys(round.mission.claims).filter(one => one === claim || seen.has(one))
   return (
     <section class="what-if" aria-label={texts.head(clockText(nowMs))}>
       <div class="what-if-choose">

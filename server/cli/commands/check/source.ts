@@ -6,7 +6,7 @@ import { initOf } from '#shared/consistency/read/init.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { Replayed } from '#shared/recording/replay.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readInput } from '../../files.ts'
 import { grouped } from '../../print.ts'
 
@@ -28,10 +28,10 @@ export async function sourceOf(file: string, options: ReadOptions): Promise<Sour
   const { missionOf, readRecording, replay } = await import('#shared/recording/replay.ts')
   const read = readRecording(input.text)
   if (!read.ok) return { ok: false, line: null, error: read.error }
-  const scenario = missionOf(read.recording.header)
-  const refused = refusedMission(scenario, options)
+  const mission = missionOf(read.recording.header)
+  const refused = refusedMission(mission, options)
   return refused === null
-    ? customersOf(replay(read.recording, read.damage), scenario, options)
+    ? customersOf(replay(read.recording, read.damage), mission, options)
     : { ok: false, line: null, error: refused }
 }
 
@@ -39,7 +39,7 @@ export async function sourceOf(file: string, options: ReadOptions): Promise<Sour
  * Returns an error message if the mission produces no history, or one of a different model than requested. Otherwise
  * returns null.
  */
-export function refusedMission({ id, history: spec }: Scenario, options: ReadOptions): string | null {
+export function refusedMission({ id, history: spec }: Mission, options: ReadOptions): string | null {
   if (spec === undefined)
     return `the customers of the mission ${id} use no object that a check knows; netsplit replay says which claims broke.`
   return options.model === null || options.model === spec.model
@@ -50,7 +50,7 @@ export function refusedMission({ id, history: spec }: Scenario, options: ReadOpt
 /** Builds the history of a round's client operations. The mission must have passed `validateMission`. */
 export function customersOf(
   round: Pick<Replayed, 'facts' | 'divergedAtFact' | 'damage'>,
-  { id, history: spec }: Scenario,
+  { id, history: spec }: Mission,
   options: ReadOptions,
 ): Source {
   assert(spec !== undefined, `the mission ${id} says how its customers' operations read`)

@@ -1,7 +1,7 @@
 import type { SentAction } from '../../../seat/action.ts'
 import { assert, unreachable } from '../../../sim/model/assert.ts'
 import type { Field } from '../../../sim/model/fields.ts'
-import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/scenario.ts'
 import type { Json, NodeId } from '../../../sim/model/types.ts'
 import { MOVES_MAX } from '../play.ts'
 import type { Move } from '../play.ts'
@@ -79,7 +79,7 @@ function readField(from: BitReader, field: Field, nodes: readonly NodeId[], late
 }
 
 /** Writes moves. Throws `AssertionFailed` if they do not fit the mission or the nodes. */
-export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Scenario, nodes: readonly NodeId[]): void {
+export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Mission, nodes: readonly NodeId[]): void {
   const kinds = Object.keys(mission.actions)
   const latest = { letter: 0, request: 0 }
   out.natural(moves.length, COUNT_ORDER)
@@ -99,7 +99,7 @@ export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Scen
 }
 
 /** Reads moves in chronological order, without checking that they are playable. Throws `DecodeError`. */
-export function readMoves(from: BitReader, mission: Scenario, nodes: readonly NodeId[]): Move[] {
+export function readMoves(from: BitReader, mission: Mission, nodes: readonly NodeId[]): Move[] {
   const specs = Object.entries(mission.actions)
   const latest = { letter: 0, request: 0 }
   let atMs = 0

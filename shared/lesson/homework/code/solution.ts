@@ -1,7 +1,7 @@
 import { NAME_UNITS_MAX } from '../../../classroom/names.ts'
 import { nodeIds } from '../../../sim/create.ts'
 import { hashOnce } from '../../../sim/engine/hash.ts'
-import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/scenario.ts'
 import { SIM_VERSION } from '../../../sim/simulation.ts'
 import type { Exercise } from '../../../classroom/exercises.ts'
 import type { Pass } from '../../../wire/homework.ts'
@@ -27,7 +27,7 @@ const PASS_BITS = 32
 /** An exercise with its mission. */
 export interface Task {
   exercise: Exercise
-  mission: Scenario
+  mission: Mission
 }
 
 export interface Solution {

@@ -16,10 +16,10 @@ interface Exchange extends Question {
 }
 
 /** Returns a message's subject, which a request shares with its reply. */
-const subjectOf = ({ scenario }: OwnRound, { body }: FactOf<'sent'>): string =>
-  scenario.messages[body.kind]?.about(body) ?? ''
-const isAnswer = ({ scenario }: OwnRound, { body }: FactOf<'sent'>): boolean =>
-  scenario.messages[body.kind]?.family === 'answer'
+const subjectOf = ({ mission }: OwnRound, { body }: FactOf<'sent'>): string =>
+  mission.messages[body.kind]?.about(body) ?? ''
+const isAnswer = ({ mission }: OwnRound, { body }: FactOf<'sent'>): boolean =>
+  mission.messages[body.kind]?.family === 'answer'
 
 /** Returns the local fact that released a message or reply: an action, or the completion of a disk write. */
 function releaseOf(facts: readonly Fact[], leaving: Fact): Fact | undefined {
@@ -92,7 +92,7 @@ function stay({ facts, header }: OwnRound, arrived: Fact, left: FactOf<'sent' | 
 }
 
 function flight(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): Step {
-  const { family = 'ask', letter = '' } = round.scenario.messages[sent.body.kind] ?? {}
+  const { family = 'ask', letter = '' } = round.mission.messages[sent.body.kind] ?? {}
   const way = isAnswer(round, sent)
     ? ({ kind: 'answer', node: sent.node } as const)
     : ({ kind: 'question', node: sent.to } as const)

@@ -1,6 +1,6 @@
 import { withLatest } from '../../usual/latest.ts'
 import { integer } from '../../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../../sim/model/scenario.ts'
 import { answerBefore, countIn, hasStored } from '../state.ts'
 import type { Call } from '../state.ts'
 import type { FileAction, Lease, Self } from '../types.ts'
@@ -46,7 +46,7 @@ function decide(self: Self, call: Call, isServed: boolean, out: Out<Lease>): voi
 }
 
 /** The verbs of the file. */
-export function fileActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['actions'], FileAction['kind']> {
+export function fileActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['actions'], FileAction['kind']> {
   return {
     show: {
       ...onCard('file', ['read'], {

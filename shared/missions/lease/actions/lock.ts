@@ -1,7 +1,7 @@
 import { withLatest } from '../../usual/latest.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import { integer, peer } from '../../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../../sim/model/scenario.ts'
 import { endOf, lineOf, running, standingOf } from '../state.ts'
 import type { LetterOf } from '../state.ts'
 import type { Asker, Lease, LockAction, Self } from '../types.ts'
@@ -38,7 +38,7 @@ function grant(self: Self, asker: Asker, out: Out<Lease>): void {
 }
 
 /** The verbs of the lock. */
-export function lockActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['actions'], LockAction['kind']> {
+export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['actions'], LockAction['kind']> {
   return {
     grant: {
       ...onCard('lock', ['ask'], {

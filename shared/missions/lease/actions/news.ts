@@ -1,5 +1,5 @@
 import { choice, letter } from '../../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../../sim/model/scenario.ts'
 import { nodeIn } from '../state.ts'
 import type { LetterOf } from '../state.ts'
 import { STARTS } from '../types.ts'
@@ -40,7 +40,7 @@ function settle(self: Self, stored: Written | null, out: Out<Lease>): void {
 }
 
 /** What a worker does with the words of the lock and of the file. */
-export function newsActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['actions'], NewsAction['kind']> {
+export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['actions'], NewsAction['kind']> {
   return {
     take: {
       ...onCard<'granted', Extract<NewsAction, { kind: 'take' }>>('worker', ['granted'], {

@@ -1,7 +1,7 @@
 import { secondsText, unbroken } from '../../../i18n/format.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import { integer } from '../../../sim/model/fields.ts'
-import type { Out, Scenario } from '../../../sim/model/scenario.ts'
+import type { Out, Mission } from '../../../sim/model/scenario.ts'
 import { againAtMs, leftMs, nodeIn, stageOf, timeOf } from '../state.ts'
 import type { Stage } from '../state.ts'
 import type { Held, Job, Lease, Refusal, Self, WorkerAction } from '../types.ts'
@@ -47,7 +47,7 @@ const mayLeave = (self: Self): boolean =>
 const lostWith = ({ memory: { held } }: Self): number | null => held?.job?.count ?? null
 
 /** What a worker does by its own choice. Nothing warns of a late write: to read the clock is the game. */
-export function workerActionsIn(say: LeaseWords['keys']): Pick<Scenario<Lease>['actions'], WorkerAction['kind']> {
+export function workerActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['actions'], WorkerAction['kind']> {
   return {
     write: {
       ...whileSo(self => isAt(self, 'done')),

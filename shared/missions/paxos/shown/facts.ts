@@ -1,11 +1,11 @@
 import { factsIn } from '../../tell-facts.ts'
-import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/scenario.ts'
 import { slotOf } from '../state.ts'
 import type { Disk } from '../types.ts'
 import type { FactWords } from '../words/facts-en.ts'
 
 /** Facts in words. A write holds all flights: in a witness it tells of the one that the breach is about. */
-export function tellFactIn(say: FactWords): NonNullable<Scenario['tellFact']> {
+export function tellFactIn(say: FactWords): NonNullable<Mission['tellFact']> {
   const usual = factsIn(say)
   return (fact, breach) =>
     fact.kind === 'stored' && breach !== undefined

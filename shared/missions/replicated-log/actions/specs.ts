@@ -1,7 +1,7 @@
-import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/scenario.ts'
 import type { Action, Command, Disk, ReplicatedLog } from '../types.ts'
 
-export type Specs<K extends Action['kind']> = Pick<Scenario<ReplicatedLog>['actions'], K>
+export type Specs<K extends Action['kind']> = Pick<Mission<ReplicatedLog>['actions'], K>
 
 /** Adds an entry at the end of the log. */
 export function write(disk: Disk, term: number, command: Command): void {

@@ -1,9 +1,9 @@
-import type { Scenario } from '../../../sim/model/scenario.ts'
+import type { Mission } from '../../../sim/model/scenario.ts'
 import { heldOf, isNew, ownerOf } from '../state.ts'
 import type { Node, Range, Self, Sharding } from '../types.ts'
 import { isLetter } from '../../usual/in-hand.ts'
 
-export type Specs<K extends Sharding['action']['kind']> = Pick<Scenario<Sharding>['actions'], K>
+export type Specs<K extends Sharding['action']['kind']> = Pick<Mission<Sharding>['actions'], K>
 
 /** Whether a range is on its way here: the map says so, or its copy waits in the inbox. */
 export const isComing = (self: Self, range: Range): boolean =>

@@ -11,7 +11,7 @@ const SEARCHED = 2 ** 32
 export const nextRound: Attack = {
   tried: 'a student who saw one replay foretells the faults of the next round, or looks for its seed',
   async run({ victim: { url } }) {
-    for (const scenario of Object.keys(scenarios)) {
+    for (const mission of Object.keys(scenarios)) {
       const {
         host,
         opened: { code },
@@ -21,7 +21,7 @@ export const nextRound: Attack = {
       const seeds: number[] = []
       const times = new Set<string>()
       for (let round = 1; round <= ROUNDS; round++) {
-        await startRound(host, 5, true, { scenario, level: 'L2', sameLuck: true })
+        await startRound(host, 5, true, { mission, level: 'L2', sameLuck: true })
         const { seed, plans } = (await host.first('cockpit', told => told.round === round)).clusters[0]!
         seeds.push(seed)
         times.add(plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)).join())
@@ -29,10 +29,10 @@ export const nextRound: Attack = {
         const known = JSON.stringify([eve!.heard, eve!.lobby, asked])
         await done(host.command({ kind: 'end' }))
         const { id } = (await host.first('recordings', told => told.round === round)).recordings[0]!
-        foiled(!known.includes(String(seed)), `${scenario} tells its seed while it is played`)
-        foiled(!known.includes(id), `${scenario} tells where its recording is while it is played`)
+        foiled(!known.includes(String(seed)), `${mission} tells its seed while it is played`)
+        foiled(!known.includes(id), `${mission} tells where its recording is while it is played`)
       }
-      foiled(times.size > 1, `${scenario} breaks at the same times every round`)
+      foiled(times.size > 1, `${mission} breaks at the same times every round`)
       foiled(Math.max(...seeds) - Math.min(...seeds) > SEARCHED, `one seed leads to the next: ${seeds.join(', ')}`)
     }
     return 'every mission draws its times anew, from a seed that neither a student nor the wall is told'

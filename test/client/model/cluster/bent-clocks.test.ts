@@ -11,11 +11,11 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { HostCommand } from '#shared/wire/messages.ts'
 
 /** A variant of the mission that allows clock faults. */
-const bendable: Scenario = { ...(scenarios['election'] as Scenario), bentClocks: true }
+const bendable: Mission = { ...(scenarios['election'] as Mission), bentClocks: true }
 const nodes = ['A', 'B', 'C', 'D', 'E']
 const bump = {
   do: 'fault',

@@ -25,9 +25,9 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { wrongDuration, wrongParams } from '#shared/sim/fault-check.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const badge: Badge = { fill: 'empty', pennant: false, tab: 'T0', words: 'follows' }
 const leads: Badge = { fill: 'full', pennant: true, tab: 'T2', words: 'leads term 2' }
@@ -252,7 +252,7 @@ describe('fault form', () => {
     return fault
   }
   /** A mission that allows every fault, so that only invalid parameters are refused. */
-  const open: Scenario = { ...election, bentClocks: true, garble: message => message }
+  const open: Mission = { ...election, bentClocks: true, garble: message => message }
   const sizes = (fault: Fault): number[] => [3, 5, 7].filter(size => fault !== faults.ring || size >= 4)
 
   test.each(all)(

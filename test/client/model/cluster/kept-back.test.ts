@@ -12,9 +12,9 @@ import { offsetAt } from '#shared/sim/engine/clock.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { faults } from '#shared/faults/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const base = { before: [], because: [] }
 const body = { kind: 'beat', term: 1, beat: 1 }
@@ -350,7 +350,7 @@ describe('fault statistics on a chip', () => {
 describe('clock offsets', () => {
   test('match the simulation at every second under bumps, drift and a reset', () => {
     // A variant of the mission that allows clock faults.
-    const mission: Scenario = { ...election, bentClocks: true }
+    const mission: Mission = { ...election, bentClocks: true }
     const settings = settingsFor(
       mission,
       7,
@@ -361,7 +361,7 @@ describe('clock offsets', () => {
     )
     const facts: Fact[] = []
     const truth: number[][] = []
-    const sim = start({ scenario: mission, faults, sink: fact => facts.push(fact) }, 7, settings)
+    const sim = start({ mission: mission, faults, sink: fact => facts.push(fact) }, 7, settings)
     sim.submit({
       kind: 'fault',
       atMs: 10_000,

@@ -5,10 +5,10 @@ import { measuredWords } from '#client/model/cluster/fault-effects.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { scenarios } from '#shared/missions/index.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const badges: Badge[] = ids.map(() => ({ fill: 'empty', pennant: false, tab: 'T1', words: 'follows' }))
 const look: Look = {}

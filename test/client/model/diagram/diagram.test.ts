@@ -29,12 +29,12 @@ import type { FactNo } from '#shared/sim/model/types.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 
 function roundOf(id: string, plan: Partial<RoundPlan> = {}): Round {
-  const scenario = scenarios[id]
-  if (scenario === undefined) throw new Error(`the mission ${id} is gone`)
+  const mission = scenarios[id]
+  if (mission === undefined) throw new Error(`the mission ${id} is gone`)
   return runThrough(
     roundSteps(
       replay(
-        recordRound(scenario, {
+        recordRound(mission, {
           seed: 1,
           nodes: 5,
           durationMs: 300_000,
@@ -350,12 +350,12 @@ describe('causal cones', () => {
 describe('search', () => {
   const round = rounds[1] as Round
   const { facts } = round.replayed
-  const texts = runThrough(searchTexts(facts, round.scenario))
+  const texts = runThrough(searchTexts(facts, round.mission))
 
   test('matches facts that contain every term in their description, message, kind or command', () => {
     expect(matching(texts, '  ')).toEqual([])
     for (const fact of facts.filter((_, n) => n % 97 === 0)) {
-      const words = factWords(fact, round.scenario)
+      const words = factWords(fact, round.mission)
       expect(matching(texts, words.toUpperCase())).toContain(fact.n)
     }
     const sent = facts.filter(fact => fact.kind === 'sent').filter((_, n) => n % 29 === 0)

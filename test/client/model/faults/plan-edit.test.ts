@@ -9,12 +9,12 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { PlanBegun } from '#shared/wire/messages.ts'
 import type { FaultSeen } from '#client/model/cluster/fault-effects.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const endMs = 600_000
 const cut = (atMs: number, more: Partial<PlannedFault> = {}): PlannedFault => ({
   do: 'fault',

@@ -9,11 +9,11 @@ import { encodePlan } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { PlanBegun } from '#shared/wire/messages.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const endMs = 300_000
 

@@ -5,10 +5,10 @@ import type { Due, RunbookEntry } from '#client/model/faults/runbook.ts'
 import { familiesOf } from '#client/components/stage/packet-legend.tsx'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
-const heartbeat = scenarios['heartbeat'] as Scenario
+const heartbeat = scenarios['heartbeat'] as Mission
 const { runbook } = heartbeat.lesson
 const entryAt = (atMs: number) => runbook.find(one => one.atMs === atMs)!
 const crash = runbook.find(({ does }) => does === 'crash')!
@@ -71,7 +71,7 @@ describe('runbook status', () => {
   })
 
   test('delays entries while the plan waits for a leader', () => {
-    const { lesson, chaos } = scenarios['election'] as Scenario
+    const { lesson, chaos } = scenarios['election'] as Mission
     const times = (...given: [Parameters<typeof already>[2], Parameters<typeof already>[3], number]) =>
       dueIn(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
     expect(times([], planned(chaos), 0)).toEqual([0, 40_000, 80_000, 100_000, 146_000, 195_000, 230_000])

@@ -5,10 +5,10 @@ import { evidence, NAMED_MOST } from '#client/model/replay/evidence.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { playedBy } from '../../../shared/analysis/nights.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const open: Cockpit[] = []
 afterEach(() => {
   for (const one of open.splice(0)) one.close()

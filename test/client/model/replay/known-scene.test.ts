@@ -49,7 +49,7 @@ test.each(Object.keys(engineMissions))(
       },
     } = round.replayed
     const known = new KnownScene(round, new Knowledge(facts, nodes))
-    const cursor = cursorOf(round.replayed, round.scenario)
+    const cursor = cursorOf(round.replayed, round.mission)
     const look = (atMs: number, node: string): string => {
       const { fill, pennant, tab, state } = round.above
         .nodesAt(atMs, cursor.at(atMs).badges, {})

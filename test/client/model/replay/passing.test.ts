@@ -97,7 +97,7 @@ describe("stage from a node's viewpoint", () => {
   const eyes = { cluster: 0, seat: 0, node: 'A' }
   const known = (over: { frozen?: boolean } = {}) => ({
     round: 1,
-    scenario: 'election',
+    mission: 'election',
     level: 'L2' as const,
     self: { ...structuredClone(cursorOf(replayed).at(60_000).selves[0]!), clockMs: 55_000 },
     seen: [],

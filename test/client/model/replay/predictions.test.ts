@@ -8,7 +8,7 @@ import { replay } from '#shared/recording/replay.ts'
 import { cursorOf } from '#shared/recording/cursor.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { inSpanish } from '../../../shared/missions/in-spanish.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
@@ -31,11 +31,11 @@ const said = (atMs: number, answer: string, confidence: number): Input => ({
   confidence,
 })
 
-function found(more: readonly Input[], scenario: Scenario = election) {
+function found(more: readonly Input[], mission: Mission = election) {
   const replayed = replay(
     play(election, { seed: 2, level: 'L2', who: 'idle', minutes: 1, chaos: false, more }).recording,
   )
-  return { all: foreseenIn({ replayed, scenario, cursor: cursorOf(replayed) }), asked: askedIn(replayed.recording) }
+  return { all: foreseenIn({ replayed, mission, cursor: cursorOf(replayed) }), asked: askedIn(replayed.recording) }
 }
 
 describe('crashPredictions', () => {
@@ -58,7 +58,7 @@ describe('crashPredictions', () => {
   test('solo practice records a prediction only while the node is down', async () => {
     const settings = settingsFor(election, 7, 3, 60_000, 'L2', ['student', 'bot', 'bot'])
     const link = localLink(
-      { scenario: election, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
+      { mission: election, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
       {},
       () => undefined,
     )

@@ -14,7 +14,7 @@ import type { TimedPage } from '#shared/recording/seat-replay.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
@@ -28,7 +28,7 @@ interface Watched {
   gaps: number
 }
 
-function pageOf(scenario: Scenario): Watched {
+function pageOf(mission: Mission): Watched {
   let nowMs = 0
   const made: Watched = {
     gaps: 0,
@@ -39,7 +39,7 @@ function pageOf(scenario: Scenario): Watched {
       },
       () => undefined,
       () => undefined,
-      () => scenario,
+      () => mission,
     ),
     page: {
       at: ms => {
@@ -83,18 +83,18 @@ function shown({ student }: Watched): unknown {
 /** Plays the round live and returns the student's screen at each of the times, which may be in any order. */
 function live(
   recording: Recording,
-  scenario: Scenario,
+  mission: Mission,
   seat: number,
   atMs: readonly SimMs[],
   facts: readonly Fact[],
 ): unknown[] {
   const { header } = recording
-  const watched = pageOf(scenario)
+  const watched = pageOf(mission)
   const inputs = inputsOf(recording)
   const id = header.nodes[seat]
   const sim: Simulation = start(
     {
-      scenario,
+      mission,
       faults,
       sink: fact => {
         view.take(fact)
@@ -103,7 +103,7 @@ function live(
     header.seed,
     header.settings,
   )
-  const view = new SeatView({ header, scenario, sim }, seat)
+  const view = new SeatView({ header, mission, sim }, seat)
   view.tellAll(watched.page)
   const times = [...new Set([...facts.flatMap(fact => (fact.node === id ? [fact.atMs] : [])), ...atMs])].toSorted(
     (a, b) => a - b,
@@ -124,13 +124,13 @@ function live(
 /** Returns the screens reconstructed from the replay. */
 function again(
   replayed: Replayed,
-  scenario: Scenario,
+  mission: Mission,
   seat: number,
   atMs: readonly SimMs[],
   tamper: (watched: Watched) => void = () => undefined,
 ): unknown[] {
   const eyes = new SeatReplay(replayed, seat)
-  const watched = pageOf(scenario)
+  const watched = pageOf(mission)
   tamper(watched)
   return atMs.map(ms => {
     eyes.to(ms, watched.page)
@@ -176,31 +176,31 @@ function timesOf(seed: number, endMs: SimMs): SimMs[] {
 }
 
 describe('replayed student screen', () => {
-  for (const [id, scenario] of Object.entries(engineMissions)) {
+  for (const [id, mission] of Object.entries(engineMissions)) {
     for (const [seed, level] of [
       [3, 'L1'],
       [8, 'L2'],
       [21, 'L3'],
     ] as const satisfies readonly (readonly [number, Level])[]) {
       test(`${id}, seed ${seed}, ${level}: equals the live screen through pauses, crashes and clock skew`, () => {
-        const { recording } = play(scenario, { seed, level, who: 'good', minutes: 3, chaos: seed !== 8, more: DOWN })
+        const { recording } = play(mission, { seed, level, who: 'good', minutes: 3, chaos: seed !== 8, more: DOWN })
         const replayed = replay(recording)
         const atMs = timesOf(seed, replayed.endMs)
-        const was = live(recording, scenario, 0, atMs, replayed.facts)
-        const found = again(replayed, scenario, 0, atMs)
+        const was = live(recording, mission, 0, atMs, replayed.facts)
+        const found = again(replayed, mission, 0, atMs)
         for (const [at, ms] of atMs.entries()) expect({ ms, shown: found[at] }).toEqual({ ms, shown: was[at] })
       })
     }
   }
 
   test('the comparison detects injected bugs', () => {
-    const scenario = scenarios['logical-clocks']!
-    const { recording } = play(scenario, { seed: 8, level: 'L2', who: 'good', minutes: 3, more: DOWN })
+    const mission = scenarios['logical-clocks']!
+    const { recording } = play(mission, { seed: 8, level: 'L2', who: 'good', minutes: 3, more: DOWN })
     const replayed = replay(recording)
     // Seek backwards so that each screen is rebuilt, and often enough to cover every answer.
     const atMs = [...Array.from({ length: 17 }, (_, n) => 170_000 - 10_000 * n), ...timesOf(8, replayed.endMs), 42_000]
-    const was = live(recording, scenario, 0, atMs, replayed.facts)
-    expect(again(replayed, scenario, 0, atMs)).toEqual(was)
+    const was = live(recording, mission, 0, atMs, replayed.facts)
+    expect(again(replayed, mission, 0, atMs)).toEqual(was)
     const bugs: Record<string, (watched: Watched) => void> = {
       'steps that are told late': ({ page }) => {
         const { at } = page
@@ -227,7 +227,7 @@ describe('replayed student screen', () => {
       },
     }
     for (const [name, plant] of Object.entries(bugs))
-      expect({ name, shown: again(replayed, scenario, 0, atMs, plant) }, `${name} is found`).not.toEqual({
+      expect({ name, shown: again(replayed, mission, 0, atMs, plant) }, `${name} is found`).not.toEqual({
         name,
         shown: was,
       })

@@ -186,8 +186,8 @@ describe('SheetSync', () => {
 test("defaults to the started sheet's round until it is submitted and a newer round applies", () => {
   const begun = ownHead(pieceOf('ana', item, null))
   const handed = { ...begun, handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null } } as const
-  const meant = (pieces: (typeof begun)[], scenario: string) =>
-    roundMeant('explain', { round: 2, pieces }, [{ round: 2, scenario, clusters: [] }])
+  const meant = (pieces: (typeof begun)[], mission: string) =>
+    roundMeant('explain', { round: 2, pieces }, [{ round: 2, mission, clusters: [] }])
   expect([meant([], 'cap'), meant([begun], 'sharding'), meant([handed], 'cap'), meant([handed], 'sharding')]).toEqual([
     2, 1, 1, 2,
   ])

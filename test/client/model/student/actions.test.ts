@@ -14,7 +14,7 @@ import { letterIdOf } from '#shared/sim/engine/inbox.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -22,13 +22,13 @@ import type { Level, Self } from '#shared/sim/model/types.ts'
 import type { Answer } from '#client/link/room/requests.ts'
 import { hintsOf } from '#client/model/student/hint.ts'
 
-const mission = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 const none: Picked = { letter: null, request: null, taken: null, last: null }
 
 /** Starts a round with a student at A and bots elsewhere. */
 function round(n: number, level: Level, sink: (fact: Fact) => void = () => {}): Simulation {
   const settings = settingsFor(mission, n, 5, 180_000, level, ['student', 'bot', 'bot', 'bot', 'bot'])
-  return start({ scenario: mission, faults, sink }, n, settings)
+  return start({ mission: mission, faults, sink }, n, settings)
 }
 
 /** Builds node A's state with the given inbox. */

@@ -8,7 +8,7 @@ import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { actionOf } from '#shared/seat/action.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { draws } from '../../../draws.ts'
@@ -21,9 +21,9 @@ const DRAWN_EVERY_MS = 240
 const PRESSES = draws({ test: 250, soak: 10_000 })
 
 /** Seats a student at A among bots. `sent` collects their actions, and `render` builds the panel at a time. */
-function seated(scenario: Scenario, level: Level, seed: number) {
-  const settings = settingsFor(scenario, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
-  const sim = start({ scenario, faults, sink: () => {} }, seed, settings)
+function seated(mission: Mission, level: Level, seed: number) {
+  const settings = settingsFor(mission, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
+  const sim = start({ mission, faults, sink: () => {} }, seed, settings)
   const sent: Action[] = []
   const hands = makeHands({
     frozen: () => sim.world.nodes[0]?.pausedAtMs !== null,
@@ -32,14 +32,14 @@ function seated(scenario: Scenario, level: Level, seed: number) {
     say: () => {},
     async act(action) {
       sent.push(action)
-      const read = actionOf({ scenario, sim }, 0, action)
+      const read = actionOf({ mission, sim }, 0, action)
       if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: 0, action: read.action })
       return { ok: true }
     },
   })
   const show = (atMs: number, question: string | null = null): Desk => {
     sim.runUntil(atMs)
-    const desk = deskOf(scenario, sim.self(0), level, hands.picked.value, hands.target.value)
+    const desk = deskOf(mission, sim.self(0), level, hands.picked.value, hands.target.value)
     hands.see(desk, question)
     return desk
   }
@@ -49,13 +49,13 @@ function seated(scenario: Scenario, level: Level, seed: number) {
 const does = (key: Choice, action: Action): boolean =>
   Object.entries(action).every(([name, value]) => key.action[name] === value)
 
-describe.each(Object.entries(engineMissions))('%s', (_, scenario) => {
+describe.each(Object.entries(engineMissions))('%s', (_, mission) => {
   test(`${PRESSES} presses just after a change do only what their button showed, and no shortcut moves`, async () => {
     const wrong: string[] = []
     let presses = 0
     let done = 0
     for (let seed = 1; presses < PRESSES; seed++) {
-      const { hands, sent, show } = seated(scenario, (['L0', 'L1', 'L2'] as const)[seed % 3]!, seed)
+      const { hands, sent, show } = seated(mission, (['L0', 'L1', 'L2'] as const)[seed % 3]!, seed)
       /** The buttons of the last half second. The student may have been aiming at any of them. */
       let screens: (Choice | null)[][] = []
       for (let atMs = 0; atMs < ROUND_MS; atMs += DRAWN_EVERY_MS) {

@@ -8,13 +8,13 @@ import type { Did } from '#client/model/student/known.ts'
 import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
 import { engineMissions } from '../../../missions.ts'
 
 const none: Picked = { letter: null, request: null, taken: null, last: null }
-const named = (id: string): Scenario => scenarios[id] as Scenario
+const named = (id: string): Mission => scenarios[id] as Mission
 
 /** Returns A's action panel at a time in a round with bots at the other nodes. */
 function deskAt(
@@ -24,16 +24,16 @@ function deskAt(
   target: string | null = null,
   change: (self: Self) => void = () => {},
 ): Desk {
-  const scenario = named(id)
+  const mission = named(id)
   const sim = start(
-    { scenario, faults, sink() {} },
+    { mission, faults, sink() {} },
     7,
-    settingsFor(scenario, 7, 5, 300_000, level, ['student', 'bot', 'bot', 'bot', 'bot']),
+    settingsFor(mission, 7, 5, 300_000, level, ['student', 'bot', 'bot', 'bot', 'bot']),
   )
   sim.runUntil(atMs)
   const self = structuredClone(sim.self(0))
   change(self)
-  return deskOf(scenario, self, level, none, target)
+  return deskOf(mission, self, level, none, target)
 }
 
 describe('sliders at L3', () => {
@@ -235,16 +235,16 @@ describe('SliderController', () => {
 describe('choice field with few options', () => {
   /** Returns A's state when a client asks which of two operations came first. */
   function asked(): Self {
-    const scenario = named('logical-clocks')
+    const mission = named('logical-clocks')
     const sim = start(
-      { scenario, faults, sink() {} },
+      { mission, faults, sink() {} },
       7,
-      settingsFor(scenario, 7, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
+      settingsFor(mission, 7, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
     )
     for (let atMs = 20_000; atMs < 280_000; atMs += 500) {
       sim.runUntil(atMs)
       const self = structuredClone(sim.self(0))
-      if (deskOf(scenario, self, 'L2', none, null).tickets.some(({ choices }) => choices.length === 3)) return self
+      if (deskOf(mission, self, 'L2', none, null).tickets.some(({ choices }) => choices.length === 3)) return self
     }
     throw new Error('nobody asked')
   }

@@ -16,7 +16,7 @@ function self(clockMs: number): Self {
 }
 const snapshot = (rest: Partial<SelfSnapshot> = {}): SelfSnapshot => ({
   round: 1,
-  scenario: 'election',
+  mission: 'election',
   level: 'L2',
   self: self(20_000),
   seen: [],
@@ -199,7 +199,7 @@ describe('StudentModel', () => {
   test('resets the clock and the recording for a new round', () => {
     student.hear.self(snapshot({ self: self(290_000) }))
     expect(student.clockMs()).toBe(290_000)
-    student.hear.recordings({ round: 1, scenario: 'election', recordings: [{ cluster: 0, name: 'Heron', id: 'r1' }] })
+    student.hear.recordings({ round: 1, mission: 'election', recordings: [{ cluster: 0, name: 'Heron', id: 'r1' }] })
     expect(student.recording.value?.id).toBe('r1')
     student.hear.self(snapshot({ round: 2, self: self(9_000) }))
     expect([student.clockMs(), student.recording.value]).toEqual([9_000, null])

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { whereItShows } from '#shared/recording/play-headless.ts'
 import { clusterOf } from '#shared/sim/create.ts'
 import { integer } from '#shared/sim/model/fields.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playWild } from '../../sim/wild.ts'
 import { toldBy } from '../missions.ts'
@@ -27,7 +27,7 @@ const withSmallCommitIndex = {
     ...mission.actions,
     commit: { ...mission.actions['commit'], fields: { index: integer('Entry', '', 1, 4, 1) } },
   },
-} as Scenario
+} as Mission
 
 /** Plays two minutes in which students perform random actions beside correct bots. Two seeds in three add faults. */
 function randomActionRun(seed: number): Told {

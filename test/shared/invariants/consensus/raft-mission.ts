@@ -6,7 +6,7 @@ import type { Operation, Reply } from '#shared/missions/replicated-log/types.ts'
 import { votes } from '#shared/missions/voting/shown.ts'
 import type { Claim } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { ofBreach } from '../contract.ts'
 import type { Told } from '../stage.ts'
 
@@ -18,8 +18,8 @@ const requestName = ({ customer, number }: Operation): string => `request ${numb
  * The mission `replicated-log`, set up to test the shared Raft invariants. It reports violations in the invariants' own
  * sentences, also checks the two quorum invariants, and leaves out linearizability, which has its own tests.
  */
-export const mission: Scenario = {
-  ...(replicatedLog as unknown as Scenario),
+export const mission: Mission = {
+  ...(replicatedLog as unknown as Mission),
   claims: {
     ...raftInvariants,
     'quorum-to-lead': quorumToLead(votesHeard, leads, votes) as unknown as Claim,

@@ -14,7 +14,7 @@ import type { ClusterInfo } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { durable } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Position } from '#shared/sim/model/shown/position.ts'
 import type { Json, NodeEvent, NodeId, Settings } from '#shared/sim/model/types.ts'
 import { start } from '#shared/sim/simulation.ts'
@@ -59,7 +59,7 @@ interface ScriptOptions {
 }
 
 export class RaftScript {
-  readonly scenario: Scenario
+  readonly mission: Mission
   readonly settings: Settings
   readonly cluster: ClusterInfo
   readonly facts: Fact[] = []
@@ -72,12 +72,12 @@ export class RaftScript {
   constructor(nodes: number, { position, misconception, clients = false }: ScriptOptions = {}) {
     // The leader of a start position was elected before the run, so no fact shows its votes.
     const { 'quorum-to-lead': _quorumToLead, ...withoutQuorumToLead } = mission.claims
-    this.scenario = {
+    this.mission = {
       ...replicatedLog,
       claims: position === undefined ? mission.claims : withoutQuorumToLead,
       actions: { ...replicatedLog.actions, grant: grantWithOptionalSync },
       positions: { ...replicatedLog.positions, 'figure-7': figure7WithLeader },
-    } as unknown as Scenario
+    } as unknown as Mission
     this.#rules = {
       ...replicatedLog.rules,
       ...(misconception === undefined ? {} : replicatedLog.misconceptions[misconception]!.replaces),
@@ -94,8 +94,8 @@ export class RaftScript {
       durationMs: DURATION_MS,
       ...(position === undefined ? {} : { position }),
     }
-    this.cluster = clusterOf(this.scenario, { seed: 1, settings: this.settings })
-    this.#sim = start({ scenario: this.scenario, faults, sink: fact => this.facts.push(fact) }, 1, this.settings)
+    this.cluster = clusterOf(this.mission, { seed: 1, settings: this.settings })
+    this.#sim = start({ mission: this.mission, faults, sink: fact => this.facts.push(fact) }, 1, this.settings)
     this.wait(ACTION_MS)
   }
 
@@ -123,7 +123,7 @@ export class RaftScript {
     this.#submit({ kind: 'act', atMs: this.#sim.world.nowMs, seat: this.#sim.ids.indexOf(node), action })
     const refusal = this.facts.slice(factsBefore).find(fact => fact.kind === 'refused')
     if (refusal !== undefined)
-      throw new Error(`${node} cannot ${action.kind}: ${refusalWords(refusal.reason, this.scenario)}`)
+      throw new Error(`${node} cannot ${action.kind}: ${refusalWords(refusal.reason, this.mission)}`)
     this.wait(waitMs)
   }
 

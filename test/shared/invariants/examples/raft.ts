@@ -42,12 +42,12 @@ function overwriteEntry({ committed, applied }: { committed: boolean; applied: b
 /** Ends a script and records it. Its steps are its inputs without their times. */
 function recorded(script: RaftScript): Recorded {
   script.end()
-  const { cluster, facts, inputs, scenario, settings } = script
+  const { cluster, facts, inputs, mission, settings } = script
   return {
     cluster,
     facts,
-    scenario,
-    recording: recordInputs(scenario, 1, settings, inputs),
+    mission,
+    recording: recordInputs(mission, 1, settings, inputs),
     steps: inputs.map(({ atMs: _atMs, ...step }) => step),
   }
 }

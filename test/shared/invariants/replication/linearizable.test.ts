@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Claim } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { HistorySpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { Json, Shape } from '#shared/sim/model/types.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import { inTime } from '#shared/consistency/linearizable/order.ts'
@@ -37,7 +37,7 @@ const spec: HistorySpec<Store> = {
   }),
 }
 const claim = linearizable(spec)
-const mission = { ...probe, claims: { linearizable: claim } } as unknown as Scenario
+const mission = { ...probe, claims: { linearizable: claim } } as unknown as Mission
 
 /** Returns helpers that feed requests and their outcomes to the invariant. */
 function requests(court: Court) {
@@ -221,7 +221,7 @@ describe('linearizable', () => {
       claims: {
         linearizable: linearizable(spec, {}, { waiting: 2, configurations: 9, unanswered: 9, steps: 99, kept: 9 }),
       },
-    } as unknown as Scenario
+    } as unknown as Mission
     const one = courtOf(small, 'linearizable', 3)
     const { puts, gets, told } = requests(one)
     for (let customer = 0; customer < 3; customer++) puts(1_000, customer, 1, customer + 1)
@@ -326,7 +326,7 @@ describe('random client histories with minimal retention', () => {
  * Returns a mission with three replicas. A put is stored where it arrives and sent to the others, and a get is served
  * locally. With `primary`, every request is redirected to A.
  */
-function copies(primary: boolean): Partial<Scenario> {
+function copies(primary: boolean): Partial<Mission> {
   const own: HistorySpec<Shape> = {
     model: 'register',
     init: 0,
@@ -341,7 +341,7 @@ function copies(primary: boolean): Partial<Scenario> {
         (operation as unknown as { put: number }).put > 0 ? undefined : (reply as unknown as { value: number }).value,
     }),
   }
-  const base = probe as unknown as Scenario
+  const base = probe as unknown as Mission
   return {
     claims: { linearizable: linearizable(own) as unknown as Claim },
     arrive(self, _from, message) {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { quorumBeforeAck } from '#shared/invariants/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { court } from '../../missions/court.ts'
 import { mission, sentences, violations, witnessErrors } from '../consensus/raft-mission.ts'
 import { pendingRequest } from '../consensus/raft-script.ts'
@@ -55,7 +55,7 @@ describe('quorum-before-ack', () => {
       },
       { replied: fact => ({ node: fact.node, rests: (fact.reply as unknown as { rests: string }).rests }) },
     )
-    const one = court({ ...mission, claims: { ack: claim } } as unknown as Scenario, 'ack', 3)
+    const one = court({ ...mission, claims: { ack: claim } } as unknown as Mission, 'ack', 3)
     const stores = (node: string, ...names: string[]): void => {
       one.lay(0, {
         kind: 'stored',

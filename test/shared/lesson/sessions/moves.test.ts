@@ -12,7 +12,7 @@ import { holdsAt } from '#shared/lesson/sessions/script-cues.ts'
 import { isFilledBy, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { stops } from '#shared/missions/registry.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
 const { lesson, game } = readyPlans
 const at = (minute: number) => ({ here: ['ada'], nowMs: minute * 60_000 })
@@ -113,7 +113,7 @@ test('unblanking restores the slide, and unknown slides and cues are rejected', 
 
 test('every preset runs to its end, has the right length, and can prefill its worksheets', () => {
   for (const plan of [lesson, game, ...coursePlans]) {
-    const mission = scenarios[plan.mission.scenario] as Scenario
+    const mission = scenarios[plan.mission.scenario] as Mission
     let record = begun(plan)
     for (const place of placesOf(plan)) {
       const cue = cueAt(plan, place)

@@ -6,17 +6,17 @@ import { missionOf } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** Returns a round played by bots, from the perspective of node B. */
-export function botsRound(mission: string, plan: Partial<RoundPlan> = {}): OwnRound {
-  const scenario = missionOf({ scenario: mission })
+export function botsRound(missionId: string, plan: Partial<RoundPlan> = {}): OwnRound {
+  const mission = missionOf({ scenario: missionId })
   const facts: Fact[] = []
   const whole: RoundPlan = {
     seed: 1,
-    nodes: scenario.nodes.usual,
+    nodes: mission.nodes.usual,
     durationMs: 150_000,
     rules: 'good',
     chaos: 'default',
     ...plan,
   }
-  const { settings } = playRound(scenario, whole, fact => facts.push(fact))
-  return { header: headerOf(scenario, whole.seed, settings, 'Heron', 1), scenario, facts, node: 'B' }
+  const { settings } = playRound(mission, whole, fact => facts.push(fact))
+  return { header: headerOf(mission, whole.seed, settings, 'Heron', 1), mission, facts, node: 'B' }
 }

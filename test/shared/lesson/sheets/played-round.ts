@@ -10,12 +10,12 @@ import type { Sitting } from '../../reveal/students.ts'
  * perspective.
  */
 export function playedRound(
-  mission: string,
+  missionId: string,
   sitting: Partial<Sitting> = {},
 ): { recording: Recording; facts: Fact[]; rounds: OwnRound[] } {
-  const scenario = scenarios[mission]!
+  const mission = scenarios[missionId]!
   const facts: Fact[] = []
-  const { recording } = sit(scenario, {
+  const { recording } = sit(mission, {
     seed: 1,
     seats: [],
     ...sitting,
@@ -25,5 +25,5 @@ export function playedRound(
     },
   })
   const { header } = recording
-  return { recording, facts, rounds: header.nodes.map(node => ({ header, scenario, facts, node })) }
+  return { recording, facts, rounds: header.nodes.map(node => ({ header, mission, facts, node })) }
 }

@@ -65,8 +65,8 @@ export const work: ClassWork = {
 }
 
 export const rounds: readonly SeatedRound[] = [
-  { round: 1, scenario: 'election', clusters: [{ id: 'r1', name: 'Heron', seats: ['jose', 'zoe', 'jan'] }] },
-  { round: 2, scenario: 'heartbeat', clusters: [{ id: 'r2', name: 'Heron', seats: ['zoe', 'jose', 'zoe'] }] },
+  { round: 1, mission: 'election', clusters: [{ id: 'r1', name: 'Heron', seats: ['jose', 'zoe', 'jan'] }] },
+  { round: 2, mission: 'heartbeat', clusters: [{ id: 'r2', name: 'Heron', seats: ['zoe', 'jose', 'zoe'] }] },
 ]
 
 /** Each seat is [percentage played, sound decisions, all decisions]. */

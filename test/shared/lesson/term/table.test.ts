@@ -81,7 +81,7 @@ describe('the term table', () => {
   })
 
   test('distinguishes pending and unknown rounds from absence', () => {
-    const unseated = { round: 3, scenario: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
+    const unseated = { round: 3, mission: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
     const [row] = termOf(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
     expect(row?.parts.map(({ is }) => is)).toEqual(['unknown', 'pending', 'unknown'])
     expect(summaryOf(row!, POINTS).rounds).toBeNull()

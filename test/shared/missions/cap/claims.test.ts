@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { newList } from '#shared/missions/cap/account.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import type { List, Operation, Post, Reply } from '#shared/missions/cap/types.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
@@ -12,7 +12,7 @@ const causes = { before: [], because: [] }
 const asking = { ...causes, request: 'c0/1', customer: 0, deadlineAtMs: 90_000 }
 const post: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0, depth: 0 }
 
-const before = (claim: string): Court => court(cap as unknown as Scenario, claim, 3)
+const before = (claim: string): Court => court(cap as unknown as Mission, claim, 3)
 const said = ({ verdicts }: Court): string[] => verdicts.map(({ sentence }) => sentence)
 const answers = (one: Court, atMs: number, node: NodeId, reply: Reply): number => one.answers(atMs, node, reply)
 const asks = (one: Court, atMs: number, node: NodeId, operation: Operation): number =>

@@ -4,12 +4,12 @@ import { playRound, startOf } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 
 const NIGHTS = draws({ test: 2, soak: 200 })
 const NIGHT_MS = 300_000
-const mission = cap as unknown as Scenario
+const mission = cap as unknown as Mission
 
 /** What a class may choose. The second is the one that the runbook suggests. */
 const PRICES = {

@@ -5,7 +5,7 @@ import { balanceOf, ownPart } from '#shared/missions/cap/account.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Cap, Post } from '#shared/missions/cap/types.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Truth } from '#shared/sim/model/shown/screen.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { misfitsIn } from '../misfits.ts'
@@ -120,7 +120,7 @@ test('a customer who left is told before slow answers where that cost points, th
 })
 
 test('the wish of a customer is written inside the drawing, however much of the bar the own part takes', () => {
-  const missions = [cap, inSpanish['cap'] as unknown as Scenario<Cap>]
+  const missions = [cap, inSpanish['cap'] as unknown as Mission<Cap>]
   const [a, ...lenders] = [branch('A'), branch('B'), branch('C')]
   for (let loans = 0; loans < 8; loans++) {
     for (let amount = 10; amount <= 95; amount += 5) {

@@ -8,7 +8,7 @@ const ROUNDS = draws({ test: 10, soak: 10_000 })
 
 test.each(Object.values(searchedMissions))(
   `$id: ${ROUNDS} rounds of random legal clicking throw nothing and break no law of physics`,
-  scenario => clickAtRandom(scenario, 1, ROUNDS),
+  mission => clickAtRandom(mission, 1, ROUNDS),
 )
 
 test('election, seed 2129: a stale answer that waited for the disk has tried its claim', () =>

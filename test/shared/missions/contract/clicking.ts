@@ -2,7 +2,7 @@ import { watchTrials } from '#shared/analysis/trials.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { physics } from '../../sim/physics.ts'
 import { playWild } from '../../sim/wild.ts'
@@ -22,14 +22,14 @@ function freezeSettled(lists: readonly unknown[]): void {
  * Students who click whatever their page offers, at every level, while the world breaks: nothing throws, physics holds,
  * what breaks had been tried, the judge's sentences can be said, and every screen can be drawn after every step.
  */
-export function clickAtRandom(scenario: Scenario, from: Seed, to: Seed): void {
+export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
   for (let seed = from; seed <= to; seed++) {
     try {
       playWild(
-        scenario,
+        mission,
         seed,
         {
-          nodes: nodesFor(scenario, seed),
+          nodes: nodesFor(mission, seed),
           durationMs: 120_000,
           gapMsMost: 1_500,
           clicks: 'legal',
@@ -37,32 +37,32 @@ export function clickAtRandom(scenario: Scenario, from: Seed, to: Seed): void {
           level: LEVELS[seed % LEVELS.length] ?? 'L0',
         },
         sim => {
-          const trials = watchTrials(scenario, sim.world)
+          const trials = watchTrials(mission, sim.world)
           const laws = physics(cloneJson(sim.world), sim.world.settings, faults)
           return fact => {
             laws.watch(fact, sim.world)
             if (fact.kind === 'breached' && trials.standing(fact.claim, fact.atMs).state === 'untried')
               throw new Error(`${fact.claim} broke, and nothing had tried it`)
             trials.take(fact)
-            if (fact.kind === 'breached' && !(scenario.claims[fact.claim]?.sentence(fact.values) ?? '').endsWith('.'))
+            if (fact.kind === 'breached' && !(mission.claims[fact.claim]?.sentence(fact.values) ?? '').endsWith('.'))
               throw new Error(`no sentence for ${JSON.stringify(fact)}`)
             if (fact.kind === 'stored')
               freezeSettled(
-                (scenario.settled ?? []).map(part => (fact.disk as { readonly [part: string]: unknown })[part]),
+                (mission.settled ?? []).map(part => (fact.disk as { readonly [part: string]: unknown })[part]),
               )
             if (fact.kind !== 'acted') return
             const { self, up } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, up: false }
             if (self === null || !up) throw new Error(`${fact.node} acted and is not there`)
-            scenario.view(self)
-            for (const letter of self.inbox) scenario.tellLetter(self, letter)
-            for (const request of self.requests) scenario.tellRequest(self, request)
-            scenario.badge(self, self)
+            mission.view(self)
+            for (const letter of self.inbox) mission.tellLetter(self, letter)
+            for (const request of self.requests) mission.tellRequest(self, request)
+            mission.badge(self, self)
           }
         },
       )
     } catch (error) {
       throw new Error(
-        `mission ${scenario.id}, seed ${seed} of clickAtRandom: ${error instanceof Error ? error.message : String(error)}`,
+        `mission ${mission.id}, seed ${seed} of clickAtRandom: ${error instanceof Error ? error.message : String(error)}`,
         { cause: error },
       )
     }

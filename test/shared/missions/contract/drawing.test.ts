@@ -3,7 +3,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { box, text } from '#shared/missions/marks.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
 import { inSpanish } from '../in-spanish.ts'
@@ -12,9 +12,9 @@ import { misfitsIn } from '../misfits.ts'
 const ROUNDS = draws({ test: 1, soak: 30 })
 
 /** Of students who slip, and of the largest cluster in a monkey's night: every node, now and then. */
-function misfitsOf(mission: Scenario, seed: number): string[] {
+function misfitsOf(mission: Mission, seed: number): string[] {
   const found = new Set<string>()
-  const look = (self: Parameters<Scenario['view']>[0]): void => {
+  const look = (self: Parameters<Mission['view']>[0]): void => {
     for (const canvas of CANVASES) {
       const { marks, summary } = mission.drawing!(self, canvas, self.requests[0] ?? null)
       if (!summary.endsWith('.')) found.add(`no summary: ${summary}`)

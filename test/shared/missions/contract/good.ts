@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { Seed } from '#shared/sim/model/types.ts'
-import { goodPlan, inWords, playWatched, repeat, scenarioOf, sharedFigures } from './rounds.ts'
+import { goodPlan, inWords, playWatched, repeat, missionOf, sharedFigures } from './rounds.ts'
 
 /**
  * Bots that play well, under random chaos: no safety breach at all, and once it is over every figure that states its
@@ -8,13 +8,13 @@ import { goodPlan, inWords, playWatched, repeat, scenarioOf, sharedFigures } fro
  * of a misconception, to see that it is found out.
  */
 export function playGood(id: string, from: Seed, to: Seed, rules = 'good'): void {
-  const scenario = scenarioOf(id)
-  const shared = sharedFigures(scenario)
+  const mission = missionOf(id)
+  const shared = sharedFigures(mission)
   // Some figure of a mission must say how soon what it is for is back: safety alone is kept best by doing nothing.
   expect(shared.map(([name]) => name)).not.toEqual([])
   const values = new Map<string, { seed: Seed; value: number }[]>(shared.map(([name]) => [name, []]))
   for (let seed = from; seed <= to; seed++) {
-    const plan = { ...goodPlan(scenario, seed), rules }
+    const plan = { ...goodPlan(mission, seed), rules }
     const { breaches, figures } = playWatched(id, plan)
     if (breaches.length > 0)
       expect.fail(`${breaches.map(one => inWords(id, one)).join('\n')}\nRepeat: ${repeat(id, plan)}`)
@@ -29,7 +29,7 @@ export function playGood(id: string, from: Seed, to: Seed, rules = 'good'): void
       if (first === undefined || late.length <= allowed) continue
       expect.fail(
         `${title}: more than ${atMost} in ${late.length} of ${all.length} rounds; ${allowed} may. ` +
-          `The first one: ${first.value}. Repeat: ${repeat(id, { ...goodPlan(scenario, first.seed), rules })}`,
+          `The first one: ${first.value}. Repeat: ${repeat(id, { ...goodPlan(mission, first.seed), rules })}`,
       )
     }
   }

@@ -8,7 +8,7 @@ import { eachTries } from '#shared/invariants/common/trials.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Claim } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws } from '../../../draws.ts'
 import { englishIn, putIn } from '../../../english.ts'
 import { complaints } from '../../invariants/contract.ts'
@@ -27,14 +27,14 @@ const SEEDS = draws({ test: 1, soak: 20 })
 const WHOLE_EVERY = draws({ test: 4, soak: 20 })
 
 /** The first few rounds of each misconception, those that are kept of how each breaks its claims, and good ones. */
-const plansOf = (scenario: Scenario): RoundPlan[] =>
-  Object.entries({ good: { breaks: [] }, ...scenario.misconceptions }).flatMap(([rules, { breaks }]) => [
-    ...Array.from({ length: SEEDS }, (_, seed) => wrongPlan(scenario, rules, seed + 1)),
-    ...breaks.map(claim => planKept(scenario.id, rules, claim)),
+const plansOf = (mission: Mission): RoundPlan[] =>
+  Object.entries({ good: { breaks: [] }, ...mission.misconceptions }).flatMap(([rules, { breaks }]) => [
+    ...Array.from({ length: SEEDS }, (_, seed) => wrongPlan(mission, rules, seed + 1)),
+    ...breaks.map(claim => planKept(mission.id, rules, claim)),
   ])
 
 /** What the contract of claims has against a round. Where nothing broke only the state can be wrong. */
-const claimsAgainst = ({ claims }: Scenario, told: Told, whole: boolean): string[] => {
+const claimsAgainst = ({ claims }: Mission, told: Told, whole: boolean): string[] => {
   const broken = new Set(told.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
   return Object.entries(claims).flatMap(([id, claim]) =>
     broken.has(id) || whole ? complaints(id, claim, told).map(one => `${id}: ${one}`) : [],
@@ -42,7 +42,7 @@ const claimsAgainst = ({ claims }: Scenario, told: Told, whole: boolean): string
 }
 
 /** Why a fact is not told in Spanish as it is in English, with the same names and numbers; null when it is. */
-function untranslated(fact: Fact, english: Scenario, spanish: Scenario): string | null {
+function untranslated(fact: Fact, english: Mission, spanish: Mission): string | null {
   const here = factWords(fact, english)
   const there = enEspanol(fact, spanish)
   const isSpanish =
@@ -66,34 +66,34 @@ interface Seen {
   unexercised: string[]
 }
 
-function look(scenario: Scenario, spanish: Scenario): Seen {
+function look(mission: Mission, spanish: Mission): Seen {
   const seen: Seen = { claims: [], words: new Set(), broken: new Set(), kinds: new Set(), unexercised: [] }
-  for (const [at, plan] of plansOf(scenario).entries()) {
-    const told = toldBy(scenario, plan)
-    for (const one of claimsAgainst(scenario, told, at % WHOLE_EVERY === 0))
-      seen.claims.push(`${one}\n${repeat(scenario.id, plan)}`)
-    const trials = watchTrials(scenario, startOf(plan))
+  for (const [at, plan] of plansOf(mission).entries()) {
+    const told = toldBy(mission, plan)
+    for (const one of claimsAgainst(mission, told, at % WHOLE_EVERY === 0))
+      seen.claims.push(`${one}\n${repeat(mission.id, plan)}`)
+    const trials = watchTrials(mission, startOf(plan))
     for (const fact of told.facts) {
       if (fact.kind === 'breached' && trials.standing(fact.claim, 0).state === 'untried')
-        seen.unexercised.push(`${fact.claim}: ${repeat(scenario.id, plan)}`)
+        seen.unexercised.push(`${fact.claim}: ${repeat(mission.id, plan)}`)
       trials.take(fact)
       seen.kinds.add(fact.kind)
       if (fact.kind === 'breached') seen.broken.add(fact.claim)
-      const wrong = untranslated(fact, scenario, spanish)
+      const wrong = untranslated(fact, mission, spanish)
       if (wrong !== null) seen.words.add(wrong)
     }
   }
   return seen
 }
 
-describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', scenario => {
+describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', mission => {
   let known: Seen | null = null
-  const seen = (): Seen => (known ??= look(scenario, inSpanish[scenario.id]!))
+  const seen = (): Seen => (known ??= look(mission, inSpanish[mission.id]!))
 
   test('every breach keeps the contract of claims', () => {
     expect(seen().claims).toEqual([])
     expect([...seen().broken]).toEqual(
-      expect.arrayContaining(Object.values(scenario.misconceptions).flatMap(({ breaks }) => breaks)),
+      expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ breaks }) => breaks)),
     )
   })
 
@@ -101,7 +101,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', s
 
   test('every fact, and every breach, is told in Spanish with the same names and numbers', () => {
     expect([...seen().words]).toEqual([])
-    expect(seen().kinds.size).toBeGreaterThan(possible(scenario, ['requested', 'replied']).length === 0 ? 14 : 20)
+    expect(seen().kinds.size).toBeGreaterThan(possible(mission, ['requested', 'replied']).length === 0 ? 14 : 20)
     expect(seen().broken.size).toBeGreaterThan(2)
   })
 })
@@ -158,7 +158,7 @@ test('stories made by hand are held to it too: a court throws when a witness alo
     trials: eachTries<string>({ crashed: ({ node }) => node }),
     sentence: () => 'A node crashed twice.',
   }
-  const one = court({ ...(first as Scenario), claims: { forgetful: forgetful as unknown as Claim } }, 'forgetful')
+  const one = court({ ...(first as Mission), claims: { forgetful: forgetful as unknown as Claim } }, 'forgetful')
   one.crashes(1_000, 'A')
   expect(() => one.crashes(2_000, 'A')).toThrow('alone does not break it')
 })

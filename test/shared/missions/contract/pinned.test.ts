@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { requestOf } from '#server/cli/sim-request.ts'
 import { pinned } from './pinned.ts'
-import { goodPlan, inWords, playWatched, repeat, scenarioOf, sharedFigures } from './rounds.ts'
+import { goodPlan, inWords, playWatched, repeat, missionOf, sharedFigures } from './rounds.ts'
 
-for (const { scenario, plan, why } of pinned) {
-  test(`${scenario}, seed ${plan.seed}: ${why}`, () => {
-    const { breaches, figures } = playWatched(scenario, plan)
+for (const { mission, plan, why } of pinned) {
+  test(`${mission}, seed ${plan.seed}: ${why}`, () => {
+    const { breaches, figures } = playWatched(mission, plan)
     expect(
-      breaches.map(one => inWords(scenario, one)),
-      `${repeat(scenario, plan)}`,
+      breaches.map(one => inWords(mission, one)),
+      `${repeat(mission, plan)}`,
     ).toEqual([])
-    for (const [id, { shares }] of sharedFigures(scenarioOf(scenario))) {
-      expect(figures[id] ?? Infinity, `${id}: ${repeat(scenario, plan)}`).toBeLessThanOrEqual(
+    for (const [id, { shares }] of sharedFigures(missionOf(mission))) {
+      expect(figures[id] ?? Infinity, `${id}: ${repeat(mission, plan)}`).toBeLessThanOrEqual(
         shares?.find(({ percent }) => percent === 100)?.atMost ?? Infinity,
       )
     }
@@ -20,7 +20,7 @@ for (const { scenario, plan, why } of pinned) {
 
 test('the command that a failure prints is one that the command line understands, and plays that very round', () => {
   for (const seed of [7, 10]) {
-    const plan = goodPlan(scenarioOf('election'), seed)
+    const plan = goodPlan(missionOf('election'), seed)
     const words = repeat('election', plan).split(' ')
     expect(words.slice(0, 6).join(' ')).toBe('npm run -s netsplit -- sim')
     expect(requestOf(words.slice(6))?.plan).toEqual(plan)

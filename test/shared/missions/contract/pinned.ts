@@ -5,7 +5,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
  * list.
  */
 export interface Pinned {
-  scenario: string
+  mission: string
   plan: RoundPlan
   why: string
 }
@@ -22,13 +22,13 @@ const good = (seed: number, nodes: number, change: Partial<RoundPlan> = {}): Rou
 /** Made anew when the monkey took over: rounds of earlier seeds are other rounds since then. */
 export const pinned: readonly Pinned[] = [
   {
-    scenario: 'election',
+    mission: 'election',
     plan: good(6300, 3, { level: 'L0' }),
     why: 'of 10,000 rounds the longest way back to a leader under lease at the slow pace of L0: 90 s',
   },
-  { scenario: 'election', plan: good(8946, 4), why: 'the longest way back at the usual pace: 128 s of split votes' },
+  { mission: 'election', plan: good(8946, 4), why: 'the longest way back at the usual pace: 128 s of split votes' },
   {
-    scenario: 'election',
+    mission: 'election',
     plan: good(3594, 7),
     why: 'the closest handover of service: the new leader answers 7.0 s after the old one',
   },

@@ -5,15 +5,15 @@ import { scenarios } from '#shared/missions/index.ts'
 import { createWorld, nodeIds } from '#shared/sim/create.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Figure } from '#shared/sim/model/figure.ts'
 import { physics } from '../../sim/physics.ts'
 
 /** The mission of the registry with this id. */
-export function scenarioOf(id: string): Scenario {
-  const scenario = scenarios[id]
-  if (scenario === undefined) throw new Error(`no mission ${id}`)
-  return scenario
+export function missionOf(id: string): Mission {
+  const mission = scenarios[id]
+  if (mission === undefined) throw new Error(`no mission ${id}`)
+  return mission
 }
 
 /** The one command that plays this very round again. */
@@ -23,8 +23,8 @@ export function repeat(id: string, plan: RoundPlan): string {
 }
 
 /** A cluster of every size the mission allows, in turn. */
-export function nodesFor(scenario: Scenario, seed: Seed): number {
-  const { min, max } = scenario.nodes
+export function nodesFor(mission: Mission, seed: Seed): number {
+  const { min, max } = mission.nodes
   return min + (seed % (max - min + 1))
 }
 
@@ -32,10 +32,10 @@ export function nodesFor(scenario: Scenario, seed: Seed): number {
  * Hostile chaos for six minutes, then four in which nothing breaks: as long as any mission may take to return. Every
  * tenth round at the pace of L0, whose timings are others.
  */
-export function goodPlan(scenario: Scenario, seed: Seed): RoundPlan {
+export function goodPlan(mission: Mission, seed: Seed): RoundPlan {
   return {
     seed,
-    nodes: nodesFor(scenario, seed),
+    nodes: nodesFor(mission, seed),
     durationMs: 600_000,
     rules: 'good',
     chaos: 'monkey',
@@ -49,21 +49,21 @@ export interface Outcome {
 }
 
 /** Figures of a mission that state in how many rounds they keep within which bounds. */
-export function sharedFigures(scenario: Scenario): [id: string, Figure][] {
-  return Object.entries(scenario.figures).filter(([, figure]) => (figure.shares ?? []).length > 0)
+export function sharedFigures(mission: Mission): [id: string, Figure][] {
+  return Object.entries(mission.figures).filter(([, figure]) => (figure.shares ?? []).length > 0)
 }
 
 /** Plays a round of bots under the eyes of physics. What goes wrong is thrown with the command that repeats it. */
 export function playWatched(id: string, plan: RoundPlan): Outcome {
-  const scenario = scenarioOf(id)
+  const mission = missionOf(id)
   const breaches: FactOf<'breached'>[] = []
   const ids = nodeIds(plan.nodes)
-  const settings = botSettings(scenario, plan)
-  const laws = physics(createWorld(scenario, plan.seed, settings), settings, faults)
-  const cluster = { nodes: ids, timings: scenario.timings(settings.level), majority: (ids.length >> 1) + 1 }
-  const figures = sharedFigures(scenario).map(([name, figure]) => ({ name, figure, state: figure.init(cluster) }))
+  const settings = botSettings(mission, plan)
+  const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
+  const cluster = { nodes: ids, timings: mission.timings(settings.level), majority: (ids.length >> 1) + 1 }
+  const figures = sharedFigures(mission).map(([name, figure]) => ({ name, figure, state: figure.init(cluster) }))
   try {
-    const { sim } = playRound(scenario, plan, (fact: Fact) => {
+    const { sim } = playRound(mission, plan, (fact: Fact) => {
       for (const { figure, state } of figures) figure.fold(state, fact)
       if (fact.kind === 'breached') breaches.push(fact)
       laws.watch(fact)
@@ -84,5 +84,5 @@ export function playWatched(id: string, plan: RoundPlan): Outcome {
 
 /** What a breach says, for a failure. */
 export function inWords(id: string, breach: FactOf<'breached'>): string {
-  return `${breach.claim}: ${scenarioOf(id).claims[breach.claim]?.sentence(breach.values) ?? breach.key}`
+  return `${breach.claim}: ${missionOf(id).claims[breach.claim]?.sentence(breach.values) ?? breach.key}`
 }

@@ -6,7 +6,7 @@ import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { thresholds } from '../../../missions.ts'
@@ -22,18 +22,18 @@ interface Snapshot {
   self: Self
   boots: string
   desk: ReturnType<typeof deskOf>
-  view: ReturnType<Scenario['view']>
+  view: ReturnType<Mission['view']>
 }
 
 /**
  * Plays a round and takes a snapshot of every running node each second. A's student never acts, the other nodes follow
  * the protocol, and two of them are partitioned in turn.
  */
-function playSnapshots(mission: Scenario): Snapshot[] {
+function playSnapshots(mission: Mission): Snapshot[] {
   const snapshots: Snapshot[] = []
   const playedBy = ['student', 'bot', 'bot', 'bot', 'bot'] as const
   const sim = start(
-    { scenario: mission, faults, sink: () => undefined },
+    { mission: mission, faults, sink: () => undefined },
     11,
     settingsFor(mission, 11, NODES, ROUND_MS, 'L1', playedBy),
   )

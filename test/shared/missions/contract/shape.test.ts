@@ -8,7 +8,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { notAllowed, wrongDuration, wrongParams } from '#shared/sim/fault-check.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import type { ActionSpec, Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Rule, Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeEvent, Self, Shape } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
@@ -18,18 +18,18 @@ import { draws } from '../../../draws.ts'
 const words = (text: string): number => text.split(/\s+/).filter(word => word !== '').length
 const isSentence = /^["A-Z].*[.!?]"?$/
 
-describe.each(Object.entries(scenarios))('%s', (id, scenario) => {
-  const actions = Object.entries(scenario.actions as { [kind: string]: ActionSpec<Shape, Shape['action']> })
+describe.each(Object.entries(scenarios))('%s', (id, mission) => {
+  const actions = Object.entries(mission.actions as { [kind: string]: ActionSpec<Shape, Shape['action']> })
 
   test('is named by its key, and made for as many nodes as a room has', () => {
-    expect(scenario.id).toBe(id)
-    const { min, usual, max } = scenario.nodes
+    expect(mission.id).toBe(id)
+    const { min, usual, max } = mission.nodes
     expect([min >= 3, usual >= min, max >= usual, max <= 9]).toEqual([true, true, true, true])
-    expect(Number.isInteger(scenario.version) && scenario.version >= 1).toBe(true)
+    expect(Number.isInteger(mission.version) && mission.version >= 1).toBe(true)
   })
 
   test('ships its lesson: a brief of 60 words at most, a rule card, a runbook in order, three questions bound to facts, a glossary', () => {
-    const { brief, ruleCard, runbook, questions, glossary } = scenario.lesson
+    const { brief, ruleCard, runbook, questions, glossary } = mission.lesson
     expect(words(brief)).toBeGreaterThan(15)
     expect(words(brief)).toBeLessThanOrEqual(60)
     expect(ruleCard.rules.length).toBeGreaterThanOrEqual(3)
@@ -44,7 +44,7 @@ describe.each(Object.entries(scenarios))('%s', (id, scenario) => {
       for (const row of table?.rows ?? []) expect(row).toHaveLength(width)
     }
     expect(questions.length).toBeGreaterThanOrEqual(3)
-    const known = [...Object.keys(scenario.claims), ...Object.keys(scenario.figures)]
+    const known = [...Object.keys(mission.claims), ...Object.keys(mission.figures)]
     for (const question of questions) expect(known).toContain(question.facts)
     // Put to a class, a question is asked at once: nobody types answers while forty wait.
     for (const answers of [
@@ -60,20 +60,20 @@ describe.each(Object.entries(scenarios))('%s', (id, scenario) => {
   })
 
   test('tells its claims, rules and misconceptions in sentences, and every breach how it would have been prevented', () => {
-    for (const claim of Object.values(scenario.claims))
+    for (const claim of Object.values(mission.claims))
       for (const text of [claim.words, claim.prevention]) expect(text).toMatch(isSentence)
-    for (const rule of Object.values(scenario.rules)) expect(saidAt(rule.sentence, scenario, 'L2')).toMatch(isSentence)
-    for (const one of Object.values(scenario.misconceptions)) expect(one.idea).toMatch(isSentence)
+    for (const rule of Object.values(mission.rules)) expect(saidAt(rule.sentence, mission, 'L2')).toMatch(isSentence)
+    for (const one of Object.values(mission.misconceptions)) expect(one.idea).toMatch(isSentence)
   })
 
   test('names nothing that is not there: rules of levels, replaced rules, broken claims, missed figures, triggers, letters', () => {
-    const kinds = Object.keys(scenario.messages)
-    for (const level of LEVELS) for (const rule of scenario.levels[level]) expect(scenario.rules).toHaveProperty([rule])
-    for (const one of Object.values(scenario.misconceptions)) {
-      for (const claim of one.breaks) expect(scenario.claims).toHaveProperty([claim])
-      expect(Object.keys(scenario.figures)).toContain(one.misses ?? Object.keys(scenario.figures)[0])
+    const kinds = Object.keys(mission.messages)
+    for (const level of LEVELS) for (const rule of mission.levels[level]) expect(mission.rules).toHaveProperty([rule])
+    for (const one of Object.values(mission.misconceptions)) {
+      for (const claim of one.breaks) expect(mission.claims).toHaveProperty([claim])
+      expect(Object.keys(mission.figures)).toContain(one.misses ?? Object.keys(mission.figures)[0])
     }
-    for (const rule of Object.values(scenario.rules)) {
+    for (const rule of Object.values(mission.rules)) {
       for (const trigger of rule.on)
         expect(
           trigger === 'request' ||
@@ -89,35 +89,35 @@ describe.each(Object.entries(scenarios))('%s', (id, scenario) => {
   })
 
   test('every level runs what the one below it runs, L0 nothing by itself, L3 all', () => {
-    expect(scenario.levels.L0).toEqual([])
+    expect(mission.levels.L0).toEqual([])
     for (const [low, high] of [
       ['L0', 'L1'],
       ['L1', 'L2'],
       ['L2', 'L3'],
     ] as const)
-      expect(scenario.levels[high]).toEqual(expect.arrayContaining([...scenario.levels[low]]))
-    expect([...scenario.levels.L3].toSorted()).toEqual(Object.keys(scenario.rules).toSorted())
-    for (const rule of scenario.levels.L1) expect(scenario.rules[rule]?.sort).toBe('chore')
-    for (const rule of scenario.levels.L2) expect(scenario.rules[rule]?.sort).not.toBe('judgement')
+      expect(mission.levels[high]).toEqual(expect.arrayContaining([...mission.levels[low]]))
+    expect([...mission.levels.L3].toSorted()).toEqual(Object.keys(mission.rules).toSorted())
+    for (const rule of mission.levels.L1) expect(mission.rules[rule]?.sort).toBe('chore')
+    for (const rule of mission.levels.L2) expect(mission.rules[rule]?.sort).not.toBe('judgement')
   })
 
   test('marks its packets with one letter each, never that of a node', () => {
-    const letters = Object.values(scenario.messages as { [kind: string]: { letter: string } }).map(spec => spec.letter)
+    const letters = Object.values(mission.messages as { [kind: string]: { letter: string } }).map(spec => spec.letter)
     expect(new Set(letters).size).toBe(letters.length)
     for (const one of letters) expect(one).toMatch(/^[H-Z]$/)
   })
 
   test('where somebody leads, a planned fault that aims at the leader waits until there is one', () => {
-    if (scenario.leading === undefined) return
+    if (mission.leading === undefined) return
     const aims = (step: PlanStep): boolean => step.do === 'fault' && /leader|other/.test(JSON.stringify(step.params))
-    expect(scenario.chaos.filter(step => aims(step) && !('when' in step && step.when?.kind === 'leader'))).toEqual([])
+    expect(mission.chaos.filter(step => aims(step) && !('when' in step && step.when?.kind === 'leader'))).toEqual([])
   })
 
   test('its plan and its limits are faults that physics allows, for every size', () => {
-    for (const type of Object.keys(scenario.chaosLimits)) expect(registry).toHaveProperty([type])
-    for (let nodes = scenario.nodes.min; nodes <= scenario.nodes.max; nodes++) {
+    for (const type of Object.keys(mission.chaosLimits)) expect(registry).toHaveProperty([type])
+    for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
       const ids = nodeIds(nodes)
-      for (const planned of scenario.chaos) {
+      for (const planned of mission.chaos) {
         if (planned.do === 'halt') continue
         const input = inputOf(planned, 'plan', {
           world: { nowMs: planned.atMs, faults: [], broken: {}, seed: 1 },
@@ -128,8 +128,8 @@ describe.each(Object.entries(scenarios))('%s', (id, scenario) => {
         if (fault === undefined) throw new Error(`there is no fault ${input.type}`)
         expect(wrongParams(fault, input.params, ids)).toBeNull()
         expect(wrongDuration(fault, input.durationMs)).toBeNull()
-        expect(notAllowed(fault, input.params as FaultParams, scenario)).toBeNull()
-        expect(Object.keys(scenario.chaosLimits)).toContain(planned.type)
+        expect(notAllowed(fault, input.params as FaultParams, mission)).toBeNull()
+        expect(Object.keys(mission.chaosLimits)).toContain(planned.type)
       }
     }
   })
@@ -142,9 +142,9 @@ describe.each(Object.entries(scenarios))('%s', (id, scenario) => {
     let most = 0
     for (let seed = 1; seed <= draws({ test: 6, soak: 20 }); seed++) {
       playWild(
-        scenario,
+        mission,
         seed,
-        { nodes: scenario.nodes.min, durationMs: 60_000, gapMsMost: 800, clicks: 'legal', faults: true, level: 'L0' },
+        { nodes: mission.nodes.min, durationMs: 60_000, gapMsMost: 800, clicks: 'legal', faults: true, level: 'L0' },
         sim => fact => {
           const node = sim.world.nodes.find(one => one.self.id === fact.node)
           if (node === undefined || !node.up) return
@@ -175,7 +175,7 @@ describe.each(Object.entries(scenarios))('%s', (id, scenario) => {
               const chosen = rule.act(self, event, dice)
               for (const action of chosen) {
                 judged++
-                if (!scenario.allows(self, event, action))
+                if (!mission.allows(self, event, action))
                   throw new Error(
                     `${self.id} chose ${JSON.stringify(action)} at ${JSON.stringify(event)}, which its mission does not allow: ${JSON.stringify(self)}`,
                   )
@@ -183,15 +183,15 @@ describe.each(Object.entries(scenarios))('%s', (id, scenario) => {
               return chosen
             },
           }
-    const under: Scenario = {
-      ...scenario,
-      rules: Object.fromEntries(Object.entries(scenario.rules).map(([name, rule]) => [name, watched(rule)])),
+    const under: Mission = {
+      ...mission,
+      rules: Object.fromEntries(Object.entries(mission.rules).map(([name, rule]) => [name, watched(rule)])),
     }
     const rounds = draws({ test: 6, soak: 30 })
     for (let seed = 1; seed <= rounds; seed++)
       playRound(
         under,
-        { seed, nodes: scenario.nodes.usual, durationMs: 300_000, rules: 'good', chaos: 'monkey' },
+        { seed, nodes: mission.nodes.usual, durationMs: 300_000, rules: 'good', chaos: 'monkey' },
         () => {},
       )
     expect(judged).toBeGreaterThan(16 * rounds)

@@ -7,7 +7,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Claim } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playedBy } from '../../analysis/nights.ts'
 import { wrongPlan } from './misconceptions.ts'
@@ -20,17 +20,17 @@ const NIGHTS = draws({ test: 8, soak: 500 })
 const WRONG_NIGHTS = draws({ test: 1, soak: 500 })
 const NIGHT_MS = 300_000
 
-const missions = Object.values(scenarios) as Scenario[]
-const election = scenarios['election'] as Scenario
+const missions = Object.values(scenarios) as Mission[]
+const election = scenarios['election'] as Mission
 
 /** Plays a night under the eyes of a watch, which is asked before it learns of a breach. */
 function watched(
-  scenario: Scenario,
+  mission: Mission,
   plan: RoundPlan,
   onBreach: (claim: string, trials: TrialsWatch) => void = () => {},
 ): TrialsWatch {
-  const trials = watchTrials(scenario, startOf(plan))
-  playRound(scenario, plan, fact => {
+  const trials = watchTrials(mission, startOf(plan))
+  playRound(mission, plan, fact => {
     if (fact.kind === 'breached') onBreach(fact.claim, trials)
     trials.take(fact)
   })
@@ -38,42 +38,42 @@ function watched(
 }
 
 /** Claims that broke in a night of a misconception though nothing had tried them. */
-const brokeUntried = (scenario: Scenario): string[] =>
-  Object.keys(scenario.misconceptions).flatMap(rules =>
+const brokeUntried = (mission: Mission): string[] =>
+  Object.keys(mission.misconceptions).flatMap(rules =>
     seedsTo(WRONG_NIGHTS).flatMap(seed => {
       const found: string[] = []
-      const plan = wrongPlan(scenario, rules, seed)
-      watched(scenario, plan, (claim, trials) => {
+      const plan = wrongPlan(mission, rules, seed)
+      watched(mission, plan, (claim, trials) => {
         if (trials.standing(claim, 0).state === 'untried') found.push(`${claim}: ${rules}, seed ${seed}`)
       })
       return found
     }),
   )
 
-const needsKeys = ({ id }: Scenario, claim: string, level: 'L0' | 'L2'): boolean =>
+const needsKeys = ({ id }: Mission, claim: string, level: 'L0' | 'L2'): boolean =>
   level === 'L0' || !thresholds.invariantsHeldWithoutStudents(id).includes(claim)
 
 /** Claims that a class of students who touch no key is said to have kept. */
-const keptAsleep = (scenario: Scenario): string[] =>
+const keptAsleep = (mission: Mission): string[] =>
   (['L0', 'L2'] as const).flatMap(level =>
     seedsTo(NIGHTS).flatMap(seed => {
       const chaos = (['default', 'monkey', 'none'] as const)[seed % 3] ?? 'none'
       const plan: RoundPlan = {
         seed,
-        nodes: nodesFor(scenario, seed),
+        nodes: nodesFor(mission, seed),
         durationMs: NIGHT_MS,
         rules: 'good',
         chaos,
         level,
       }
-      const trials = watched(playedBy(scenario, 'idle', level), plan)
-      const states = Object.keys(scenario.claims).map(claim => ({ claim, ...trials.standing(claim, NIGHT_MS) }))
+      const trials = watched(playedBy(mission, 'idle', level), plan)
+      const states = Object.keys(mission.claims).map(claim => ({ claim, ...trials.standing(claim, NIGHT_MS) }))
       const isUnsafe = states.some(
-        ({ claim, state }) => state === 'broken' && scenario.claims[claim]?.severity !== 'liveness',
+        ({ claim, state }) => state === 'broken' && mission.claims[claim]?.severity !== 'liveness',
       )
       return [
         ...states.flatMap(({ claim, state }) =>
-          state === 'kept' && needsKeys(scenario, claim, level) ? [`${claim}: ${level}, seed ${seed}`] : [],
+          state === 'kept' && needsKeys(mission, claim, level) ? [`${claim}: ${level}, seed ${seed}`] : [],
         ),
         ...(trials.isSafetyTried() === isUnsafe ? [] : [`safety: ${level}, seed ${seed}`]),
       ]
@@ -81,49 +81,49 @@ const keptAsleep = (scenario: Scenario): string[] =>
   )
 
 /** Claims that nothing tries in any night of bots that play well under the mission's own plan. */
-function neverTried(scenario: Scenario): string[] {
+function neverTried(mission: Mission): string[] {
   const nights = seedsTo(NIGHTS).map(seed =>
-    watched(scenario, { seed, nodes: scenario.nodes.usual, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }),
+    watched(mission, { seed, nodes: mission.nodes.usual, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }),
   )
-  return Object.keys(scenario.claims).filter(claim =>
+  return Object.keys(mission.claims).filter(claim =>
     nights.every(trials => trials.standing(claim, NIGHT_MS).state !== 'kept'),
   )
 }
 
 /** What a night leaves behind: its facts, and the digest of its world. */
-function leftBy(scenario: Scenario): { facts: Fact[]; digest: string } {
+function leftBy(mission: Mission): { facts: Fact[]; digest: string } {
   const facts: Fact[] = []
   const plan: RoundPlan = { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }
-  const { sim } = playRound(scenario, plan, fact => facts.push(fact))
+  const { sim } = playRound(mission, plan, fact => facts.push(fact))
   return { facts, digest: sim.digest() }
 }
 
 /** The mission with one claim of it changed. */
-const withClaim = (scenario: Scenario, id: string, change: Partial<Claim>): Scenario => ({
-  ...scenario,
-  claims: { ...scenario.claims, [id]: { ...(scenario.claims[id] as Claim), ...change } },
+const withClaim = (mission: Mission, id: string, change: Partial<Claim>): Mission => ({
+  ...mission,
+  claims: { ...mission.claims, [id]: { ...(mission.claims[id] as Claim), ...change } },
 })
 
-describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, scenario) => {
+describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
   if (WRONG_NIGHTS > 1)
     test('an invariant is exercised before a misconception violates it', () =>
-      expect(brokeUntried(scenario)).toEqual([]))
-  test('who touches no key keeps no promise', () => expect(keptAsleep(scenario)).toEqual([]))
+      expect(brokeUntried(mission)).toEqual([]))
+  test('who touches no key keeps no promise', () => expect(keptAsleep(mission)).toEqual([]))
   test('good play under the own plan is tried in everything that it promises', () =>
-    expect(neverTried(scenario), 'invariants that correct bots never both exercised and kept').toEqual([]))
+    expect(neverTried(mission), 'invariants that correct bots never both exercised and kept').toEqual([]))
   test('the simulation never looks at trials, and they change no fact', () => {
-    const { facts, digest } = leftBy(scenario)
+    const { facts, digest } = leftBy(mission)
     const before = JSON.stringify(facts)
     const never = (): never => {
       throw new Error('the simulation looked at trials')
     }
-    const claims = Object.entries(scenario.claims).map(([id, claim]) => [
+    const claims = Object.entries(mission.claims).map(([id, claim]) => [
       id,
       { ...claim, trials: { init: never, folds: { sent: never, acted: never }, open: never } },
     ])
-    const alone = leftBy({ ...scenario, claims: Object.fromEntries(claims) as Scenario['claims'] })
+    const alone = leftBy({ ...mission, claims: Object.fromEntries(claims) as Mission['claims'] })
     expect(alone.digest).toBe(digest)
-    const trials = watchTrials(scenario, startOf({ seed: 1, nodes: 5 }))
+    const trials = watchTrials(mission, startOf({ seed: 1, nodes: 5 }))
     for (const fact of facts) trials.take(fact)
     expect(JSON.stringify(facts)).toBe(before)
     expect(JSON.stringify(alone.facts)).toBe(before)

@@ -8,12 +8,12 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Draft, Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Figure } from '#shared/sim/model/figure.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 
-const election = scenarios['election'] as Scenario
+const election = scenarios['election'] as Mission
 const clusterOf = (nodes: number): ClusterInfo => ({
   nodes: nodeIds(nodes),
   timings: election.timings('L2'),
@@ -108,7 +108,7 @@ describe('leaderless', () => {
       )
       const state = figures.leaderless.init(clusterOf(5))
       const sim = start(
-        { scenario: election, faults, sink: fact => figures.leaderless.fold(state, fact) },
+        { mission: election, faults, sink: fact => figures.leaderless.fold(state, fact) },
         seed,
         settings,
       )

@@ -5,17 +5,17 @@ import { election } from '#shared/missions/election/index.ts'
 import { timeoutOf } from '#shared/missions/election/state.ts'
 import type { Self } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
-const scenario = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 
 /** Node A in a hundred rounds of three students, after what `happens`. */
 const nodesAfter = (happens: (sim: Simulation) => void): Self[] =>
   Array.from({ length: 100 }, (_, seed) => {
-    const settings = settingsFor(scenario, seed, 3, 300_000, 'L2', ['student', 'student', 'student'])
-    const sim = start({ scenario, faults, sink: () => {} }, seed, settings)
+    const settings = settingsFor(mission, seed, 3, 300_000, 'L2', ['student', 'student', 'student'])
+    const sim = start({ mission, faults, sink: () => {} }, seed, settings)
     happens(sim)
     return sim.self(0) as Self
   })

@@ -10,12 +10,12 @@ import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { LEAST } from '#shared/sim/engine/dice.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { NodeEvent } from '#shared/sim/model/types.ts'
 
-const mission = scenarios['election'] as Scenario
+const mission = scenarios['election'] as Mission
 
 /** A node A as it is at the start, with whatever else is said of it. */
 function nodeA(
@@ -183,7 +183,7 @@ describe('by hand', () => {
       customers: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
-    const sim = start({ scenario: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
+    const sim = start({ mission: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
     return {
       sim,
       facts,
@@ -299,7 +299,7 @@ describe('rules that take over from a hand', () => {
       customers: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
-    const sim = start({ scenario: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
+    const sim = start({ mission: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
     const led = (fromMs: number): string[] => [
       ...new Set(
         facts.flatMap(fact =>

@@ -14,7 +14,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { actionOf } from '#shared/seat/action.ts'
 import { turnIn } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { draws, seedsTo } from '../../../draws.ts'
@@ -26,12 +26,12 @@ const ROUND_MS = 300_000
 /** A is the bank, B and C are tills; every message takes 2 s. Customers rest for 1 s. */
 function shop({ byHand = false, scenario = mission, beliefs = {}, customers = 1 } = {}) {
   const facts: Fact[] = []
-  const lone: Scenario = {
+  const lone: Mission = {
     ...scenario,
     workload: { ...scenario.workload, customers: () => customers, gapMs: () => [1_000, 1_000] },
   }
   const settings = settingsFor(lone, 1, 3, ROUND_MS, 'L1', [byHand ? 'student' : 'bot', 'bot', 'bot'], beliefs)
-  const sim = start({ scenario: lone, faults, sink: fact => facts.push(fact) }, 1, {
+  const sim = start({ mission: lone, faults, sink: fact => facts.push(fact) }, 1, {
     ...settings,
     turn: 0,
     latency: { shape: 'constant', ms: 2_000 },
@@ -51,7 +51,7 @@ function shop({ byHand = false, scenario = mission, beliefs = {}, customers = 1 
       ),
     press(atMs: number, kind: string) {
       sim.runUntil(atMs)
-      const read = actionOf({ scenario: lone, sim }, 0, { kind })
+      const read = actionOf({ mission: lone, sim }, 0, { kind })
       if (read.ok) sim.submit({ kind: 'act', atMs, seat: 0, action: read.action })
     },
     broken: () => facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])),
@@ -99,8 +99,8 @@ describe('the bank', () => {
   })
 
   test('syncs before it repeats its word: a crash may have come between a booking and its sync', () => {
-    const brokenBy = (scenario: Scenario): string[] => {
-      const { sim, fault, broken } = shop({ scenario })
+    const brokenBy = (mission: Mission): string[] => {
+      const { sim, fault, broken } = shop({ scenario: mission })
       fault(6_010, 'crash', { nodes: ['A'] }, 1_000)
       sim.runUntil(21_000)
       return broken()
@@ -221,7 +221,7 @@ function headlinesOf(rules: string): string[] {
     { seed: 1, nodes: 5, durationMs: ROUND_MS, rules, chaos: 'default' },
     () => {},
   )
-  const sim = start({ scenario: mission, faults, sink: () => {} }, 1, settings)
+  const sim = start({ mission: mission, faults, sink: () => {} }, 1, settings)
   const found = new Set<string>()
   for (let atMs = 0; atMs < ROUND_MS; atMs += 3_000) {
     while (inputs[0]!.atMs <= atMs) sim.submit(inputs.shift()!)

@@ -7,7 +7,7 @@ import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Self } from '#shared/missions/exactly-once/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { actionOf } from '#shared/seat/action.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { seedsTo } from '../../../draws.ts'
 
@@ -16,12 +16,12 @@ const CANVAS = { width: 700, height: 260, isCompact: false }
 
 /** A is the bank. A student's till charges for the one customer at 1 s and hears “booked” at 8 s. */
 function till() {
-  const scenario: Scenario = {
+  const scenario: Mission = {
     ...mission,
     workload: { ...mission.workload, customers: () => 1, gapMs: () => [1_000, 1_000], seats: () => ['B'] },
   }
   const settings = settingsFor(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot'])
-  const sim = start({ scenario, faults, sink: () => {} }, 1, {
+  const sim = start({ mission: scenario, faults, sink: () => {} }, 1, {
     ...settings,
     turn: 0,
     latency: { shape: 'constant', ms: 2_000 },
@@ -30,7 +30,7 @@ function till() {
     sim,
     press(atMs: number, kind: string) {
       sim.runUntil(atMs)
-      const read = actionOf({ scenario, sim }, 1, { kind, request: 1 })
+      const read = actionOf({ mission: scenario, sim }, 1, { kind, request: 1 })
       if (read.ok) sim.submit({ kind: 'act', atMs, seat: 1, action: read.action })
     },
     at(atMs: number) {

@@ -6,10 +6,10 @@ import { figures } from '#shared/missions/heartbeat/figures.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Draft, Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Figure } from '#shared/sim/model/figure.ts'
 
-const heartbeat = scenarios['heartbeat'] as Scenario
+const heartbeat = scenarios['heartbeat'] as Mission
 const cluster = { nodes: nodeIds(3), timings: heartbeat.timings('L2'), majority: 2 }
 
 /** The value of a figure at a time, from facts made by hand, in a cluster of three. */
@@ -129,7 +129,7 @@ test('detection: a crash that one node did not notice in time is not hidden by t
 
 test('detection: in whole rounds no crash that was noticed too late leaves the objective met', () => {
   const told = [1, 2, 3, 4, 5, 6].flatMap(seed => {
-    const { breaches, mission } = reportOf(
+    const { breaches, missionMetrics: mission } = reportOf(
       replay(recordRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
       heartbeat,
     )

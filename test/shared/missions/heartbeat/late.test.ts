@@ -5,14 +5,14 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
 /** Whoever is paused or slow is late through no fault of its own, and is not blamed for it. */
-const heartbeat = scenarios['heartbeat'] as Scenario
+const heartbeat = scenarios['heartbeat'] as Mission
 const suspect = (peer: string): { kind: 'suspect'; peer: string } => ({ kind: 'suspect', peer })
 const beat: { kind: 'beat'; beat: number } = { kind: 'beat', beat: 1 }
 const empty = { before: [], because: [], node: null } as const
@@ -91,7 +91,7 @@ describe('suspicion-earned', () => {
     const kinds: string[] = []
     const sim = start(
       {
-        scenario: heartbeat,
+        mission: heartbeat,
         faults,
         sink: fact => {
           kinds.push(fact.kind === 'acted' && fact.rule === null ? fact.action.kind : fact.kind)

@@ -19,7 +19,7 @@ import { TRADE } from '#shared/missions/latency-budget/figures/trade.ts'
 import { BUDGET_MS, wellSet } from '#shared/missions/latency-budget/timings.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { seedsTo } from '../../../draws.ts'
 import { play } from '../../analysis/decisions.ts'
@@ -41,7 +41,7 @@ const planOf = (minutes: number): RoundPlan => ({
 function cluster() {
   const settings = settingsFor(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
   const watch = watchFigures(mission, { seed: 1, settings })
-  const sim = start({ scenario: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
+  const sim = start({ mission: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
   return {
     sim,
     p99Ms: () => watch.at(sim.world.nowMs).values['p99'],
@@ -59,7 +59,7 @@ describe('settings', () => {
     const plan = planOf(30)
     const measured = TRADE.map(([hedge, places]) => {
       const set = { ...wellSet('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) }
-      const tuned: Scenario = { ...mission, timings: level => ({ ...mission.timings(level), ...set }) }
+      const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...set }) }
       const [figures, earned] = [watchFigures(tuned, startOf(plan)), watchEarned(tuned, startOf(plan))]
       playRound(tuned, plan, fact => {
         figures.take(fact)

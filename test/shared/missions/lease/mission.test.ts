@@ -11,7 +11,7 @@ import type { Message, Self } from '#shared/missions/lease/types.ts'
 import { actionOf } from '#shared/seat/action.ts'
 import { nodeIds, turnIn } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { start } from '#shared/sim/simulation.ts'
@@ -25,7 +25,7 @@ const IDS = nodeIds(4)
 /** A is the lock, C the file, B and D work. Every message takes 1 s, and no clock shows what another does. */
 function office(students: readonly string[]) {
   const facts: Fact[] = []
-  const scenario: Scenario = {
+  const scenario: Mission = {
     ...mission,
     workload: { ...mission.workload, customers: () => 6, gapMs: () => [1_000, 1_000], firstByMs: () => null },
   }
@@ -41,7 +41,7 @@ function office(students: readonly string[]) {
     facts.push(fact)
     earned.take(fact)
   }
-  const sim = start({ scenario, faults, sink }, 1, settings)
+  const sim = start({ mission: scenario, faults, sink }, 1, settings)
   const self = (id: string) => sim.self(IDS.indexOf(id)) as Self
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
   const keys = (id: string) => {
@@ -64,7 +64,7 @@ function office(students: readonly string[]) {
       const find = () => keys(id).find(({ action }) => action.kind === kind)
       until(() => find() !== undefined)
       const seat = IDS.indexOf(id)
-      const read = actionOf({ scenario, sim }, seat, find()!.action as never)
+      const read = actionOf({ mission: scenario, sim }, seat, find()!.action as never)
       if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
     },
     fault: (type: string, params: Json, durationMs: number) =>

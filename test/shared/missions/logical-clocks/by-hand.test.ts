@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { clockCondition } from '#shared/invariants/causality/clock-condition.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { playAllByHand, playByHand } from './by-hand.ts'
 import { draws } from '../../../draws.ts'
 
-const mission = scenarios['logical-clocks'] as Scenario
+const mission = scenarios['logical-clocks'] as Mission
 const ROUNDS = draws({ test: 40, soak: 10_000 })
 
 test(`in ${ROUNDS} rounds of stamps typed by hand each right one is the true one and blames nobody, and each wrong one is named as soon as a pair shows it, by that pair`, () => {
@@ -19,14 +19,14 @@ test(`in ${ROUNDS} rounds of stamps typed by hand each right one is the true one
 })
 
 /** The mission with one claim changed. */
-const judgedBy = (id: string, claim: object): Scenario =>
-  ({ ...mission, claims: { ...mission.claims, [id]: { ...mission.claims[id], ...claim } } }) as Scenario
-const isFoundOut = (scenario: Scenario, says: RegExp): boolean =>
+const judgedBy = (id: string, claim: object): Mission =>
+  ({ ...mission, claims: { ...mission.claims, [id]: { ...mission.claims[id], ...claim } } }) as Mission
+const isFoundOut = (mission: Mission, says: RegExp): boolean =>
   Array.from({ length: ROUNDS }, (_, seed) => seed + 1).some(seed =>
-    playByHand(seed, scenario).complaints.some(one => says.test(one)),
+    playByHand(seed, mission).complaints.some(one => says.test(one)),
   )
 
-test.each<[string, Scenario, RegExp]>([
+test.each<[string, Mission, RegExp]>([
   [
     'does not look at clocks',
     judgedBy('clock-condition', { folds: {} }),
@@ -52,4 +52,4 @@ test.each<[string, Scenario, RegExp]>([
     ),
     /^clock-condition named \d+ and \d+, which do not break it/,
   ],
-])('a judge who %s is found out', (_what, scenario, says) => expect(isFoundOut(scenario, says)).toBe(true))
+])('a judge who %s is found out', (_what, mission, says) => expect(isFoundOut(mission, says)).toBe(true))

@@ -11,7 +11,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import { letterIdOf } from '#shared/sim/engine/inbox.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { chanceOf } from '../../sim/wild.ts'
 import type { Chance } from '../../sim/wild.ts'
@@ -85,10 +85,10 @@ function nextMove(
 
 /**
  * A round in which one student at L0 types every stamp, among bots, while the world breaks. In two rounds of three one
- * stamp is a slip. Every event and every breach is compared with the oracle. `scenario`: with other claims, to see that
+ * stamp is a slip. Every event and every breach is compared with the oracle. `mission`: with other claims, to see that
  * they are found out.
  */
-export function playByHand(seed: Seed, scenario = scenarios['logical-clocks'] as Scenario): ByHand {
+export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as Mission): ByHand {
   const chance = chanceOf(seed, 'by hand')
   const nodes = chance(3, 6)
   const seat = chance(0, nodes - 1)
@@ -96,7 +96,7 @@ export function playByHand(seed: Seed, scenario = scenarios['logical-clocks'] as
   const wanted = seed % 3 === 0 ? null : (SLIPS[chance(0, SLIPS.length - 1)] ?? null)
   const slipAt = chance(1, 10)
   const settings = settingsFor(
-    scenario,
+    mission,
     seed,
     nodes,
     DURATION_MS,
@@ -108,7 +108,7 @@ export function playByHand(seed: Seed, scenario = scenarios['logical-clocks'] as
   let pending: 'slip' | 'right' | null = null
   let slip: string | null = null
   let typed = 0
-  const leaders = watchLeaders(scenario)
+  const leaders = watchLeaders(mission)
   const sink = (fact: Fact): void => {
     leaders.take(fact)
     observer.take(fact)
@@ -122,10 +122,10 @@ export function playByHand(seed: Seed, scenario = scenarios['logical-clocks'] as
       pending = null
     }
   }
-  const sim = start({ scenario, faults, sink }, seed, settings)
+  const sim = start({ mission, faults, sink }, seed, settings)
   const observer = watch(sim.ids)
   const plan = new RunningPlan(
-    stepsOf(scenario, {
+    stepsOf(mission, {
       seed,
       nodes,
       durationMs: DURATION_MS,

@@ -3,7 +3,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { answerRule } from '#shared/missions/logical-clocks/rules.ts'
 import type { Relation, Stamp } from '#shared/missions/logical-clocks/types.ts'
 import type { Claim } from '#shared/sim/model/claim.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { complaints } from '../../invariants/contract.ts'
 import { toldBy } from '../../invariants/missions.ts'
@@ -12,7 +12,7 @@ import type { Court } from '../court.ts'
 import { entry } from './laid.ts'
 
 /** For each claim, the smallest history that breaks it, with its witness, and near misses that must not. */
-const mission = scenarios['logical-clocks'] as Scenario
+const mission = scenarios['logical-clocks'] as Mission
 const court = (id: string): Court => courtOf(mission, id, 3)
 const stamps = (one: Court, atMs: number, node: string, request: number, stamp: Stamp): FactNo =>
   one.does(atMs, node, { kind: 'stamp', request, stamp } as { kind: 'stamp' })
@@ -217,7 +217,7 @@ describe('right-answer', () => {
       const always = {
         ...mission,
         rules: { ...mission.rules, answer: answerRule(`Say "${relation}".`, () => relation) },
-      } as unknown as Scenario
+      } as unknown as Mission
       let breaches = 0
       for (let seed = 1; seed <= 2; seed++) {
         const told = toldBy(always, { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'default' })

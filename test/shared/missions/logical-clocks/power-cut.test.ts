@@ -8,11 +8,11 @@ import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { notAllowed, wrongStart } from '#shared/sim/fault-check.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
 /** A disk that forgets a stamp makes a clock go back, and whoever plays well would be accused. */
-const mission = scenarios['logical-clocks'] as Scenario
+const mission = scenarios['logical-clocks'] as Mission
 const all = { nodes: ['A', 'B', 'C', 'D', 'E'] }
 const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
   do: 'fault',
@@ -41,7 +41,7 @@ test('power cuts make bots that play well break clock-condition, so neither a pe
   for (const type of ['crash', 'restart'] as const)
     expect(wrongStart(faults[type], all, 2_000, all.nodes, mission)).toBeNull()
   expect(
-    Object.keys(scenarios).filter(id => notAllowed(faults['power-cut'], all, scenarios[id] as Scenario) !== null),
+    Object.keys(scenarios).filter(id => notAllowed(faults['power-cut'], all, scenarios[id] as Mission) !== null),
   ).toEqual(['logical-clocks'])
 })
 

@@ -21,7 +21,7 @@ test.each([0, 4_000])(
       const facts: Fact[] = []
       const sim = start(
         {
-          scenario,
+          mission: scenario,
           faults,
           sink: fact => {
             facts.push(fact)
@@ -57,7 +57,7 @@ test.each([0, 4_000])(
             throw new Error(text)
           },
           act(sent) {
-            const read = actionOf({ scenario, sim }, 0, sent)
+            const read = actionOf({ mission: scenario, sim }, 0, sent)
             if (read.ok) sim.submit({ kind: 'act', atMs, seat: 0, action: read.action })
             return Promise.resolve({ ok: true })
           },

@@ -4,7 +4,7 @@ import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import { nextAtMs } from '#shared/missions/logical-clocks/rules.ts'
 import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#shared/missions/logical-clocks/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEAST } from '#shared/sim/engine/dice.ts'
 import type { Letter, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
 import { compare, decides, entry, got, node, op, perform, place } from './laid.ts'
@@ -160,7 +160,7 @@ test('a customer brings along the operation that it placed last, with its stamp,
   for (let seed = 1; seed <= 10; seed++) {
     last.clear()
     playRound(
-      scenarios['logical-clocks'] as Scenario,
+      scenarios['logical-clocks'] as Mission,
       { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' },
       fact => {
         if (fact.kind === 'replied') {

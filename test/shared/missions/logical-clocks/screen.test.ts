@@ -4,7 +4,7 @@ import type { Choice } from '#client/model/student/desk.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type { Self } from '#shared/missions/logical-clocks/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { compare, entry, got, node, op, place } from './laid.ts'
 
@@ -130,7 +130,7 @@ describe('a request', () => {
 })
 
 describe('the keys', () => {
-  const mission = scenarios['logical-clocks'] as Scenario
+  const mission = scenarios['logical-clocks'] as Mission
   const keys = (self: Self, level: Level): Choice[] => {
     const { cards, tickets, dock } = deskOf(
       mission,

@@ -1,7 +1,7 @@
 import { paxos } from '#shared/missions/paxos/index.ts'
 import { proposing } from '#shared/missions/paxos/rules.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { sit } from '../../reveal/students.ts'
 import type { PaxosRule } from '#shared/missions/paxos/rules.ts'
 
@@ -24,10 +24,10 @@ export const erring = {
     accept: atA(paxos.rules['accept']!, paxos.misconceptions['last-letter-wins']!.replaces['accept']!),
     no: atA(paxos.rules['no']!, { ...paxos.rules['no']!, when: () => false }),
   },
-} as unknown as Scenario
+} as unknown as Mission
 
 /** Two minutes from a position, with a student at A who takes 2 to 12 s for a key. */
-export function playedFrom(mission: Scenario, position: string, seed: number) {
+export function playedFrom(mission: Mission, position: string, seed: number) {
   const facts: Fact[] = []
   const watch = mission.positions![position]!.closing.watch()
   const onFact = (fact: Fact): void => void facts.push(fact)

@@ -12,7 +12,7 @@ import { GATES } from '#shared/missions/paxos/types.ts'
 import type { Action, Message, Paxos, Self } from '#shared/missions/paxos/types.ts'
 import { LEAST } from '#shared/sim/engine/dice.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { ActionSpec, Scenario } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { draws, seedsTo } from '../../../draws.ts'
@@ -161,7 +161,7 @@ test.each([
 })
 
 test('no number is used twice, though the power fails everywhere again and again', () => {
-  const oneFlight: Scenario = {
+  const oneFlight: Mission = {
     ...mission,
     workload: { ...mission.workload, operation: () => ({ kind: 'gate', flight, wish: 'north' }), deadlineMs: 5_000 },
   }
@@ -169,7 +169,7 @@ test('no number is used twice, though the power fails everywhere again and again
   const sink = (fact: Fact): void => {
     if (fact.kind === 'sent' && fact.body.kind === 'prepare') numbers.push((fact.body as Message).number)
   }
-  const sim = start({ scenario: oneFlight, faults, sink }, 1, {
+  const sim = start({ mission: oneFlight, faults, sink }, 1, {
     ...settingsFor(oneFlight, 1, 3, 200_000, 'L2', ['bot', 'bot', 'bot']),
     // No prepare arrives: only its own disk tells a node which numbers it has used.
     latency: { shape: 'constant', ms: 60_000 },

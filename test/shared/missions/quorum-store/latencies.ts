@@ -1,7 +1,7 @@
 import { playRound } from '#shared/recording/play-headless.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import type { Operation } from '#shared/missions/quorum-store/types.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 
 const SEEDS = 40
 export interface Latency {
@@ -22,17 +22,17 @@ const whole = (values: number[], percent: number): number =>
  */
 export function latencyOf(read: number, write: number): Latency {
   const { choices } = quorumStore
-  const scenario = {
+  const mission = {
     ...quorumStore,
     choices: {
       read: { ...choices?.['read'], usual: () => read },
       write: { ...choices?.['write'], usual: () => write },
     },
-  } as unknown as Scenario
+  } as unknown as Mission
   const took: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }
   for (let seed = 1; seed <= SEEDS; seed++) {
     const kinds = new Map<string, Operation['kind']>()
-    playRound(scenario, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' }, fact => {
+    playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind === 'requested') kinds.set(fact.request, (fact.operation as Operation).kind)
       if (fact.kind === 'replied') took[kinds.get(fact.request) ?? 'read'].push(fact.tookMs)
     })

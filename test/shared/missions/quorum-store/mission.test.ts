@@ -8,10 +8,10 @@ import type { Coordination, Copy, QuorumStore, Self } from '#shared/missions/quo
 import { english } from '#shared/missions/quorum-store/words/en.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import type { Out, Scenario } from '#shared/sim/model/scenario.ts'
+import type { Out, Mission } from '#shared/sim/model/scenario.ts'
 import { timingsOf } from '#shared/sim/create.ts'
 
-const store = scenarios['quorum-store'] as Scenario
+const store = scenarios['quorum-store'] as Mission
 const cut: RoundPlan['chaos'] = {
   format: PLAN_FORMAT,
   title: 'A cut',
@@ -63,7 +63,7 @@ describe('quorums', () => {
             ),
         },
       },
-    } as unknown as Scenario
+    } as unknown as Mission
     const found: FactOf<'breached'>[] = []
     playRound(early, { seed: 2, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind === 'breached') found.push(fact)

@@ -5,7 +5,7 @@ import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { QuorumStore } from '#shared/missions/quorum-store/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
@@ -15,7 +15,7 @@ import { draws, seedsTo } from '../../../draws.ts'
  * R and W belong to the whole cluster. `quorum-before-ack` holds a node to the W with which its customer asked, not to
  * one that was set while the answer waited for the disk.
  */
-const store = scenarios['quorum-store'] as Scenario
+const store = scenarios['quorum-store'] as Mission
 const BEFORE = 3
 const OTHER = 5
 
@@ -27,7 +27,7 @@ const begin = (seed: number): Round => {
   const facts: Fact[] = []
   const sim = start(
     {
-      scenario: store,
+      mission: store,
       faults,
       sink: fact => {
         facts.push(fact)
@@ -116,7 +116,7 @@ function changing(seed: number, own: { first: [number, number]; then: [number, n
     () => {},
   )
   const settings: Settings = { ...sim.world.settings, chosen: { read: own.first[0], write: own.first[1] } }
-  const again = start({ scenario: store, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const again = start({ mission: store, faults, sink: fact => facts.push(fact) }, seed, settings)
   const [read, write] = own.then
   let isSet = false
   for (const input of inputs) {

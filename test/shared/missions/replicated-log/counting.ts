@@ -1,6 +1,6 @@
 import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { sit } from '../../reveal/students.ts'
 
@@ -10,7 +10,7 @@ export const mission = scenarios['replicated-log']!
 export const counting = {
   ...mission,
   rules: { ...mission.rules, ...mission.misconceptions['counts-old-terms']!.replaces },
-} as Scenario
+} as Mission
 
 /** Figure 8 with such a student at A, and when A cuts its log. */
 export function countedInFigure8(): { recording: Recording; cutAtMs: SimMs } {

@@ -5,7 +5,7 @@ import { playRound, recordRound } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { english } from '#shared/missions/replicated-log/positions/words-en.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Ending } from '#shared/sim/model/shown/position.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
@@ -50,7 +50,7 @@ const planOf = (position: string, own: Partial<RoundPlan>): RoundPlan => ({
 })
 const byBots = (position: string, own: Partial<RoundPlan> = {}): Seen =>
   seen(position, take => playRound(mission, planOf(position, own), take))
-const byStudents = (who: Scenario, sitting: Sitting): Seen =>
+const byStudents = (who: Mission, sitting: Sitting): Seen =>
   seen('figure-8', onFact => sit(who, { ...sitting, position: 'figure-8', onFact }))
 
 describe.each(Object.entries(positions))('%s', (id, position) => {
@@ -135,7 +135,7 @@ describe('figure 8', () => {
   })
 
   test('who waits is praised for it and loses no customer; who commits, however late, is not praised', () => {
-    const momentsOf = (who: Scenario) => {
+    const momentsOf = (who: Mission) => {
       const { recording } = sit(who, {
         seed: 1,
         seats: [0],

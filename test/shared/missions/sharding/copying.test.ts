@@ -8,7 +8,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { RANGES, rangeOf } from '#shared/missions/sharding/state.ts'
 import type { Reply } from '#shared/missions/sharding/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Served } from '#shared/sim/model/shown/counterfactual.ts'
 import { draws } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
@@ -24,7 +24,7 @@ const plan: RoundPlan = {
   chaos: 'default',
 }
 
-function played(mission: Scenario): { facts: Fact[]; served: Served } {
+function played(mission: Mission): { facts: Fact[]; served: Served } {
   const facts: Fact[] = []
   const earned = watchEarned(mission, startOf(plan))
   playRound(mission, plan, fact => facts.push(fact))

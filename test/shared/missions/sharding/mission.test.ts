@@ -4,7 +4,7 @@ import { lineOf } from '#shared/missions/sharding/load.ts'
 import { rangeOf } from '#shared/missions/sharding/state.ts'
 import type { Reply, Self } from '#shared/missions/sharding/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { B, E, sharding, students } from './students.ts'
 
 const broken = (facts: readonly Fact[]): string[] => facts.flatMap(one => (one.kind === 'breached' ? one.claim : []))
@@ -114,7 +114,7 @@ describe('a move', () => {
 
 describe('a desk', () => {
   /** The least time between two customers of one desk, in ms. */
-  function quickestMs(mission: Scenario): number {
+  function quickestMs(mission: Mission): number {
     const lastMs = new Map<string, number>()
     let leastMs = Infinity
     playRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' }, fact => {

@@ -20,7 +20,7 @@ export function students(nodes = 5, seed = 3, others: PlayedBy = 'student', leve
   const facts: Fact[] = []
   const playedBy = nodeIds(nodes).map((_, seat) => (seat === A ? 'student' : others))
   const sim = start(
-    { scenario: sharding, faults, sink: fact => facts.push(fact) },
+    { mission: sharding, faults, sink: fact => facts.push(fact) },
     seed,
     settingsFor(sharding, seed, nodes, 300_000, level, playedBy),
   )

@@ -4,7 +4,7 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { firstBreach, missed, shortest, shortestMiss } from '../contract/misconceptions.ts'
 import { repeat } from '../contract/rounds.ts'
 import { storyOf } from '../story.ts'
@@ -18,41 +18,41 @@ import { folder, nameOf, planIn } from './plan.ts'
 const write = process.env['TRANSCRIPTS'] === 'write'
 
 function textOf(
-  scenario: Scenario,
+  mission: Mission,
   plan: RoundPlan,
   what: string,
   facts: readonly Fact[],
   told: readonly Fact[] = facts,
 ): string {
-  const { idea, heldBy } = scenario.misconceptions[plan.rules] ?? { idea: '', heldBy: 'one' }
+  const { idea, heldBy } = mission.misconceptions[plan.rules] ?? { idea: '', heldBy: 'one' }
   return [
-    `${scenario.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${idea}" ${what}`,
+    `${mission.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${idea}" ${what}`,
     `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms${plan.position === undefined ? '' : `, from ${plan.position}`}`,
-    `repeat: ${repeat(scenario.id, plan)}`,
+    `repeat: ${repeat(mission.id, plan)}`,
     `Lines with a star are the witness. Chores are left out: ${facts.length} facts in all.`,
     '',
-    ...storyOf(scenario, told),
+    ...storyOf(mission, told),
     '',
   ].join('\n')
 }
 
-function breachText(scenario: Scenario, plan: RoundPlan, claim: string): string {
-  const facts = firstBreach(scenario, plan, claim)
+function breachText(mission: Mission, plan: RoundPlan, claim: string): string {
+  const facts = firstBreach(mission, plan, claim)
   return facts === null
     ? `${claim} is not broken by this plan any more.\n`
-    : textOf(scenario, plan, `This breaks: ${scenario.claims[claim]?.words ?? claim}`, facts)
+    : textOf(mission, plan, `This breaks: ${mission.claims[claim]?.words ?? claim}`, facts)
 }
 
 /** How much is told of a round in which the same happens over and over. */
 const BEGINNING_MS = 45_000
 
-function missText(scenario: Scenario, plan: RoundPlan, id: string): string {
+function missText(mission: Mission, plan: RoundPlan, id: string): string {
   const facts: Fact[] = []
-  playRound(scenario, plan, fact => facts.push(fact))
-  const figure = scenario.figures[id]
-  const [wrong, good] = [missed(scenario, plan, id), missed(scenario, { ...plan, rules: 'good' }, id)]
+  playRound(mission, plan, fact => facts.push(fact))
+  const figure = mission.figures[id]
+  const [wrong, good] = [missed(mission, plan, id), missed(mission, { ...plan, rules: 'good' }, id)]
   return textOf(
-    scenario,
+    mission,
     plan,
     `"${figure?.title}" comes to ${wrong.value} ${figure?.unit}; bots that play well need ${good.value} at this seed. It goes on as it begins:`,
     facts,
@@ -81,9 +81,9 @@ function keep(
 /** Looking for the shortest run plays every seed. */
 const SEARCH_MS = 300_000
 const expected: string[] = []
-for (const [id, scenario] of Object.entries(scenarios)) {
+for (const [id, mission] of Object.entries(scenarios)) {
   describe(id, () => {
-    for (const [rules, { breaks, misses }] of Object.entries(scenario.misconceptions)) {
+    for (const [rules, { breaks, misses }] of Object.entries(mission.misconceptions)) {
       for (const claim of breaks) {
         const name = nameOf(id, rules, claim)
         expected.push(name)
@@ -93,8 +93,8 @@ for (const [id, scenario] of Object.entries(scenarios)) {
             keep(
               name,
               rules,
-              () => shortest(scenario, rules, claim),
-              plan => breachText(scenario, plan, claim),
+              () => shortest(mission, rules, claim),
+              plan => breachText(mission, plan, claim),
             ),
           SEARCH_MS,
         )
@@ -108,8 +108,8 @@ for (const [id, scenario] of Object.entries(scenarios)) {
           keep(
             name,
             rules,
-            () => shortestMiss(scenario, rules, misses),
-            plan => missText(scenario, plan, misses),
+            () => shortestMiss(mission, rules, misses),
+            plan => missText(mission, plan, misses),
           ),
         SEARCH_MS,
       )

@@ -5,7 +5,7 @@ import { decodeRecording, encodeRecording, inputsOf } from '#shared/recording/fo
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
 import { resume, start } from '#shared/sim/simulation.ts'
 import type { Settings, Shape } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
@@ -21,19 +21,19 @@ interface Run {
   digest: string
   world: string
 }
-type Play = (scenario: Scenario, seed: number, settings: Settings, inputs: readonly Input[]) => Run
+type Play = (mission: Mission, seed: number, settings: Settings, inputs: readonly Input[]) => Run
 
 /** Advances the simulation only by submitting inputs. */
-const leap: Play = (scenario, seed, settings, inputs) => {
+const leap: Play = (mission, seed, settings, inputs) => {
   const facts: Fact[] = []
-  const sim = start({ scenario, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
   for (const input of inputs) sim.submit(input)
   return { facts, digest: sim.digest(), world: JSON.stringify(sim.world) }
 }
 
-const steps: Play = (scenario, seed, settings, inputs) => {
+const steps: Play = (mission, seed, settings, inputs) => {
   const facts: Fact[] = []
-  const sim = start({ scenario, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
   for (const input of inputs) {
     for (let atMs = sim.world.nowMs + 37; atMs < input.atMs; atMs += 37) sim.runUntil(atMs)
     sim.submit(input)
@@ -42,10 +42,10 @@ const steps: Play = (scenario, seed, settings, inputs) => {
 }
 
 /** Resumes from a clone of the world after every event and every input. */
-const clones: Play = (scenario, seed, settings, inputs) => {
+const clones: Play = (mission, seed, settings, inputs) => {
   const facts: Fact[] = []
   const parts = {
-    scenario,
+    mission,
     faults,
     sink: (fact: Fact) => {
       facts.push(fact)
@@ -67,9 +67,9 @@ const clones: Play = (scenario, seed, settings, inputs) => {
 }
 
 /** Encodes and decodes the inputs as a recording first. */
-const recorded: Play = (scenario, seed, settings, inputs) => {
+const recorded: Play = (mission, seed, settings, inputs) => {
   const text = encodeRecording({
-    header: headerOf(scenario, seed, settings, 'Heron', 1),
+    header: headerOf(mission, seed, settings, 'Heron', 1),
     entries: inputs.map(input => ({ t: 'input', input })),
   })
   const decoded = decodeRecording(
@@ -79,7 +79,7 @@ const recorded: Play = (scenario, seed, settings, inputs) => {
   )
   if (!decoded.ok || decoded.damage !== null) throw new Error('a recording could not be read back')
   const { header, entries } = decoded.recording
-  return leap(scenario, header.seed, header.settings, inputsOf({ entries }))
+  return leap(mission, header.seed, header.settings, inputsOf({ entries }))
 }
 
 const SEEDS = draws({ test: 5, soak: 500 })
@@ -96,8 +96,8 @@ function optionsFor(seed: number, nodesMin = 3): WildOptions {
 }
 
 /** Returns the first difference between the ways of playing this seed's round, or null if there is none. */
-function difference(scenario: Scenario, seed: number): string | null {
-  const { settings, inputs, facts, digest } = playWild(scenario, seed, optionsFor(seed, scenario.nodes.min), sim => {
+function difference(mission: Mission, seed: number): string | null {
+  const { settings, inputs, facts, digest } = playWild(mission, seed, optionsFor(seed, mission.nodes.min), sim => {
     const laws = physics(cloneJson(sim.world), sim.world.settings, faults)
     return fact => laws.watch(fact, sim.world)
   })
@@ -105,7 +105,7 @@ function difference(scenario: Scenario, seed: number): string | null {
   // Inspecting a node may update its clock reading, so compare the final worlds only among the unobserved runs.
   let world: string | null = null
   for (const [name, play] of Object.entries({ leap, steps, clones, recorded })) {
-    const run = play(scenario, seed, settings, inputs)
+    const run = play(mission, seed, settings, inputs)
     const found = JSON.stringify(run.facts)
     world ??= run.world
     if (found !== expected) {
@@ -118,20 +118,20 @@ function difference(scenario: Scenario, seed: number): string | null {
   return null
 }
 
-function firstDifference(scenario: Scenario, from: number, count: number): string | null {
+function firstDifference(mission: Mission, from: number, count: number): string | null {
   for (let seed = from; seed < from + count; seed++) {
-    const found = difference(scenario, seed)
+    const found = difference(mission, seed)
     if (found !== null) return found
   }
   return null
 }
 
 /** The probe mission allows clock faults and undetected corruption, which others may forbid. */
-const missions: { readonly [id: string]: Scenario } = { ...engineMissions, probe: probe as unknown as Scenario }
+const missions: { readonly [id: string]: Mission } = { ...engineMissions, probe: probe as unknown as Mission }
 
 test.each(Object.entries(missions))(
   `%s: ${SEEDS} fuzzed rounds give the same facts in one go, in steps, via clones and via a recording`,
-  (_id, scenario) => expect(firstDifference(scenario, 1, SEEDS)).toBeNull(),
+  (_id, mission) => expect(firstDifference(mission, 1, SEEDS)).toBeNull(),
 )
 
 test('detects a mission that keeps state outside the world', () => {

@@ -40,7 +40,7 @@ describe('the digest', () => {
 
 test("reading a node's `self` does not change the world", () => {
   const make = () =>
-    start({ scenario: election, faults }, 3, settingsFor(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']))
+    start({ mission: election, faults }, 3, settingsFor(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']))
   const looked = make()
   const left = make()
   for (let atMs = 0; atMs <= 30_000; atMs += 137) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { createWorld, wrongSettings } from '#shared/sim/create.ts'
 import type { Claim, ClusterInfo } from '#shared/sim/model/claim.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { bench, probe } from '../probe.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
@@ -12,7 +12,7 @@ import { madeUp } from './made-up-position.ts'
 
 /** Tests what a mission can define for the whole cluster: roles, contacted nodes, start positions and parameters. */
 
-const cast: NonNullable<Scenario['cast']> = (nodes, turn) =>
+const cast: NonNullable<Mission['cast']> = (nodes, turn) =>
   Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'lock' : 'worker']))
 
 describe('a cluster', () => {
@@ -43,9 +43,9 @@ describe('a cluster', () => {
   })
 
   test('receives requests at the nodes that the mission names, or at all by default', () => {
-    const asked = (seats?: Scenario['workload']['seats']) => {
+    const asked = (seats?: Mission['workload']['seats']) => {
       const workload = { ...probe.workload, stickyPercent: 0, ...(seats === undefined ? {} : { seats }) }
-      const plain = bench({ customers: true, mission: { cast, workload } as unknown as Partial<Scenario> })
+      const plain = bench({ customers: true, mission: { cast, workload } as unknown as Partial<Mission> })
       plain.sim.runUntil(60_000)
       return new Set(plain.of('requested').map(({ node }) => node))
     }
@@ -64,7 +64,7 @@ describe('a cluster', () => {
       ['stored', 'B', { value: 7 }],
       ['stored', 'C', { value: 7 }],
     ])
-    expect(wrongSettings(probe as unknown as Scenario, 1, { ...sim.world.settings, position: 'eight' })).toMatch(
+    expect(wrongSettings(probe as unknown as Mission, 1, { ...sim.world.settings, position: 'eight' })).toMatch(
       /has no start position eight/,
     )
   })
@@ -79,7 +79,7 @@ describe('a cluster', () => {
         perform: (_self: unknown, _action: unknown, out: { choose(values: object): void }) => out.choose({ size: 5 }),
       },
     }
-    const mission = { choices, actions } as unknown as Partial<Scenario>
+    const mission = { choices, actions } as unknown as Partial<Mission>
     const { sim, act, of } = bench({ mission })
     const sizes = () => sim.world.nodes.map(({ self }) => self.timings['size'])
     expect([sizes(), bench({ mission, chosen: { size: 4 } }).sim.world.nodes[2]?.self.timings['size']]).toEqual([
@@ -97,10 +97,10 @@ describe('a cluster', () => {
   })
 })
 
-const heartbeat = scenarios['heartbeat'] as Scenario
+const heartbeat = scenarios['heartbeat'] as Mission
 
 test('metrics receive the same roles and parameters as the nodes', () => {
-  const mission = { ...(scenarios['quorum-store'] as Scenario), cast }
+  const mission = { ...(scenarios['quorum-store'] as Mission), cast }
   const [name = ''] = Object.keys(mission.choices ?? {})
   const world = createWorld(
     mission,
@@ -124,7 +124,7 @@ test('a start position supplies its own fault plan and is stored in the recordin
 })
 
 test("initial clock offsets stay within the mission's bound, and larger ones are rejected", () => {
-  const mission: Scenario = { ...heartbeat, timings: level => ({ ...heartbeat.timings(level), clockErrorMs: 200 }) }
+  const mission: Mission = { ...heartbeat, timings: level => ({ ...heartbeat.timings(level), clockErrorMs: 200 }) }
   const settingsAt = (seed: number) => settingsFor(mission, seed, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
   const furthestMs = Math.max(...seedsTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))
   expect(furthestMs).toBeGreaterThan(150)

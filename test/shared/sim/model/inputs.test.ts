@@ -5,13 +5,13 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { refusalWords } from '#shared/describe/refusals.ts'
 import { fork, resume, start } from '#shared/sim/simulation.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { bench, probe } from '../probe.ts'
 
-const scenario = probe as unknown as Scenario
+const mission = probe as unknown as Mission
 
 describe('time', () => {
   test('an input in the past throws and changes nothing', () => {
@@ -73,7 +73,7 @@ describe('a student action', () => {
     const { act, of, sim } = bench()
     const before = JSON.stringify(sim.world.nodes.map(node => node.self.memory))
     act(1_000, 0, { ...action, kind: String(action['kind']) })
-    expect(of('refused').map(fact => refusalWords(fact.reason, scenario))).toEqual([reason])
+    expect(of('refused').map(fact => refusalWords(fact.reason, mission))).toEqual([reason])
     expect(of('acted')).toEqual([])
     expect(JSON.stringify(sim.world.nodes.map(node => node.self.memory))).toBe(before)
   })
@@ -83,7 +83,7 @@ describe('a student action', () => {
     act(1_000, 0, { kind: 'write', value: 99, to: 'B', durable: false })
     act(1_001, 0, { kind: 'mark' })
     expect(of('refused').map(fact => fact.reason)).toEqual([{ code: 'page-full', value: 99 }])
-    expect(of('refused').map(fact => refusalWords(fact.reason, scenario))).toEqual(['The page is full: it has 99.'])
+    expect(of('refused').map(fact => refusalWords(fact.reason, mission))).toEqual(['The page is full: it has 99.'])
   })
 
   test('refers to its message by global id, which its fact records', () => {
@@ -118,14 +118,14 @@ describe('settings', () => {
     ['a belief on no seat', { beliefs: { 3: 'silent' } }],
   ])('with %s are rejected with an error message, and createWorld throws', (_what, change) => {
     const settings = { ...good, ...change }
-    expect(wrongSettings(scenario, 1, settings)).toMatch(/^\w.* .*\.$/)
-    expect(() => createWorld(scenario, 1, settings)).toThrow('')
+    expect(wrongSettings(mission, 1, settings)).toMatch(/^\w.* .*\.$/)
+    expect(() => createWorld(mission, 1, settings)).toThrow('')
   })
 
   test.each([-1, 1.5, NaN, 2 ** 53])('the seed %s is refused', seed =>
-    expect(wrongSettings(scenario, seed, good)).toMatch(/seed/),
+    expect(wrongSettings(mission, seed, good)).toMatch(/seed/),
   )
-  test('that are valid are accepted', () => expect(wrongSettings(scenario, 2 ** 53 - 1, good)).toBeNull())
+  test('that are valid are accepted', () => expect(wrongSettings(mission, 2 ** 53 - 1, good)).toBeNull())
   test('nodes are named by seat, skipping H and I', () =>
     expect(nodeIds(9)).toEqual(['A', 'B', 'C', 'D', 'E', 'F', 'G', 'J', 'K']))
 })
@@ -136,7 +136,7 @@ describe('a fork', () => {
     act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     sim.runUntil(10_000)
     const seen: string[] = []
-    const other = fork({ scenario, faults, sink: fact => seen.push(JSON.stringify(fact)) }, sim)
+    const other = fork({ mission, faults, sink: fact => seen.push(JSON.stringify(fact)) }, sim)
     const from = facts.length
     other.runUntil(30_000)
     sim.runUntil(30_000)
@@ -157,7 +157,7 @@ describe('a fork', () => {
   })
 
   test('of a world of another mission throws', () => {
-    expect(() => resume({ scenario: { ...scenario, id: 'other' }, faults }, cloneJson(bench().sim.world))).toThrow(
+    expect(() => resume({ mission: { ...mission, id: 'other' }, faults }, cloneJson(bench().sim.world))).toThrow(
       /mission probe/,
     )
   })
@@ -172,7 +172,7 @@ describe('a fork', () => {
   })
 
   test('the sink is optional', () => {
-    const sim = start({ scenario, faults }, 1, bench().sim.world.settings)
+    const sim = start({ mission, faults }, 1, bench().sim.world.settings)
     sim.runUntil(1_000)
     expect(sim.digest()).toMatch(/^[0-9a-f]{16}$/)
   })

@@ -8,17 +8,17 @@ import { verdictsOf } from '#shared/reveal/ending.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { wrongPosition } from '#shared/sim/model/shown/position.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
-import { scenarioOf } from '../../missions/contract/rounds.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
+import { missionOf } from '../../missions/contract/rounds.ts'
 import { madeUp } from './made-up-position.ts'
 
-const election = scenarioOf('election')
+const election = missionOf('election')
 const termOf = (disk: object): number => (disk as { term: number }).term
 const chaos: PlanStep[] = [
   { do: 'fault', atMs: 0, type: 'partition', params: { side: ['C'] }, durationMs: null },
   { do: 'halt', atMs: 0, when: { kind: 'reached', milestone: 'next-term' } },
 ]
-const mission: Scenario = {
+const mission: Mission = {
   ...election,
   positions: {
     late: madeUp({

@@ -19,7 +19,7 @@ function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; due
   const facts: Fact[] = []
   const bots = ['bot', 'bot', 'bot'] as const
   const sim = start(
-    { scenario: heartbeat, faults, sink: fact => facts.push(fact) },
+    { mission: heartbeat, faults, sink: fact => facts.push(fact) },
     5,
     settingsFor(heartbeat, 5, 3, 300_000, 'L2', bots),
   )

@@ -6,7 +6,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { draws } from '../../../draws.ts'
@@ -22,7 +22,7 @@ interface Fate {
 }
 
 function fatesOf(
-  scenario: Scenario,
+  mission: Mission,
   plan: RoundPlan,
   inputs: readonly Input[],
   registry: FaultRegistry = faults,
@@ -53,7 +53,7 @@ function fatesOf(
       })
     }
   }
-  const sim = start({ scenario, faults: registry, sink }, plan.seed, botSettings(scenario, plan))
+  const sim = start({ mission, faults: registry, sink }, plan.seed, botSettings(mission, plan))
   for (const input of inputs) sim.submit(input)
   return { fates, deliveries }
 }
@@ -66,7 +66,7 @@ const COMPARED_LEAST = 125 * SEEDS
  * changed.
  */
 function withoutOne(
-  scenario: Scenario,
+  mission: Mission,
   registry: () => FaultRegistry = () => faults,
 ): { changed: string[]; compared: number; keptShare: number } {
   const changed: string[] = []
@@ -75,13 +75,13 @@ function withoutOne(
   let all = 0
   // A mission with little traffic needs more rounds for the same number of messages.
   for (let seed = 1; seed <= (compared > COMPARED_LEAST ? SEEDS : 4 * SEEDS); seed++) {
-    const plan: RoundPlan = { seed, nodes: scenario.nodes.usual, durationMs: 240_000, rules: 'good', chaos: 'monkey' }
-    const { inputs } = playRound(scenario, plan, () => {})
+    const plan: RoundPlan = { seed, nodes: mission.nodes.usual, durationMs: 240_000, rules: 'good', chaos: 'monkey' }
+    const { inputs } = playRound(mission, plan, () => {})
     const removed = inputs.find((input, n) => input.kind === 'fault' && n >= 2)
     if (removed === undefined || removed.kind !== 'fault') continue
-    const whole = fatesOf(scenario, plan, inputs, registry())
+    const whole = fatesOf(mission, plan, inputs, registry())
     const without = fatesOf(
-      scenario,
+      mission,
       plan,
       inputs.filter(input => input !== removed),
       registry(),
@@ -125,24 +125,24 @@ function drawnInTurn(): FaultRegistry {
   )
 }
 
-describe.each(Object.entries(engineMissions))('%s', (_id, scenario) => {
+describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
   test('removing a fault does not change the outcome of messages that it did not affect', () => {
-    const { changed, compared, keptShare } = withoutOne(scenario)
+    const { changed, compared, keptShare } = withoutOne(mission)
     expect(changed).toEqual([])
     expect(compared).toBeGreaterThan(COMPARED_LEAST)
     // A sequential stream of random numbers would leave almost no later message unchanged.
-    expect(keptShare).toBeGreaterThan(thresholds.unchangedMessageShareMin(scenario.id))
+    expect(keptShare).toBeGreaterThan(thresholds.unchangedMessageShareMin(mission.id))
   })
 
   test('a fault that affects no link changes no delivery', () => {
     const plan: RoundPlan = {
       seed: 5,
-      nodes: scenario.nodes.usual,
+      nodes: mission.nodes.usual,
       durationMs: 120_000,
       rules: 'good',
       chaos: 'default',
     }
-    const { inputs } = playRound(scenario, plan, () => {})
+    const { inputs } = playRound(mission, plan, () => {})
     const idle: Input = {
       kind: 'fault',
       atMs: 0,
@@ -151,7 +151,7 @@ describe.each(Object.entries(engineMissions))('%s', (_id, scenario) => {
       params: { from: ['A'], to: ['A'], extraMs: 5_000, spreadMs: 0, share: 100, shape: 'constant', correlation: 0 },
       durationMs: null,
     }
-    const [with_, without] = [fatesOf(scenario, plan, [idle, ...inputs]), fatesOf(scenario, plan, inputs)]
+    const [with_, without] = [fatesOf(mission, plan, [idle, ...inputs]), fatesOf(mission, plan, inputs)]
     expect([...with_.deliveries]).toEqual([...without.deliveries])
   })
 })

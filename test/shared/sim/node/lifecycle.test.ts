@@ -4,7 +4,7 @@ import { HELD_MAX } from '#shared/sim/model/limits.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { resume, start } from '#shared/sim/simulation.ts'
 import { bench, probe } from '../probe.ts'
 
@@ -273,13 +273,13 @@ test('a slow node that resumes handles its first backlog item before a missed ti
 })
 
 test('a slow node fires no timer before its start event, also in a clone', () => {
-  const scenario = {
-    ...(probe as unknown as Scenario),
+  const mission = {
+    ...(probe as unknown as Mission),
     state: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: 1, started: 0 } }),
   }
   const facts: Fact[] = []
   const cloned: Fact[] = []
-  const sim = start({ scenario, faults, sink: fact => facts.push(fact) }, 1, bench().sim.world.settings)
+  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, 1, bench().sim.world.settings)
   sim.submit({
     kind: 'fault',
     atMs: 1_000,
@@ -290,7 +290,7 @@ test('a slow node fires no timer before its start event, also in a clone', () =>
   })
   sim.submit({ kind: 'fault', atMs: 2_000, id: 'c', type: 'crash', params: { nodes: ['A'] }, durationMs: 1_000 })
   sim.runUntil(3_000)
-  const clone = resume({ scenario, faults, sink: fact => cloned.push(fact) }, cloneJson(sim.world))
+  const clone = resume({ mission, faults, sink: fact => cloned.push(fact) }, cloneJson(sim.world))
   facts.length = 0
   for (const one of [sim, clone]) one.runUntil(10_000)
   expect(facts).toMatchObject([{ kind: 'timer', node: 'A', atMs: 6_000, dueMs: 1 }])

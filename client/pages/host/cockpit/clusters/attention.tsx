@@ -1,6 +1,6 @@
 import { and } from '#shared/i18n/format.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { needsOf } from '../../../../model/cluster/attention.ts'
@@ -14,22 +14,22 @@ const SHOWN_MAX = 3
 
 /** Returns the alerts for clusters that need the instructor's attention, most urgent first. */
 export function needsNow({ session, lobby }: InRound): Need[] {
-  const scenario = session.scenario()
+  const mission = session.mission()
   const clusters = session.cockpit.value?.clusters ?? []
   const away = lobby.clusters.map(
     ({ seats }) => seats.filter(seat => seat.student !== '' && !seat.here && seat.playedBy === 'bot').length,
   )
   const wallMs = performance.now()
-  return scenario === null
+  return mission === null
     ? []
     : needsOf(
-        scenario,
+        mission,
         lobby.level,
         clusters,
         session.idle.value,
         cluster => cluster.clock.at(wallMs),
         away,
-        positionOf(scenario, lobby.position),
+        positionOf(mission, lobby.position),
       )
 }
 
@@ -41,7 +41,7 @@ export const idleWords = ({ forMs, letters, requests }: IdleSeat): string =>
 export function Attention({ session, lobby, onSelect }: InRound & { onSelect: (index: number) => void }) {
   followTime(session)
   const seen = session.cockpit.value?.clusters ?? []
-  const scenario = session.scenario()
+  const mission = session.mission()
   const needs = needsNow({ session, lobby })
   return (
     <section class={needs.length === 0 ? 'attention is-calm' : 'attention'} aria-label={texts.label} aria-live="polite">
@@ -51,7 +51,7 @@ export function Attention({ session, lobby, onSelect }: InRound & { onSelect: (i
         return (
           <button type="button" key={need.cluster} onClick={() => onSelect(index)}>
             <b>{reasonOf(need)}</b>
-            <span>{scenario !== null && adviceOf(need, scenario, lobby)}</span>
+            <span>{mission !== null && adviceOf(need, mission, lobby)}</span>
             {at === SHOWN_MAX - 1 && needs.length > SHOWN_MAX && <small>{texts.more(needs.length - SHOWN_MAX)}</small>}
           </button>
         )
@@ -81,7 +81,7 @@ function reasonOf(need: Need): string {
 }
 
 /** Returns what the instructor should say or do. */
-function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['lobby']): string {
+function adviceOf(need: Need, mission: Mission, { level, clusters }: InRound['lobby']): string {
   const { name, idle } = need
   const sum = (of: 'letters' | 'requests'): number => idle.reduce((total, one) => total + one[of], 0)
   // Prefer student names, but use node ids when there are more than two, to save space.
@@ -98,9 +98,9 @@ function adviceOf(need: Need, scenario: Scenario, { level, clusters }: InRound['
   if (need.kind === 'away') return texts.awayAdvice
   if (need.kind === 'stood-in') return texts.stoodIn(who)
   if (need.kind === 'leaders') return texts.leadersAdvice(and(need.leaders))
-  if (need.kind === 'breach') return scenario.claims[need.breach.claim]?.sentence(need.breach.values) ?? ''
-  const rule = scenario.rules[idle.find(one => one.rule !== null)?.rule ?? '']
-  const sentence = rule === undefined ? null : saidAt(rule.sentence, scenario, level)
+  if (need.kind === 'breach') return mission.claims[need.breach.claim]?.sentence(need.breach.values) ?? ''
+  const rule = mission.rules[idle.find(one => one.rule !== null)?.rule ?? '']
+  const sentence = rule === undefined ? null : saidAt(rule.sentence, mission, level)
   if (sum('letters') > 0) return texts.say(texts.lookLeft(name, sum('letters')))
   if (sum('requests') > 0) return texts.say(texts.lookRight(name, sum('requests')))
   // The rule's first sentence is enough to read aloud.

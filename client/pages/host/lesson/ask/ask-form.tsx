@@ -20,7 +20,7 @@ const unmarked: Marked = { option: null, why: '' }
  * start with.
  */
 export function AskForm({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
-  const mission = session.scenario()
+  const mission = session.mission()
   const atHand = mission === null ? [] : questionsOf(mission, missionAnswers)
   const named = (asked: string): ReadyQuestion | undefined => atHand.find(one => one.text === asked)
   const [text, setText] = useState(ready === '' ? (atHand[0]?.text ?? '') : ready)

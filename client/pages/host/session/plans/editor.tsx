@@ -158,7 +158,7 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
         value={mission.scenario}
         options={stops.map(({ id }) => id)}
         nameOf={missionName}
-        onChange={scenario => change({ scenario, faults: 'mission' })}
+        onChange={missionId => change({ scenario: missionId, faults: 'mission' })}
       />
       <Pick
         label={words.level}

@@ -97,8 +97,8 @@ function paintFlags(
     if (fact?.kind !== 'requested' && fact?.kind !== 'replied') continue
     const said =
       fact.kind === 'replied'
-        ? round.scenario.tellReply(fact.reply as never)
-        : (round.scenario.tellOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
+        ? round.mission.tellReply(fact.reply as never)
+        : (round.mission.tellOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
     if (said === '') continue
     const text = said.length > flagCharsMax ? `${said.slice(0, flagCharsMax - 1)}…` : said
     const wide = context.measureText(text).width + 10

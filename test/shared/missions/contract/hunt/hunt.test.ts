@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { messageOf, rules } from '#shared/missions/election/rules.ts'
 import { election } from '#shared/missions/election/index.ts'
-import type { Rule, Scenario } from '#shared/sim/model/scenario.ts'
+import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
 import type { Election } from '#shared/missions/election/types.ts'
 import { hunt, huntAll } from './hunt.ts'
 import { draws, seedsTo } from '../../../../draws.ts'
@@ -20,7 +20,7 @@ test.each(Object.keys(searchedMissions))(
  * Rules that are slightly wrong. Thousands of rounds of random faults let them pass: that is what the adversary is for.
  */
 const grant: Rule<Election> = rules.grant
-const planted: [string, Scenario<Election>][] = [
+const planted: [string, Mission<Election>][] = [
   [
     'votes although it heard a leader a moment ago',
     {
@@ -58,7 +58,7 @@ const planted: [string, Scenario<Election>][] = [
 test.each(planted)('in as many rounds it finds a node that %s', (_what, wrong) => {
   const found = new Set<string>()
   for (const seed of SEEDS) {
-    for (const breach of hunt(wrong as unknown as Scenario, seed)) found.add(breach.claim)
+    for (const breach of hunt(wrong as unknown as Mission, seed)) found.add(breach.claim)
     if (found.size > 0) break
   }
   expect([...found]).toContain('no-stale-serve')

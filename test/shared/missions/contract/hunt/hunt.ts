@@ -4,12 +4,12 @@ import { botSettings } from '#shared/recording/play-headless.ts'
 import type { Seed, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Scenario } from '#shared/sim/model/scenario.ts'
+import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { chanceOf } from '../../../sim/wild.ts'
 import type { Chance } from '../../../sim/wild.ts'
-import { inWords, nodesFor, scenarioOf } from '../rounds.ts'
+import { inWords, nodesFor, missionOf } from '../rounds.ts'
 
 /**
  * An adversary who sees everything and aims at whoever leads. Random faults rarely hit the few seconds in which a rule
@@ -76,7 +76,7 @@ interface Coup {
 const COUP_MS = 60_000
 
 /** How far a node is on its disk, e.g. in which term: who rises is further than the old leader. */
-const rankOf = ({ behind }: Scenario, sim: Simulation, id: NodeId): number => {
+const rankOf = ({ behind }: Mission, sim: Simulation, id: NodeId): number => {
   const node = sim.world.nodes[sim.ids.indexOf(id)]
   return node === undefined ? 0 : (behind?.of(node.self.disk) ?? 0)
 }
@@ -102,18 +102,18 @@ function silence(leader: NodeId, chance: Chance): Aim {
  * Plays good rules against the adversary, and returns what the judge found. Even seeds plot coups, odd ones strike at
  * random.
  */
-export function hunt(scenario: Scenario, seed: Seed): FactOf<'breached'>[] {
+export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
   // Nobody leads: nobody is stale, and a crowd would only make the round longer.
-  const crowded: Scenario =
-    scenario.leading === undefined
-      ? scenario
-      : { ...scenario, workload: { ...scenario.workload, customers: nodes => 2 * nodes, gapMs: () => [500, 2_000] } }
+  const crowded: Mission =
+    mission.leading === undefined
+      ? mission
+      : { ...mission, workload: { ...mission.workload, customers: nodes => 2 * nodes, gapMs: () => [500, 2_000] } }
   const chance = chanceOf(seed, 'hunt')
   const breaches: FactOf<'breached'>[] = []
-  const leaders = watchLeaders(scenario)
+  const leaders = watchLeaders(mission)
   const sim = start(
     {
-      scenario: crowded,
+      mission: crowded,
       faults,
       sink: fact => {
         leaders.take(fact)
@@ -121,9 +121,9 @@ export function hunt(scenario: Scenario, seed: Seed): FactOf<'breached'>[] {
       },
     },
     seed,
-    botSettings(scenario, {
+    botSettings(mission, {
       seed,
-      nodes: nodesFor(scenario, seed),
+      nodes: nodesFor(mission, seed),
       durationMs: DURATION_MS,
       rules: 'good',
       chaos: 'none',
@@ -133,7 +133,7 @@ export function hunt(scenario: Scenario, seed: Seed): FactOf<'breached'>[] {
   let blows = 0
   const strikeWith = (aims: readonly Aim[]): void => {
     for (const aim of aims)
-      if (Object.hasOwn(scenario.chaosLimits, aim.type))
+      if (Object.hasOwn(mission.chaosLimits, aim.type))
         sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `h${blows++}`, ...aim })
   }
   let nextMs = 45_000
@@ -152,7 +152,7 @@ export function hunt(scenario: Scenario, seed: Seed): FactOf<'breached'>[] {
       continue
     }
     const { leader }: Coup = coup
-    const risers = sim.ids.filter(id => rankOf(scenario, sim, id) > rankOf(scenario, sim, leader))
+    const risers = sim.ids.filter(id => rankOf(mission, sim, id) > rankOf(mission, sim, leader))
     if (coup.strikesAtMs === null && risers.length > 0) {
       coup.strikesAtMs = atMs + chance(0, 6) * LOOK_MS
       const voters = sim.ids.filter(id => id !== leader && !risers.includes(id))
@@ -172,9 +172,9 @@ export function hunt(scenario: Scenario, seed: Seed): FactOf<'breached'>[] {
 
 /** No breach in any round of the adversary. */
 export function huntAll(id: string, seeds: readonly Seed[]): void {
-  const scenario = scenarioOf(id)
+  const mission = missionOf(id)
   for (const seed of seeds) {
-    const breaches = hunt(scenario, seed)
+    const breaches = hunt(mission, seed)
     if (breaches.length > 0)
       throw new Error(`mission ${id}, seed ${seed} of huntAll: ${breaches.map(one => inWords(id, one)).join(' ')}`)
   }

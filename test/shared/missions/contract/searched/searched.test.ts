@@ -6,10 +6,10 @@ import { engineMissions } from '../../../../missions.ts'
 
 const crew = crewOfFile(1)
 
-for (const [id, scenario] of Object.entries(scenarios)) {
-  test.each(Object.keys(scenario.misconceptions))(
+for (const [id, mission] of Object.entries(scenarios)) {
+  test.each(Object.keys(mission.misconceptions))(
     `${id}: %s is known for a claim that it breaks or a figure that it misses`,
-    rules => expect(failuresOf(scenario, rules)).not.toEqual([]),
+    rules => expect(failuresOf(mission, rules)).not.toEqual([]),
   )
 }
 

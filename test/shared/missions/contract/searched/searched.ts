@@ -10,7 +10,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
 import type { Shrunk } from '#shared/shrink/shrink.ts'
 import { failuresOf } from '../../../shrink/failing.ts'
-import { inWords, repeat, scenarioOf } from '../rounds.ts'
+import { inWords, repeat, missionOf } from '../rounds.ts'
 
 /**
  * The swarm over a mission: monkeys never break good rules, and find every misconception. Rounds of five minutes, in
@@ -21,10 +21,10 @@ const DURATION_MS = 300_000
 const SEEDS_MAX = 1_000
 
 const planOf = (id: string, rules: string): RoundPlan =>
-  whereItShows(scenarioOf(id), {
+  whereItShows(missionOf(id), {
     seed: 1,
     rules,
-    nodes: scenarioOf(id).nodes.usual,
+    nodes: missionOf(id).nodes.usual,
     durationMs: DURATION_MS,
     chaos: 'monkey',
     level: 'L2',
@@ -43,7 +43,7 @@ export function crewOfFile(threads: number): Crew {
 /** Plays rounds of good rules from seed 1 on. None may break a claim, and the simulation may not stumble over any. */
 export async function searchGood(crew: Crew, id: string, seeds: number): Promise<void> {
   const plan = planOf(id, 'good')
-  const totals = await playSeeds(crew, scenarioOf(id), plan, seeds)
+  const totals = await playSeeds(crew, missionOf(id), plan, seeds)
   const first = [...totals.claims.values()].flatMap(claim => claim.first ?? []).toSorted((a, b) => a.seed - b.seed)[0]
   if (first !== undefined)
     expect.fail(`${inWords(id, first.breach)}\nRepeat: ${repeat(id, { ...plan, seed: first.seed })}`)
@@ -74,12 +74,12 @@ const INPUTS_FEW = 7
  * as hundreds.
  */
 export async function searchMisconceptions(crew: Crew, id: string, ideasMax = Infinity): Promise<Hunted[]> {
-  const scenario = scenarioOf(id)
+  const mission = missionOf(id)
   const hunted: Hunted[] = []
-  for (const rules of Object.keys(scenario.misconceptions).slice(0, ideasMax)) {
-    const failures = failuresOf(scenario, rules)
+  for (const rules of Object.keys(mission.misconceptions).slice(0, ideasMax)) {
+    const failures = failuresOf(mission, rules)
     let found = false
-    const totals = await playSeeds(crew, scenario, planOf(id, rules), SEEDS_MAX, {
+    const totals = await playSeeds(crew, mission, planOf(id, rules), SEEDS_MAX, {
       stopped: () => found,
       progress: now => {
         found = failures.every(failure => firstSeed(now, failure) !== null)
