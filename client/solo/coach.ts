@@ -52,9 +52,9 @@ export function advance(before: Progress, self: HelloSelf): { now: Progress; cue
     case 'trust':
       return of(slow)?.belief === 'alive' ? to('asked', first === null ? null : { do: 'greet', from: first }) : stay
     case 'asked':
-      return self.inbox.some(({ message }) => message.kind === 'hello') ? to('answer') : stay
+      return self.inbox.some(({ body: message }) => message.kind === 'hello') ? to('answer') : stay
     case 'answer':
-      return self.inbox.some(({ message, handled }) => message.kind === 'hello' && handled) ? to('done') : stay
+      return self.inbox.some(({ body: message, handled }) => message.kind === 'hello' && handled) ? to('done') : stay
     case 'done':
       return stay
   }

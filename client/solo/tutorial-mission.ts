@@ -1,4 +1,4 @@
-import { letter, peer } from '#shared/sim/model/fields.ts'
+import { messageField, peer } from '#shared/sim/model/fields.ts'
 import { placeOf } from '#shared/sim/engine/inbox.ts'
 import type { PeerView, StudentView } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -145,22 +145,22 @@ export const tutorialMission: Mission<Hello> = {
   actions: {
     answer: {
       key: 4,
-      fields: { letter: letter('hello') },
+      fields: { letter: messageField('hello') },
       label: () => say.answer,
       consequence: (_self, on) => (on !== null && 'from' in on ? texts.tutorial.to(on.from) : ''),
-      offered: (_self, on) => on !== null && 'message' in on && on.message.kind === 'hello' && !on.handled,
+      offered: (_self, on) => on !== null && 'body' in on && on.body.kind === 'hello' && !on.handled,
       perform(self, action, out) {
         out.send(senderOf(self, action.letter), { kind: 'reply' })
       },
     },
     trust: {
       key: 3,
-      fields: { letter: letter('reply') },
+      fields: { letter: messageField('reply') },
       label: () => say.trust,
       consequence: (_self, on) => (on !== null && 'from' in on ? say.again(on.from) : ''),
       // A reply that arrived before the suspicion does not refute it.
       offered(self, on) {
-        if (on === null || !('message' in on)) return false
+        if (on === null || !('body' in on)) return false
         const { belief, askedAtMs } = known(self, on.from)
         return belief === 'suspected' && askedAtMs === null
       },
@@ -220,7 +220,7 @@ export const tutorialMission: Mission<Hello> = {
     operation: () => ({ kind: 'none' }),
   },
   view,
-  tellLetter: (_self, { from, message }) => ({
+  describeMessage: (_self, { from, body: message }) => ({
     text: message.kind === 'hello' ? say.greets(from) : say.answers(from),
     why: null,
     stale: false,

@@ -1,5 +1,5 @@
 import Phaser from 'phaser'
-import { createPicture, drawMoving, drawStill, forgetLetters } from './layers/picture.ts'
+import { createPicture, drawMoving, drawStill, clearTextTextures } from './layers/picture.ts'
 import type { Picture } from './layers/picture.ts'
 import { placeScene } from './layers/placed.ts'
 import { colourNumber, readPalette } from './palette.ts'
@@ -113,7 +113,7 @@ export function startGame(
   document.fonts.ready.then(
     () => {
       if (!picture) return
-      forgetLetters(picture)
+      clearTextTextures(picture)
       drawAnew()
     },
     () => undefined,

@@ -52,7 +52,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     context.setLineDash([])
   }
   const third = node.fill === 'third' && node.state !== 'crashed'
-  const letterColour =
+  const textColour =
     node.state === 'crashed'
       ? palette.ink
       : node.fill === 'full'
@@ -60,7 +60,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
           ? palette['on-lamp']
           : palette.stage
         : colour
-  paintText(context, node.id, 0, third ? -r * 0.2 : 0, r * (third ? 0.88 : 1.02), letterColour, palette.font)
+  paintText(context, node.id, 0, third ? -r * 0.2 : 0, r * (third ? 0.88 : 1.02), textColour, palette.font)
   if (node.pennant && node.state !== 'crashed') {
     const h = r * 0.62
     context.beginPath()

@@ -108,10 +108,10 @@ export const english = {
     away: (cluster: string, count: number): string => `${cluster}: ${count} are away`,
     awayAdvice: 'Bots play for them. Are their laptops online?',
     stoodIn: (nodes: string): string => `Bots play ${nodes}. Go and see.`,
-    idleFor: (seconds: number, letters: number, requests: number): string =>
+    idleFor: (seconds: number, messages: number, requests: number): string =>
       [
         `idle for ${seconds} s`,
-        ...(letters === 0 ? [] : [`${letters} ${letters === 1 ? 'message waits' : 'messages wait'}`]),
+        ...(messages === 0 ? [] : [`${messages} ${messages === 1 ? 'message waits' : 'messages wait'}`]),
         ...(requests === 0 ? [] : [`${requests} ${requests === 1 ? 'customer waits' : 'customers wait'}`]),
       ].join(', '),
     leadersAdvice: (nodes: string): string => `${nodes}. Ask: how could they know?`,

@@ -69,7 +69,7 @@ export const english = {
   join: {
     label: 'How to join',
     open: (host: string): [string, string, string] => ['Open', host, 'and type'],
-    code: (letters: string): string => `Code ${letters}`,
+    code: (chars: string): string => `Code ${chars}`,
     camera: "Join with a phone's camera",
     others: (hosts: string): string => `If that does not open: ${hosts}`,
     trouble: 'Somebody cannot come in? Test their laptop:',

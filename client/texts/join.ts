@@ -7,10 +7,9 @@ export const english = {
   joinTitle: 'You are one machine of five.',
   joinLead: 'Keep a promise together, on a network that delays, drops and splits.',
   codeLabel: 'Code on the wall',
-  lookAlike: (letters: string) =>
-    `No code has ${[...letters].join(' or ')}. Codes leave out 0, O, 1, I and L, which look alike.`,
-  otherScript: (letters: string) =>
-    `Your keyboard writes another script (${letters}). Switch it to the letters A to Z.`,
+  lookAlike: (chars: string) =>
+    `No code has ${[...chars].join(' or ')}. Codes leave out 0, O, 1, I and L, which look alike.`,
+  otherScript: (chars: string) => `Your keyboard writes another script (${chars}). Switch it to the letters A to Z.`,
   codeHint: 'Six letters and figures. Your instructor shows them.',
   looking: 'Looking for this class.',
   soon: 'You go in as soon as it is found.',

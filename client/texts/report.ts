@@ -109,7 +109,7 @@ export const english = {
     by: 'Played by',
     decided: 'By hand',
     quality: 'Quality',
-    letters: 'Letters handled',
+    messages: 'Letters handled',
     requests: 'Requests answered',
     up: 'Up',
     breaches: 'Breaches',

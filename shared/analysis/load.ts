@@ -19,7 +19,7 @@ export interface LoadState {
   /** The node at which each request is waiting. */
   waiting: { [request: RequestId]: NodeId }
   /** Local numbers of the unhandled messages in each node's bounded inbox. */
-  letters: { [node: NodeId]: number[] }
+  unhandledMessages: { [node: NodeId]: number[] }
   /** The number of messages and requests waiting at each node. */
   queue: { [node: NodeId]: number }
   /** The number of heartbeats to each node that were lost since the last delivered one. */
@@ -37,7 +37,7 @@ export function newLoad(nodes: readonly NodeId[]): LoadState {
   const none = (): { [node: NodeId]: number } => Object.fromEntries(nodes.map(id => [id, 0]))
   return {
     waiting: {},
-    letters: Object.fromEntries(nodes.map(id => [id, []])),
+    unhandledMessages: Object.fromEntries(nodes.map(id => [id, []])),
     queue: none(),
     missed: none(),
     at: none(),
@@ -75,15 +75,15 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answer
     // A crashed node loses its queue.
     case 'crashed':
       for (const [request, node] of Object.entries(state.waiting)) if (node === fact.node) leave(state, request)
-      setLetters(state, fact.node, [])
+      setUnhandledMessages(state, fact.node, [])
       return null
     case 'acted': {
-      const { letter } = fact.action
-      if (letter !== undefined)
-        setLetters(
+      const { letter: message } = fact.action
+      if (message !== undefined)
+        setUnhandledMessages(
           state,
           fact.node,
-          (state.letters[fact.node] ?? []).filter(one => one !== letter),
+          (state.unhandledMessages[fact.node] ?? []).filter(one => one !== message),
         )
       return null
     }
@@ -93,8 +93,8 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answer
     case 'delivered':
       if (mission.messages[fact.body.kind]?.family === 'beat') state.missed[fact.node] = 0
       // A full inbox drops its oldest message, handled or not.
-      setLetters(state, fact.node, [
-        ...(state.letters[fact.node] ?? []).filter(one => one > fact.letter - INBOX_MAX),
+      setUnhandledMessages(state, fact.node, [
+        ...(state.unhandledMessages[fact.node] ?? []).filter(one => one > fact.letter - INBOX_MAX),
         fact.letter,
       ])
       return null
@@ -126,9 +126,9 @@ function wait(state: LoadState, request: RequestId, node: NodeId): void {
   deepen(state, node, 1)
 }
 
-function setLetters(state: LoadState, node: NodeId, letters: number[]): void {
-  const by = letters.length - (state.letters[node] ?? []).length
-  state.letters[node] = letters
+function setUnhandledMessages(state: LoadState, node: NodeId, unhandledMessages: number[]): void {
+  const by = unhandledMessages.length - (state.unhandledMessages[node] ?? []).length
+  state.unhandledMessages[node] = unhandledMessages
   deepen(state, node, by)
 }
 

@@ -30,11 +30,11 @@ const folded = (typed: string): string =>
     .normalize('NFKC')
     .replace(BETWEEN, '')
     .replace(/\p{Nd}/gu, valueOf)
-    .replace(/[a-z]/g, letter => letter.toUpperCase())
+    .replace(/[a-z]/g, char => char.toUpperCase())
 
 /** Returns true if `text` is a well-formed class code without any normalisation. */
 export const isCode = (text: string): boolean =>
-  text.length === CODE_LENGTH && [...text].every(letter => CODE_ALPHABET.includes(letter))
+  text.length === CODE_LENGTH && [...text].every(char => CODE_ALPHABET.includes(char))
 
 /** Normalises a typed code. Returns null if the result is not a well-formed code. */
 export function readCode(typed: string): string | null {
@@ -52,14 +52,14 @@ const withoutAddress = (typed: string): string =>
 /** Returns the partial code typed or pasted so far, without characters outside the code alphabet. */
 export const cleanCode = (typed: string): string =>
   [...folded(withoutAddress(typed))]
-    .filter(letter => CODE_ALPHABET.includes(letter))
+    .filter(char => CODE_ALPHABET.includes(char))
     .slice(0, CODE_LENGTH)
     .join('')
 
 /** The distinct characters that `cleanCode` drops, and the reason. */
 export interface LeftOut {
   why: 'lookAlike' | 'otherScript'
-  letters: string
+  chars: string
 }
 
 /** Returns the characters that the user should be warned about, or null if `cleanCode` drops no letter or digit. */
@@ -67,6 +67,6 @@ export function leftOut(typed: string): LeftOut | null {
   const all = [...new Set(folded(withoutAddress(typed)))].join('')
   const foreign = all.match(/(?![A-Z])[\p{L}\p{M}]/gu)
   const alike = all.match(/[0O1IL]/g)
-  if (foreign !== null) return { why: 'otherScript', letters: foreign.slice(0, CODE_LENGTH).join('') }
-  return alike === null ? null : { why: 'lookAlike', letters: alike.join('') }
+  if (foreign !== null) return { why: 'otherScript', chars: foreign.slice(0, CODE_LENGTH).join('') }
+  return alike === null ? null : { why: 'lookAlike', chars: alike.join('') }
 }

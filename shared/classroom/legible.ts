@@ -36,11 +36,11 @@ const MARKS_MAX = { accented: 2, usual: 5, stacking: 8 } as const
 /** Runs of marks after two generic combining marks, as in "Zalgo" text. Group 1 captures the first two. */
 const HEAPED = /((?:[\u0300-\u036f]|[\u1ab0-\u1aff]|[\u1dc0-\u1dff]|[\u20d0-\u20ff]){2})\p{M}+/gu
 
-function withoutHeap(_: string, letter: string, marks: string): string {
-  if (letter.trim() === '') return letter
-  const most = MARKS_MAX[STACKING.test(letter) ? 'stacking' : ACCENTED.test(letter) ? 'accented' : 'usual']
+function withoutHeap(_: string, baseChar: string, marks: string): string {
+  if (baseChar.trim() === '') return baseChar
+  const most = MARKS_MAX[STACKING.test(baseChar) ? 'stacking' : ACCENTED.test(baseChar) ? 'accented' : 'usual']
   const kept = marks.replace(HEAPED, '$1').replace(/(.)\1{2,}/gu, '$1$1')
-  return letter + [...kept].slice(0, most).join('')
+  return baseChar + [...kept].slice(0, most).join('')
 }
 
 /**

@@ -7,7 +7,7 @@
  */
 const LOCALES = ['en', 'es', 'de', 'fr', 'it', 'pt', 'nl', 'sv', 'da', 'nb', 'fi', 'pl', 'cs', 'tr']
 /** The length of the shortest month abbreviation. */
-const MONTH_LETTERS_MIN = 3
+const MONTH_LENGTH_MIN = 3
 /**
  * Other words that occur in numbers, dates and times: the exponent, AM and PM, ISO 8601's T, and German "Mrz" (March).
  */
@@ -21,7 +21,7 @@ function isMonth(word: string): boolean {
     const names = new Intl.DateTimeFormat(locale, { month: 'long', timeZone: 'UTC' })
     return Array.from({ length: 12 }, (_, month) => names.format(Date.UTC(2000, month)).toLowerCase())
   })
-  return word.length >= MONTH_LETTERS_MIN && months.some(month => month.startsWith(word))
+  return word.length >= MONTH_LENGTH_MIN && months.some(month => month.startsWith(word))
 }
 
 /**

@@ -132,7 +132,7 @@ export interface SeatReport {
   refused: number
   /** Null if no student played the seat, or if the report is based on cached facts. */
   quality: QualityTold | null
-  letters: { received: number; handled: number }
+  messages: { received: number; handled: number }
   /** Requests to this node and their outcomes here. `unreachable` counts those that found it crashed or full. */
   requests: {
     received: number

@@ -7,7 +7,7 @@ import type { Watch } from './watch.ts'
 /** What the players of a seat did. */
 export type Doings = Pick<
   SeatReport,
-  'spans' | 'playedBy' | 'level' | 'belief' | 'decided' | 'byRule' | 'refused' | 'letters' | 'breaches'
+  'spans' | 'playedBy' | 'level' | 'belief' | 'decided' | 'byRule' | 'refused' | 'messages' | 'breaches'
 >
 type Span = SeatReport['spans'][number]
 
@@ -60,8 +60,8 @@ export function watchSeats({ header, entries }: Recording, facts: readonly Fact[
         case 'acted': {
           if (fact.rule === null) own.decided++
           else own.byRule++
-          const { letter } = fact.action
-          if (letter !== undefined && own.inbox.delete(letter)) own.handled++
+          const { letter: message } = fact.action
+          if (message !== undefined && own.inbox.delete(message)) own.handled++
           return
         }
         case 'refused':
@@ -101,7 +101,7 @@ export function watchSeats({ header, entries }: Recording, facts: readonly Fact[
               decided,
               byRule,
               refused,
-              letters: { received, handled },
+              messages: { received, handled },
               breaches,
             } satisfies Doings,
           ]

@@ -250,7 +250,7 @@ function askedBy(mission: Mission, level: Level, self: Self, fact: Fact): { what
   const request = self.requests.find(({ n }) => n === action.request)
   if (request !== undefined) return { what: mission.tellRequest(self, request).command, key }
   return {
-    what: event.on === 'message' ? mission.tellLetter(self, event.letter).text : (mission.view(self).now ?? key),
+    what: event.on === 'message' ? mission.describeMessage(self, event.letter).text : (mission.view(self).now ?? key),
     key,
   }
 }

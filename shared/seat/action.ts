@@ -2,7 +2,7 @@ import { machineFills } from '../sim/node/student-action.ts'
 import { parseFields } from '../sim/model/fields.ts'
 import type { RecordedAction } from '../sim/model/inputs.ts'
 import type { ActionRefusal } from '../sim/model/refusals.ts'
-import { letterIdOf } from '../sim/engine/inbox.ts'
+import { toGlobalMessageId } from '../sim/engine/inbox.ts'
 import type { ActionSpec } from '../sim/model/scenario.ts'
 import type { Json, Shape } from '../sim/model/types.ts'
 import type { Played } from './seat-view.ts'
@@ -27,11 +27,11 @@ export function actionOf(cluster: Pick<Played, 'mission' | 'sim'>, seat: number,
   const fills = machineFills(node, spec, sent)
   const parsed = parseFields(spec.fields, { ...fills, ...sent }, node.self)
   if (!parsed.ok) return parsed
-  const { letter, request, ...fields } = parsed.value
+  const { letter: message, request, ...fields } = parsed.value
   for (const name in fills) if (sent[name] === undefined) delete fields[name]
   const action: RecordedAction = { ...fields, kind: sent.kind }
-  if (typeof letter === 'number') {
-    const id = letterIdOf(node, letter)
+  if (typeof message === 'number') {
+    const id = toGlobalMessageId(node, message)
     if (id === undefined) return no({ code: 'letter-gone' })
     action.letter = id
   }

@@ -8,7 +8,7 @@ import { cloneJson } from '../sim/model/json.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
-import type { Letter, Self, Shape } from '../sim/model/types.ts'
+import type { InboxMessage, Self, Shape } from '../sim/model/types.ts'
 import { patchBetween } from './json-patch.ts'
 import { visibleTo } from './visibility.ts'
 import type { Seen } from './visibility.ts'
@@ -165,7 +165,7 @@ export class SeatView {
    * the diff can skip them by identity, however long a log is.
    */
   #copyOf(self: Self, told: Self | null): Self {
-    const letter = (one: Letter, at: number): Letter => {
+    const copyMessage = (one: InboxMessage, at: number): InboxMessage => {
       const before = told?.inbox[at]
       return before !== undefined && before.n === one.n && before.handled === one.handled ? before : { ...one }
     }
@@ -173,7 +173,7 @@ export class SeatView {
       ...self,
       disk: copyDisk(self.disk as Disk, (told?.disk ?? {}) as Disk, this.#cluster.mission.settled),
       memory: copyDisk(self.memory as Disk, (told?.memory ?? {}) as Disk),
-      inbox: copyList(self.inbox.map(letter), told?.inbox),
+      inbox: copyList(self.inbox.map(copyMessage), told?.inbox),
       requests: copyList(self.requests, told?.requests),
     }
   }

@@ -2,7 +2,7 @@ import { clockAt } from '../sim/engine/clock.ts'
 import type { Clock } from '../sim/model/world.ts'
 import { unreachable } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { ClockMs, Letter, NodeId, OpenRequest, Shape } from '../sim/model/types.ts'
+import type { ClockMs, InboxMessage, NodeId, OpenRequest, Shape } from '../sim/model/types.ts'
 
 /**
  * A fact as one student may see it. This module alone decides what that is: only facts of the student's own node, with
@@ -12,7 +12,7 @@ import type { ClockMs, Letter, NodeId, OpenRequest, Shape } from '../sim/model/t
 export type Seen = { atMs: ClockMs } & (
   | { kind: 'requested'; request: OpenRequest['n']; operation: Shape['operation'] }
   | { kind: 'sent'; to: NodeId; body: Shape['message'] }
-  | { kind: 'delivered'; letter: Letter['n']; from: NodeId; body: Shape['message'] }
+  | { kind: 'delivered'; letter: InboxMessage['n']; from: NodeId; body: Shape['message'] }
   | { kind: 'acted'; action: Shape['action']; rule: string | null }
   | { kind: 'refused'; reason: FactOf<'refused'>['reason'] }
   | { kind: 'stored' }

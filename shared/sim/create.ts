@@ -168,7 +168,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
       fired: {},
       lastFact: -1,
       attempts: noAttempts(),
-      letters: 0,
+      messageCount: 0,
       requests: 0,
       origins: [],
       requestIds: {},

@@ -57,8 +57,8 @@ export function PictureMark({ mark }: { mark: CardMark }) {
 const GLYPH = { size: 102, radius: 28, ringRadius: 36, middle: [51, 54] } as const
 const SMALL_GLYPH_SIZE = 22
 
-function Node({ at, letter, radius = GLYPH.radius, state, leads, ring }: Of<'node'>) {
-  if (letter === '') {
+function Node({ at, letter: message, radius = GLYPH.radius, state, leads, ring }: Of<'node'>) {
+  if (message === '') {
     // The small form of the instructor view's rows, where the ring fills the glyph.
     const size = radius * 2.2
     return (
@@ -72,7 +72,7 @@ function Node({ at, letter, radius = GLYPH.radius, state, leads, ring }: Of<'nod
       {ring !== undefined && <circle r={GLYPH.ringRadius} fill="none" stroke="var(--line)" stroke-width="4" />}
       <g transform={`translate(${-GLYPH.middle[0]} ${-GLYPH.middle[1]})`}>
         <NodeGlyph
-          letter={letter}
+          letter={message}
           state={state ?? 'ok'}
           fill={leads ? 'full' : 'empty'}
           pennant={leads === true}

@@ -20,7 +20,14 @@ export const packetInk = (family: PacketFamily, hollow: boolean): string =>
   `var(--${hollow ? family : family === 'ask' ? 'on-ask' : family === 'customer' ? 'stage' : 'on-packet'})`
 
 /** Draws a message. The shape shows its family, the character its type, and a hollow shape a rejection. */
-export function PacketGlyph({ family, letter, hollow = false, sizePx = 24, dim = false, label }: PacketGlyphProps) {
+export function PacketGlyph({
+  family,
+  letter: char,
+  hollow = false,
+  sizePx = 24,
+  dim = false,
+  label,
+}: PacketGlyphProps) {
   const colour = `var(--${family})`
   const spoken = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
   return (
@@ -46,7 +53,7 @@ export function PacketGlyph({ family, letter, hollow = false, sizePx = 24, dim =
         font-weight="800"
         fill={packetInk(family, hollow)}
       >
-        {letter}
+        {char}
       </text>
     </svg>
   )
@@ -68,7 +75,7 @@ export interface NodeGlyphProps {
 
 /** Draws a node as SVG, for panels and tiles. `sizePx` is the width of the whole drawing. */
 export function NodeGlyph(props: NodeGlyphProps) {
-  const { letter, shape = 'circle', fill = 'empty', state = 'ok', own = false, sizePx = 64 } = props
+  const { letter: char, shape = 'circle', fill = 'empty', state = 'ok', own = false, sizePx = 64 } = props
   const dotted = isDotted({ state })
   const colour = own
     ? 'var(--lamp-ink)'
@@ -81,7 +88,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
   const dash = dotted ? '1 6' : state === 'suspected' ? '11 5' : undefined
   const spoken = props.label ? { role: 'img' as const, 'aria-label': props.label } : { 'aria-hidden': 'true' as const }
   const small = sizePx < 32
-  const letterColour =
+  const textColour =
     fill === 'full' && state !== 'crashed'
       ? own
         ? 'var(--on-lamp)'
@@ -135,9 +142,9 @@ export function NodeGlyph(props: NodeGlyphProps) {
         text-anchor="middle"
         font-size={fill === 'third' ? 24 : small ? 32 : 28}
         font-weight="800"
-        fill={letterColour}
+        fill={textColour}
       >
-        {letter}
+        {char}
       </text>
       {props.pennant && !small && state !== 'crashed' && (
         <path d="M0-28V-48L17-42L0-36" fill={lit} stroke={lit} stroke-width="2" />

@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Mark, Point } from '#shared/sim/model/shown/drawing.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Json, Letter, OpenRequest, Self } from '#shared/sim/model/types.ts'
+import type { Json, InboxMessage, OpenRequest, Self } from '#shared/sim/model/types.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { PacketGlyph } from './glyphs.tsx'
 import { classes, Marked } from './marked.tsx'
@@ -22,13 +22,13 @@ interface Props {
   /** The selected client request. */
   request: OpenRequest | null
   /** The selected inbox message. */
-  letter: Letter | undefined
+  letter: InboxMessage | undefined
   /** Data for the mission's chart, if the viewer may see it. The chart replaces the node's own drawing. */
   charted?: Json | undefined
 }
 
 /** Renders the mission's drawing on top of the stage, between the nodes. */
-export function MissionDrawing({ mission, self, request, letter, charted }: Props) {
+export function MissionDrawing({ mission, self, request, letter: message, charted }: Props) {
   const place = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(place)
   const room = frameOf(width, height).drawing
@@ -40,7 +40,7 @@ export function MissionDrawing({ mission, self, request, letter, charted }: Prop
     scale <= 0
       ? undefined
       : charted === undefined
-        ? mission.drawing?.(self, canvas, request, letter)
+        ? mission.drawing?.(self, canvas, request, message)
         : mission.chart?.draw(charted, canvas)
   const nodes = [self.id, ...self.peers].map(id => ({ id, own: id === self.id }))
   const spots = layoutNodes({ viewport: 'student', framed: true, nodes }, width, height)

@@ -39,7 +39,7 @@ const toText = (bytes: Uint8Array): string =>
     .replaceAll('/', '_')
     .replace(/=+$/, '')
 const fromText = (text: string): Uint8Array<ArrayBuffer> =>
-  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), letter => letter.charCodeAt(0))
+  Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), char => char.charCodeAt(0))
 
 /** Returns `prefix`, such as `#plan=`, followed by the compressed text. Returns null if that is too long for a link. */
 export async function fragmentOf(start: string, text: string): Promise<string | null> {

@@ -105,13 +105,13 @@ export function flights(mission: Mission): Flights {
   }
   /** Creates the next leg of the same copy, without the previous leg's state. */
   const follow = (
-    { from, to, family, letter, hollow, key }: StagePacket,
+    { from, to, family, letter: glyph, hollow, key }: StagePacket,
     departMs: SimMs,
     arriveMs: SimMs,
     fate: StagePacket['fate'],
   ): StagePacket => {
     const [name = '', leg = '0'] = key.split('/')
-    return { key: `${name}/${Number(leg) + 1}`, from, to, family, letter, hollow, departMs, arriveMs, fate }
+    return { key: `${name}/${Number(leg) + 1}`, from, to, family, letter: glyph, hollow, departMs, arriveMs, fate }
   }
 
   return {

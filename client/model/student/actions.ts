@@ -1,8 +1,8 @@
-import type { Action, Asked, Choice, Picked, Desk, LetterCard, Ticket } from './desk.ts'
+import type { Action, Asked, Choice, Picked, Desk, MessageCard, Ticket } from './desk.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
-import type { Letter, Level, NodeId, OpenRequest, Self, Shape } from '#shared/sim/model/types.ts'
+import type { InboxMessage, Level, NodeId, OpenRequest, Self, Shape } from '#shared/sim/model/types.ts'
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
@@ -19,7 +19,7 @@ const freshMs = 6_000
 const waitsMs = 20_000
 
 type Spec = ActionSpec<Shape, Shape['action']>
-type On = Letter | OpenRequest | null
+type On = InboxMessage | OpenRequest | null
 
 const names = (fields: Spec['fields'], type: Field['type']): string | null =>
   Object.keys(fields).find(name => fields[name]?.type === type) ?? null
@@ -136,15 +136,15 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
       .filter(([, spec]) => spec.offered(self, on))
       .flatMap(one => choicesOf(mission, one, self, level, on, aim))
 
-  const letters = latest(mission, self).map(({ letter, times }) => {
-    const choices = offered('letter', letter)
-    const told = tellCard(mission, self, letter, choices)
+  const messages = latest(mission, self).map(({ letter: message, times }) => {
+    const choices = offered('letter', message)
+    const told = tellCard(mission, self, message, choices)
     return {
-      letter,
+      letter: message,
       times,
       told,
       choices,
-      waits: choices.length > 0 && !told.stale && told.early !== true && self.clockMs - letter.atMs < waitsMs,
+      waits: choices.length > 0 && !told.stale && told.early !== true && self.clockMs - message.atMs < waitsMs,
     }
   })
   const requests = [...self.requests]
@@ -152,23 +152,23 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
     .map(request => ({ request, choices: offered('request', request), ...mission.tellRequest(self, request) }))
   const dock = offered(null, null)
 
-  const kept = letters.find(
+  const kept = messages.find(
     each =>
       each.letter.n === before.letter && each.choices.length > 0 && (each.waits || each.letter.n === before.taken),
   )
-  const hotLetter = kept ?? letters.find(each => each.waits) ?? null
+  const activeMessage = kept ?? messages.find(each => each.waits) ?? null
   const due = requests.filter(({ early, request }) => early !== true || request.n === before.takenRequest)
   const first = due.length === 0 ? requests : due
   const hotRequest = isPolicy ? null : (first.find(each => each.request.n === before.request) ?? first[0] ?? null)
   const room = KEYS_MAX - Math.min(dock.length, KEYS_MAX)
-  const both = (hotLetter?.choices.length ?? 0) + (hotRequest?.choices.length ?? 0)
-  const onlyOne = hotLetter !== null && hotRequest !== null && both > room
-  const letterHot = hotLetter !== null && !(onlyOne && before.last === 'request')
-  const requestHot = hotRequest !== null && !(onlyOne && letterHot)
+  const both = (activeMessage?.choices.length ?? 0) + (hotRequest?.choices.length ?? 0)
+  const onlyOne = activeMessage !== null && hotRequest !== null && both > room
+  const isMessageActive = activeMessage !== null && !(onlyOne && before.last === 'request')
+  const requestHot = hotRequest !== null && !(onlyOne && isMessageActive)
 
-  const cards = letters.map(({ waits, ...rest }): LetterCard => {
+  const cards = messages.map(({ waits, ...rest }): MessageCard => {
     const state =
-      letterHot && rest.letter === hotLetter.letter
+      isMessageActive && rest.letter === activeMessage.letter
         ? 'hot'
         : waits
           ? 'new'
@@ -179,13 +179,13 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
   })
   const tickets = requests.map((one): Ticket => ({ ...one, hot: requestHot && one === hotRequest }))
 
-  const hotKeys = [...(letterHot ? hotLetter.choices : []), ...(requestHot ? hotRequest.choices : [])]
+  const hotKeys = [...(isMessageActive ? activeMessage.choices : []), ...(requestHot ? hotRequest.choices : [])]
   // Dock buttons that do not fit, or whose shortcut an active item uses, are hidden until that item is handled. The
   // mission lists its actions by priority.
   const shown = dock
     .filter(({ number }) => number === null || hotKeys.every(hot => hot.number !== number))
     .slice(0, Math.max(0, KEYS_MAX - hotKeys.length))
-  for (const choice of [...letters, ...requests].flatMap(one => one.choices))
+  for (const choice of [...messages, ...requests].flatMap(one => one.choices))
     if (!hotKeys.includes(choice)) choice.number = null
   const chores = dueChores(mission, level, self)
   return {
@@ -196,7 +196,7 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
     due: shown.filter(({ id }) => chores.includes(id)),
     dials: isPolicy ? dialsOf(mission, self, target) : [],
     picked: {
-      letter: letterHot ? hotLetter.letter.n : null,
+      letter: isMessageActive ? activeMessage.letter.n : null,
       request: requestHot ? hotRequest.request.n : null,
       taken: before.taken,
       takenRequest: before.takenRequest,
@@ -215,9 +215,9 @@ const dueChores = (mission: Mission, level: Level, self: Self): string[] =>
  * Describes a message for its card. For a handled message, `why` is dropped, because it would be computed from the
  * node's current state and not the state at the time. The reason why a message is stale remains valid.
  */
-function tellCard(mission: Mission, self: Self, letter: Letter, choices: readonly Choice[]): Told {
-  const told = mission.tellLetter(self, letter)
-  return letter.handled && choices.length === 0 && !told.stale ? { ...told, why: null } : told
+function tellCard(mission: Mission, self: Self, message: InboxMessage, choices: readonly Choice[]): Told {
+  const told = mission.describeMessage(self, message)
+  return message.handled && choices.length === 0 && !told.stale ? { ...told, why: null } : told
 }
 
 /** Returns the panel of a crashed node: no actions, and its last known state. */
@@ -234,20 +234,20 @@ export function emptyDesk(view: StudentView): Desk {
 }
 
 /** Returns the inbox, newest first, with retransmissions collapsed into their latest copy. */
-function latest(mission: Mission, self: Self): { letter: Letter; times: number }[] {
-  const found = new Map<string, { letter: Letter; times: number }>()
-  for (const letter of [...self.inbox].reverse()) {
-    const about = mission.messages[letter.message.kind]?.about(letter.message) ?? String(letter.n)
-    const key = `${letter.from} ${letter.message.kind} ${about}`
+function latest(mission: Mission, self: Self): { letter: InboxMessage; times: number }[] {
+  const found = new Map<string, { letter: InboxMessage; times: number }>()
+  for (const message of [...self.inbox].reverse()) {
+    const about = mission.messages[message.body.kind]?.about(message.body) ?? String(message.n)
+    const key = `${message.from} ${message.body.kind} ${about}`
     const same = found.get(key)
-    if (same === undefined) found.set(key, { letter, times: 1 })
+    if (same === undefined) found.set(key, { letter: message, times: 1 })
     else same.times++
   }
   return [...found.values()]
 }
 
 /** Sorts in place: the active card, then pending ones, then the rest, each newest first. */
-function pinned(cards: LetterCard[]): LetterCard[] {
+function pinned(cards: MessageCard[]): MessageCard[] {
   const rank = { hot: 0, new: 1, done: 2, old: 2 }
   return cards.sort((a, b) => rank[a.state] - rank[b.state] || b.letter.n - a.letter.n)
 }

@@ -3,7 +3,7 @@
 import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
-import type { Json, Letter, NodeId, OpenRequest, Shape } from '#shared/sim/model/types.ts'
+import type { Json, InboxMessage, NodeId, OpenRequest, Shape } from '#shared/sim/model/types.ts'
 import type { Did } from './known.ts'
 
 /** A numeric parameter of the node, shown as a slider. */
@@ -96,8 +96,8 @@ export interface Choice {
 }
 
 /** An inbox card. `repeatCount`: how many times the sender has sent this same message. */
-export interface LetterCard {
-  letter: Letter
+export interface MessageCard {
+  letter: InboxMessage
   times: number
   told: Told
   state: 'hot' | 'new' | 'done' | 'old'
@@ -131,7 +131,7 @@ export interface Picked {
 
 export interface Desk {
   view: StudentView
-  cards: LetterCard[]
+  cards: MessageCard[]
   tickets: Ticket[]
   dock: Choice[]
   /** Dock buttons for manual routines that are due. */

@@ -12,7 +12,7 @@ export function figureOf({ code, key }: Pick<KeyboardEvent, 'code' | 'key'>): nu
  * position.
  */
 export function latinKey({ code, key, shiftKey }: Pick<KeyboardEvent, 'code' | 'key' | 'shiftKey'>): string {
-  const letter = /^Key([A-Z])$/.exec(code)?.[1]
-  if (letter === undefined || !/^(?!\p{sc=Latin})[\p{L}\p{M}]/u.test(key)) return key
-  return shiftKey ? letter : letter.toLowerCase()
+  const char = /^Key([A-Z])$/.exec(code)?.[1]
+  if (char === undefined || !/^(?!\p{sc=Latin})[\p{L}\p{M}]/u.test(key)) return key
+  return shiftKey ? char : char.toLowerCase()
 }

@@ -146,8 +146,8 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
           one => sending.value.has(one.id) && !known.some(({ action }) => covers(action, one.action)),
         )
         // After a reload, reselect the card and ticket whose buttons are held down.
-        for (const { letter = picked.value.letter, request = picked.value.request } of what.waiting)
-          picked.value = { ...picked.value, letter, request }
+        for (const { letter: message = picked.value.letter, request = picked.value.request } of what.waiting)
+          picked.value = { ...picked.value, letter: message, request }
         return setAsked([...known, ...resent])
       }
       const at =
@@ -163,9 +163,9 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
     see(desk, question = null) {
       const held = picked.value
       // Store only the displayed selection. The other column chooses again when it becomes active.
-      const letter = desk.picked.letter ?? held.letter
+      const message = desk.picked.letter ?? held.letter
       const request = desk.picked.request ?? held.request
-      if (letter !== held.letter || request !== held.request) picked.value = { ...held, letter, request }
+      if (message !== held.letter || request !== held.request) picked.value = { ...held, letter: message, request }
       for (let number = 1; number <= NUMBER_MAX; number++) {
         const choice = keyAt(desk, number)
         // A button released on resume counts as changed, or a student still pressing it would act twice.

@@ -4,7 +4,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import { idOf } from '#shared/sim/engine/inbox.ts'
 import type { ActionSpec } from '#shared/sim/model/scenario.ts'
-import type { Letter, NodeId, OpenRequest, Self, Shape, SimMs } from '#shared/sim/model/types.ts'
+import type { InboxMessage, NodeId, OpenRequest, Self, Shape, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { openAction, sameAction, saidOf } from './open-action.ts'
 import type { OpenAction, Values } from './open-action.ts'
@@ -185,7 +185,7 @@ function othersOf(round: Round, self: Self, action: RecordedAction): OpenAction[
 }
 
 /** Finds the message or request that an action refers to in the node's state. */
-function onOf(round: Round, self: Self, action: RecordedAction): Letter | OpenRequest | null {
+function onOf(round: Round, self: Self, action: RecordedAction): InboxMessage | OpenRequest | null {
   const { facts } = round.replayed
   const came = facts.find(
     fact =>

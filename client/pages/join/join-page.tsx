@@ -88,7 +88,7 @@ function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) 
         ) : (
           <>
             <Icon name="help" />
-            <span>{texts[lost.why](lost.letters)}</span>
+            <span>{texts[lost.why](lost.chars)}</span>
           </>
         ))}
       {looked.state === 'looking' && <span>{texts.looking}</span>}

@@ -16,13 +16,13 @@ export const ASLEEP_AFTER_MS = 2_000
 const GUESSES = ['nothing', 'clock', 'peers'] as const
 type Guess = (typeof GUESSES)[number]
 const keptGuess = (): Guess | undefined => GUESSES.find(one => one === keptInTab('guess'))
-export const GUESS_LETTERS = 'XYZ'
+export const GUESS_SHORTCUTS = 'XYZ'
 
 /** Answers the visible pause question or bet if `key` is one of its shortcuts. */
 export function pressGuess(key: string): void {
   document
     .querySelectorAll<HTMLElement>('.asleep .key, .bet .key')
-    [GUESS_LETTERS.split('').indexOf(key.toUpperCase())]?.click()
+    [GUESS_SHORTCUTS.split('').indexOf(key.toUpperCase())]?.click()
 }
 
 /**
@@ -72,7 +72,7 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
         {GUESSES.map((one, at) => (
           <KeyButton
             key={one}
-            number={GUESS_LETTERS.charAt(at)}
+            number={GUESS_SHORTCUTS.charAt(at)}
             label={say.answers[one]}
             consequence={one === guess ? texts.yourAnswer : null}
             state={guess === undefined ? 'hot' : one === guess ? 'pressed' : 'rest'}

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { texts } from '../../texts/play.ts'
 import type { Seat } from '../../model/student/known.ts'
 import { refusalWords } from '../../localized/refusals.ts'
-import { GUESS_LETTERS } from './asleep.tsx'
+import { GUESS_SHORTCUTS } from './asleep.tsx'
 import type { Game } from '../../model/student/game.ts'
 import { Icon } from '../../components/icon.tsx'
 import { KeyButton } from '../../components/controls.tsx'
@@ -60,7 +60,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
         {bet.answers.map((answer, at) => (
           <KeyButton
             key={answer}
-            number={GUESS_LETTERS.charAt(at)}
+            number={GUESS_SHORTCUTS.charAt(at)}
             label={answer}
             onPress={() => {
               void place(at)

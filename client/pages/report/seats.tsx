@@ -27,7 +27,7 @@ export function SeatTable({
     columns.by,
     columns.decided,
     columns.quality,
-    columns.letters,
+    columns.messages,
     ...(asked ? [columns.requests] : []),
     columns.up,
     columns.breaches,
@@ -72,7 +72,7 @@ export function SeatTable({
                   </>
                 )}
               </td>
-              <td>{texts.of(seat.letters.handled, seat.letters.received)}</td>
+              <td>{texts.of(seat.messages.handled, seat.messages.received)}</td>
               {asked && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}
               <td>{valueText({ value: seat.upShare * 100, unit: 'percent' })}</td>
               <td>{seat.breaches.length}</td>

@@ -9,7 +9,7 @@ import { Icon } from '../../components/icon.tsx'
 import { figureText, objectiveText, sumText } from '../../model/cluster/figure-words.ts'
 import { isAsked } from '../../model/cluster/has-clients.ts'
 import { inSeconds } from '#shared/i18n/format.ts'
-import { hasRoom, howManyFit, lettersPx, rimOf, sizeIn } from './places.ts'
+import { hasRoom, howManyFit, fontSizePx, rimOf, sizeIn } from './places.ts'
 import type { Place } from './places.ts'
 
 type Outcome = NonNullable<WallCluster['play']>['last'][number]
@@ -116,10 +116,10 @@ export function Island({
         width: `${place.width}px`,
         height: `${place.height}px`,
         '--size': sizeIn(place),
-        '--name': `${lettersPx('name', place)}px`,
-        '--figure': `${lettersPx('figure', place)}px`,
+        '--name': `${fontSizePx('name', place)}px`,
+        '--figure': `${fontSizePx('figure', place)}px`,
         '--letter': `${rim.radiusPx}px`,
-        '--text': `${lettersPx('text', place)}px`,
+        '--text': `${fontSizePx('text', place)}px`,
       }}
     >
       {!over && (

@@ -82,7 +82,7 @@ export function ringOf(nodes: number, place: Size): { radiusPx: number; spots: S
 }
 
 /** Font sizes by role: at scale 1, and the smallest that a class can read. */
-export const LETTERS = { name: [28, 18], figure: [64, 32], text: [18, 15] } as const
+export const FONT_SIZES = { name: [28, 18], figure: [64, 32], text: [18, 15] } as const
 /** Line heights relative to the font size. These and the gaps below must match the projector's stylesheet. */
 const LINE = { name: 1.2, figure: 1.1, text: 1.35, sentence: 1.25 }
 const SENTENCE_GAP_PX = 4
@@ -91,8 +91,8 @@ const ABOVE_PX = 8
 const WIDE = 0.5
 
 /** Returns the font size for a role in a cell. */
-export const lettersPx = (what: keyof typeof LETTERS, place: Size): number =>
-  Math.max(LETTERS[what][1], LETTERS[what][0] * sizeIn(place))
+export const fontSizePx = (what: keyof typeof FONT_SIZES, place: Size): number =>
+  Math.max(FONT_SIZES[what][1], FONT_SIZES[what][0] * sizeIn(place))
 
 /** A shorter cell shows only the main metrics. */
 const WHOLE_PX = 220
@@ -104,11 +104,11 @@ export const hasRoom = (place: Size): boolean => place.height >= WHOLE_PX
  * always counts as fitting.
  */
 export function howManyFit(sentences: readonly string[], place: Size): number {
-  const text = lettersPx('text', place)
+  const text = fontSizePx('text', place)
   const size = sizeIn(place)
   // The first line of text contains a larger number.
   const figures =
-    LINE.name * lettersPx('name', place) + LINE.figure * lettersPx('figure', place) + 1.2 * LINE.text * text
+    LINE.name * fontSizePx('name', place) + LINE.figure * fontSizePx('figure', place) + 1.2 * LINE.text * text
   const others = hasRoom(place) ? LINE.text * text : 0
   const room = place.height - ABOVE_PX - figures - others - 8 * size
   const inLine = (0.9 * place.width - 14) / (WIDE * text)

@@ -107,7 +107,7 @@ function drawAim(surface: Surface, { aim }: StageScene, { spots }: Placed): void
 }
 
 /** Discards all textures that contain text, so that the next draw repaints them. */
-export function forgetLetters({ surface: { world }, nodes, packets }: Picture): void {
+export function clearTextTextures({ surface: { world }, nodes, packets }: Picture): void {
   for (const image of [...nodes.values(), ...packets.images]) image.destroy()
   nodes.clear()
   packets.images.length = 0

@@ -101,10 +101,10 @@ export const texts: Words<typeof english> = {
     away: (cluster, count) => `${cluster}: faltan ${count}`,
     awayAdvice: 'Juegan bots por ellos. ¿Tienen conexión?',
     stoodIn: nodes => `Juegan bots en ${nodes}. Ve a ver.`,
-    idleFor: (seconds, letters, requests) =>
+    idleFor: (seconds, messages, requests) =>
       [
         `sin hacer nada ${seconds} s`,
-        ...(letters === 0 ? [] : [letters === 1 ? 'espera 1 mensaje' : `esperan ${letters} mensajes`]),
+        ...(messages === 0 ? [] : [messages === 1 ? 'espera 1 mensaje' : `esperan ${messages} mensajes`]),
         ...(requests === 0 ? [] : [requests === 1 ? 'espera 1 cliente' : `esperan ${requests} clientes`]),
       ].join(', '),
     leadersAdvice: nodes => `${nodes}. Pregunta: ¿cómo podrían saberlo?`,

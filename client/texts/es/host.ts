@@ -68,7 +68,7 @@ export const texts: Words<typeof english> = {
   join: {
     label: 'Cómo entrar',
     open: host => ['Abre', host, 'y escribe'],
-    code: letters => `Código ${letters}`,
+    code: chars => `Código ${chars}`,
     camera: 'Entrar con la cámara de un teléfono',
     others: hosts => `Si eso no se abre: ${hosts}`,
     trouble: '¿Alguien no puede entrar? Prueba su portátil:',

@@ -6,9 +6,9 @@ export const texts: Words<typeof english> = {
   joinTitle: 'Eres una máquina de cinco.',
   joinLead: 'Cumplid juntos una promesa, en una red que retrasa, pierde y se parte.',
   codeLabel: 'Código del muro',
-  lookAlike: letters =>
-    `Ningún código tiene ${[...letters].join(' ni ')}. Los códigos no usan 0, O, 1, I ni L, que se parecen.`,
-  otherScript: letters => `Tu teclado escribe con otro alfabeto (${letters}). Cámbialo a las letras de la A a la Z.`,
+  lookAlike: chars =>
+    `Ningún código tiene ${[...chars].join(' ni ')}. Los códigos no usan 0, O, 1, I ni L, que se parecen.`,
+  otherScript: chars => `Tu teclado escribe con otro alfabeto (${chars}). Cámbialo a las letras de la A a la Z.`,
   codeHint: 'Seis letras y cifras. Las enseña quien dirige la clase.',
   looking: 'Buscando esta clase.',
   soon: 'Entras en cuanto aparezca.',

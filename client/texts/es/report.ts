@@ -108,7 +108,7 @@ export const texts: Words<typeof english> = {
     by: 'Lo jugó',
     decided: 'A mano',
     quality: 'Calidad',
-    letters: 'Mensajes atendidos',
+    messages: 'Mensajes atendidos',
     requests: 'Respondidas',
     up: 'En pie',
     breaches: 'Roturas',

@@ -1,7 +1,7 @@
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
-import type { FactNo, Letter, NodeEvent, Self, SimMs, Trigger } from '../../sim/model/types.ts'
+import type { FactNo, InboxMessage, NodeEvent, Self, SimMs, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { eventsFor } from './offers.ts'
 import type { Offer } from './offers.ts'
@@ -54,7 +54,8 @@ export function judgeAction(
   asked: Offer | undefined,
 ): Decision | null {
   // The action has already marked the message as handled. Evaluate it against the state before that.
-  const unanswered = (letter: Letter): Letter => (letter.n === action.letter ? { ...letter, handled: false } : letter)
+  const unanswered = (message: InboxMessage): InboxMessage =>
+    message.n === action.letter ? { ...message, handled: false } : message
   const self = { ...node.self, inbox: node.self.inbox.map(unanswered) }
   const isAllowed = (event: NodeEvent): boolean => mission.allows(self, event, action)
   const decided = (about: Trigger, agreed: boolean, would: readonly string[]): Decision => ({

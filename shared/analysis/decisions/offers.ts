@@ -2,7 +2,7 @@ import { LEAST } from '../../sim/engine/dice.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { ActionSpec, Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
-import type { FactNo, Letter, NodeEvent, OpenRequest, Self, Shape, Trigger } from '../../sim/model/types.ts'
+import type { FactNo, InboxMessage, NodeEvent, OpenRequest, Self, Shape, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { waitingRules } from './pending-rules.ts'
 
@@ -37,8 +37,8 @@ export interface Offer extends Asked {
 export function eventOf(self: Self, fact: Fact): NodeEvent | null {
   switch (fact.kind) {
     case 'delivered': {
-      const letter = self.inbox.findLast(({ n }) => n === fact.letter)
-      return letter === undefined ? null : { on: 'message', letter }
+      const message = self.inbox.findLast(({ n }) => n === fact.letter)
+      return message === undefined ? null : { on: 'message', letter: message }
     }
     case 'requested': {
       const request = self.requests.findLast(({ n }) => n === fact.local)
@@ -52,8 +52,8 @@ export function eventOf(self: Self, fact: Fact): NodeEvent | null {
 }
 
 /** Returns the offer key of a message. Duplicates have the same key. */
-export const questionOf = (mission: Mission, { from, message }: Letter): string =>
-  `message ${message.kind} ${from} ${mission.messages[message.kind]?.about(message) ?? ''}`
+export const questionOf = (mission: Mission, { from, body }: InboxMessage): string =>
+  `message ${body.kind} ${from} ${mission.messages[body.kind]?.about(body) ?? ''}`
 
 /** Returns the offer key of an event. Events that lead to the same response to one request share a key. */
 function keyOf(mission: Mission, event: NodeEvent, acts: readonly Action[]): string {
@@ -65,7 +65,7 @@ function keyOf(mission: Mission, event: NodeEvent, acts: readonly Action[]): str
 
 /** Returns the actions that the buttons on a message or request would perform. */
 function keysOn(mission: Mission, self: Self, event: NodeEvent): Action[] {
-  const on: Letter | OpenRequest | null =
+  const on: InboxMessage | OpenRequest | null =
     event.on === 'message' ? event.letter : event.on === 'request' ? event.request : null
   if (on === null) return []
   const type = event.on === 'message' ? 'letter' : 'request'
@@ -77,7 +77,7 @@ function keysOn(mission: Mission, self: Self, event: NodeEvent): Action[] {
       field.type === 'letter' &&
       event.on === 'message' &&
       field.of.length > 0 &&
-      !field.of.includes(event.letter.message.kind)
+      !field.of.includes(event.letter.body.kind)
     if (isForOthers || !spec.offered(self, on)) return []
     return [{ kind, [name]: on.n, ...spec.fill?.(self, on) } as Action]
   })
@@ -132,11 +132,11 @@ export function answeredBy(
 ): Offer | undefined {
   const direct = open.find(one => isAbout(action, one))
   if (direct !== undefined) return direct
-  const letter = inbox.find(({ n }) => n === action.letter)
-  if (letter === undefined) return undefined
-  const question = questionOf(mission, letter)
+  const message = inbox.find(({ n }) => n === action.letter)
+  if (message === undefined) return undefined
+  const question = questionOf(mission, message)
   const copy = open.find(({ key }) => key === question)
-  return copy === undefined ? undefined : { ...copy, event: { on: 'message', letter } }
+  return copy === undefined ? undefined : { ...copy, event: { on: 'message', letter: message } }
 }
 
 /**
@@ -144,9 +144,9 @@ export function answeredBy(
  * event for each trigger of its rule.
  */
 export function eventsFor(mission: Mission, self: Self, action: Action): NodeEvent[] {
-  const letter = self.inbox.find(({ n }) => n === action.letter)
+  const message = self.inbox.find(({ n }) => n === action.letter)
   const request = self.requests.find(({ n }) => n === action.request)
-  if (letter !== undefined) return [{ on: 'message', letter }]
+  if (message !== undefined) return [{ on: 'message', letter: message }]
   if (request !== undefined) return [{ on: 'request', request }]
   const alarms = mission.alarms(self)
   return (mission.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
@@ -155,7 +155,7 @@ export function eventsFor(mission: Mission, self: Self, action: Action): NodeEve
       const dueMs = alarms[name]
       return dueMs === undefined ? [] : [{ on: 'alarm', name, dueMs: dueMs ?? self.clockMs }]
     }
-    const latest = on === 'message' ? self.inbox.findLast(({ message }) => message.kind === name) : undefined
+    const latest = on === 'message' ? self.inbox.findLast(({ body }) => body.kind === name) : undefined
     return latest === undefined ? [] : [{ on: 'message', letter: latest }]
   })
 }

@@ -29,7 +29,7 @@ export function openQuestions(mission: Mission, level: Level, self: Self): OpenQ
   const found = new Map<string, OpenQuestion>()
   const events = [
     ...dueAlarms(mission, self),
-    ...self.inbox.map((letter): NodeEvent => ({ on: 'message', letter })),
+    ...self.inbox.map((message): NodeEvent => ({ on: 'message', letter: message })),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
   for (const { n } of self.requests.filter(request => hasKeyFor(mission, level, self, request)))
@@ -37,12 +37,12 @@ export function openQuestions(mission: Mission, level: Level, self: Self): OpenQ
   for (const event of events)
     for (const [, rule] of waitingRules(mission, level, self, event))
       for (const action of rule.act(self, event, LEAST)) {
-        const letter = self.inbox.find(({ n }) => n === action.letter)
+        const message = self.inbox.find(({ n }) => n === action.letter)
         const request = self.requests.find(({ n }) => n === action.request)
-        if (mission.actions[action.kind]?.offered(self, letter ?? request ?? null) !== true) continue
+        if (mission.actions[action.kind]?.offered(self, message ?? request ?? null) !== true) continue
         const key =
-          letter !== undefined
-            ? `${action.kind} ${questionOf(mission, letter)}`
+          message !== undefined
+            ? `${action.kind} ${questionOf(mission, message)}`
             : request !== undefined
               ? `${action.kind} ${request.n}`
               : JSON.stringify(action)

@@ -25,7 +25,7 @@ export function waitsFor(mission: Mission, level: Level, self: Self): Waits {
   const waits: Waits = { letters: 0, requests: 0, rule: null }
   const events: NodeEvent[] = [
     ...dueAlarms(mission, self),
-    ...self.inbox.flatMap((letter): NodeEvent[] => (letter.handled ? [] : [{ on: 'message', letter }])),
+    ...self.inbox.flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', letter: message }])),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
   for (const event of events) {

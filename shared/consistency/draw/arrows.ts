@@ -5,16 +5,16 @@ import { Router } from './routes.ts'
 import type { Point } from './routes.ts'
 
 /** Arrows are labelled with letters, so that their explanations can go below the diagram. */
-const LETTERS = 'abcdefghijklmnopqrstuvwxyz'
+const GLYPHS = 'abcdefghijklmnopqrstuvwxyz'
 /** The minimum distance from the centre of a label to another label, to a bar and to another arrow. */
-const LETTER_ROOM = 21
+const LABEL_CLEARANCE = 21
 const BAR_ROOM = 10
 const LINE_ROOM = 13
 
 /** SVG markup and explanations of the arrows. `lines` are painted behind the bars, and `labels` in front of them. */
 export interface Arrows {
   lines: string[]
-  letters: string[]
+  labels: string[]
   reasons: { letter: string; words: string }[]
 }
 
@@ -34,7 +34,7 @@ export function arrows(
   const router = new Router(bars, middles, halfBar, leftX, rightX)
   const pairOf = ({ from, to }: Edge): string => `${Math.min(from, to)} ${Math.max(from, to)}`
   const seen = new Map<string, number>()
-  const all = edges.slice(0, LETTERS.length).flatMap((edge, n) => {
+  const all = edges.slice(0, GLYPHS.length).flatMap((edge, n) => {
     const a = byId.get(edge.from)
     const b = byId.get(edge.to)
     if (a === undefined || b === undefined) return []
@@ -42,17 +42,17 @@ export function arrows(
     seen.set(pairOf(edge), nth + 1)
     return [
       {
-        letter: LETTERS.charAt(n),
+        letter: GLYPHS.charAt(n),
         words: `${a.number ?? '?'} before ${b.number ?? '?'}: ${edge.why}`,
         route: router.route(a, b, nth, edges.filter(one => pairOf(one) === pairOf(edge)).length),
       },
     ]
   })
   const taken: Point[] = []
-  const letters = all.map(({ letter, route: { points } }) => {
+  const labels = all.map(({ letter: glyph, route: { points } }) => {
     const near = (one: Point, other: Point, room: number): boolean =>
       Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y)) <= room
-    const isApart = (spot: Point): boolean => !taken.some(one => near(one, spot, LETTER_ROOM))
+    const isApart = (spot: Point): boolean => !taken.some(one => near(one, spot, LABEL_CLEARANCE))
     const isClear = ({ x, y }: Point): boolean =>
       bars.every(
         bar =>
@@ -74,23 +74,23 @@ export function arrows(
       places.find(isApart) ??
       places[0] ?? { x: 0, y: 0 }
     taken.push(spot)
-    return letterMark(letter, spot.x, spot.y)
+    return drawGlyph(glyph, spot.x, spot.y)
   })
   return {
     lines: all.map(
       ({ route }) =>
         `<path d="${route.path}" fill="none" stroke="${colour.order}" stroke-width="2" marker-end="url(#netsplit-arrow)"/>`,
     ),
-    letters,
-    reasons: all.map(({ letter, words }) => ({ letter, words })),
+    labels,
+    reasons: all.map(({ letter: glyph, words }) => ({ letter: glyph, words })),
   }
 }
 
 /** Draws a circled letter. */
-export function letterMark(letter: string, x: number, y: number): string {
+export function drawGlyph(glyph: string, x: number, y: number): string {
   const at = (value: number): string => String(Math.round(value * 10) / 10)
   return (
     `<circle cx="${at(x)}" cy="${at(y)}" r="9" fill="${colour.paper}" stroke="${colour.order}" stroke-width="1.5"/>` +
-    `<text x="${at(x)}" y="${at(y + 4)}" font-size="12" font-weight="700" fill="${colour.order}" text-anchor="middle">${letter}</text>`
+    `<text x="${at(x)}" y="${at(y + 4)}" font-size="12" font-weight="700" fill="${colour.order}" text-anchor="middle">${glyph}</text>`
   )
 }

@@ -5,7 +5,7 @@ import type { History } from '../history.ts'
 import { sameJson, valueText } from '../json.ts'
 import { models } from '../models/index.ts'
 import type { Witness } from '../verdict.ts'
-import { arrows, letterMark } from './arrows.ts'
+import { arrows, drawGlyph } from './arrows.ts'
 import { LABEL_ROOM, layoutOf, NUMBER_ROOM } from './layout.ts'
 import type { Bar, Layout } from './layout.ts'
 import { COLOURS as colour, FONT, MONO } from './paper.ts'
@@ -92,17 +92,17 @@ export function drawWitness(witness: Witness, history: History, words: DrawingWo
     }
     y += height
   })
-  const { lines, letters, reasons } = arrows(witness, layout, middles, barHeight / 2, PLOT_FROM - 10, WIDTH - MARGIN)
-  parts.push(...lines, ...barMarks, ...letters, ...axis(layout, bottom))
+  const { lines, labels, reasons } = arrows(witness, layout, middles, barHeight / 2, PLOT_FROM - 10, WIDTH - MARGIN)
+  parts.push(...lines, ...barMarks, ...labels, ...axis(layout, bottom))
   y = bottom + 52
   const half = (WIDTH - 2 * MARGIN) / 2
   const columns =
     reasons.length > REASONS_IN_ONE_COLUMN && reasons.every(({ words: why }) => widthOf(why, 14) < half - 40) ? 2 : 1
   const inColumn = Math.ceil(reasons.length / columns)
-  reasons.forEach(({ letter, words: why }, n) => {
+  reasons.forEach(({ letter: glyph, words: why }, n) => {
     const x = MARGIN + Math.floor(n / inColumn) * half
     const lineY = y + 24 * ((n % inColumn) + 1)
-    parts.push(letterMark(letter, x + 9, lineY - 5))
+    parts.push(drawGlyph(glyph, x + 9, lineY - 5))
     text(x + 28, lineY, 14, colour.ink, cut(why, WIDTH - 2 * MARGIN - 28, 14))
   })
   y += 24 * inColumn

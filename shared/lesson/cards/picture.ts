@@ -53,18 +53,18 @@ export type CardMark =
   | { kind: 'tear'; x: number; top: number; bottom: number }
   | { kind: 'tear-ring'; at: Point; radius: number }
 
-export const node = (at: Point, letter: string, look: NodeLook = {}): CardMark => ({
+export const node = (at: Point, glyph: string, look: NodeLook = {}): CardMark => ({
   kind: 'node',
   at,
-  letter,
+  letter: glyph,
   ...look,
 })
 
-export const packet = (at: Point, family: Family, letter: string, size = 30): CardMark => ({
+export const packet = (at: Point, family: Family, glyph: string, size = 30): CardMark => ({
   kind: 'packet',
   at,
   family,
-  letter,
+  letter: glyph,
   size,
 })
 
@@ -130,9 +130,9 @@ export function arrow(from: Point, to: Point, gap = 0, style: LineStyle = { ink:
 export const between = ([x, y]: Point, [toX, toY]: Point): Point => [(x + toX) / 2, (y + toY) / 2]
 
 /** Draws a node at the left edge, and its timeline. */
-export const lane = (y: number, letter: string): CardMark[] => [
+export const lane = (y: number, glyph: string): CardMark[] => [
   ...timeLine(y),
-  node([LEFT + 26, y], letter, { radius: 26 }),
+  node([LEFT + 26, y], glyph, { radius: 26 }),
 ]
 
 /** Draws a timeline, with time running to the right. */

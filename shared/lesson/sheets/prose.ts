@@ -1,9 +1,9 @@
 /** Simple measures of a student's free text. */
 
-const hasLetter = /[\p{L}\p{N}]/u
+const ALPHANUMERIC = /[\p{L}\p{N}]/u
 
 /** Returns true if the text contains a letter or digit. */
-export const isWritten = (text: string): boolean => hasLetter.test(text)
+export const isWritten = (text: string): boolean => ALPHANUMERIC.test(text)
 
 /** Counts whitespace-separated words, ignoring those that are only punctuation. */
 export const wordCount = (text: string): number => text.split(/\s+/).filter(isWritten).length

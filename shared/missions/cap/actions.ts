@@ -1,7 +1,7 @@
 import { fail } from '../../sim/model/assert.ts'
-import { integer, letter, peer, request } from '../../sim/model/fields.ts'
+import { integer, messageField, peer, request } from '../../sim/model/fields.ts'
 import type { ActionSpec, Out, Mission } from '../../sim/model/scenario.ts'
-import type { Letter } from '../../sim/model/types.ts'
+import type { InboxMessage } from '../../sim/model/types.ts'
 import { balanceOf, countsOf, lentBy, newEntry, ownPart, partOf } from './account.ts'
 import { heldCount, openThread } from './chat.ts'
 import { pricesIn } from './prices.ts'
@@ -9,7 +9,7 @@ import { copiesFor, hasCopies, inquire, inquiryOf, isOverdue, merge, unanswered 
 import { lackOf, loanOn } from './steps.ts'
 import type { Action, Cap, Message, Operation, Request, Self } from './types.ts'
 import type { CapWords } from './words/en.ts'
-import { isRequest, letterOf, requestOf } from '../usual/in-hand.ts'
+import { isRequest, messageOf, requestOf } from '../usual/in-hand.ts'
 import type { On } from '../usual/in-hand.ts'
 
 type Say = CapWords['keys']
@@ -20,8 +20,8 @@ const CREDIT_MAX = 40
 
 const wants = (on: On<Cap>, ...wishes: Operation['kind'][]): on is Request =>
   isRequest(on) && wishes.includes(on.operation.kind)
-const isOpen = (on: On<Cap>, ...kinds: Message['kind'][]): on is Letter<Message> =>
-  on !== null && 'message' in on && !on.handled && kinds.includes(on.message.kind)
+const isOpen = (on: On<Cap>, ...kinds: Message['kind'][]): on is InboxMessage<Message> =>
+  on !== null && 'body' in on && !on.handled && kinds.includes(on.body.kind)
 const amountOf = ({ operation }: Request): number =>
   'amount' in operation ? operation.amount : fail(`a ${operation.kind} has no amount`)
 
@@ -168,8 +168,8 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
 const lend =
   (isKept: boolean) =>
   (self: Self, action: { letter: number }, out: Out<Cap>): void => {
-    const asking = letterOf(self, action.letter)
-    const { from, message } = asking
+    const asking = messageOf(self, action.letter)
+    const { from, body: message } = asking
     const amount = loanOn(self, asking)
     if (message.kind !== 'ask-loan') return
     if (amount > 0) newEntry(self).lent[from] = lentBy(self.disk.lists, self.id, from) + amount
@@ -180,7 +180,7 @@ const lend =
 
 function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' | 'tell' | 'merge' | 'news'> {
   const lending = {
-    fields: { letter: letter('ask-loan') },
+    fields: { letter: messageField('ask-loan') },
     offered: (_self: Self, on: On<Cap>) => isOpen(on, 'ask-loan'),
   }
   return {
@@ -212,11 +212,11 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
     },
     tell: {
       key: 5,
-      fields: { letter: letter('ask-lists') },
+      fields: { letter: messageField('ask-lists') },
       label: () => say.tell,
       offered: (_self, on) => isOpen(on, 'ask-lists'),
       perform(self, action, out) {
-        const { from, message } = letterOf(self, action.letter)
+        const { from, body: message } = messageOf(self, action.letter)
         if (message.kind !== 'ask-lists') return
         out.sync()
         out.send(from, { kind: 'lists', request: message.request, ...copiesFor(self, from) })
@@ -224,12 +224,12 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
     },
     merge: {
       key: 5,
-      fields: { letter: letter('news', 'lists', 'loan') },
+      fields: { letter: messageField('news', 'lists', 'loan') },
       label: () => say.merge,
       consequence: () => say.longerStays,
       offered: (_self, on) => isOpen(on, 'news', 'lists', 'loan'),
       perform(self, action) {
-        const { from, message } = letterOf(self, action.letter)
+        const { from, body: message } = messageOf(self, action.letter)
         if (!hasCopies(message)) return
         merge(self, message)
         const answered = message.kind === 'news' ? undefined : inquiryOf(self, { n: message.request })?.answered

@@ -32,7 +32,7 @@ const aboutRequest = ({ request }: { request: number }): string => String(reques
  */
 const base: Omit<
   Mission<Cap>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'cap',
   version: 1,

@@ -1,5 +1,5 @@
 import type { Misconception } from '../../sim/model/scenario.ts'
-import { rules, withLetter } from './rules.ts'
+import { rules, withMessage } from './rules.ts'
 import type { CapRule } from './rules.ts'
 import { concernedBy } from './steps.ts'
 import type { Action, Cap, Operation } from './types.ts'
@@ -25,7 +25,7 @@ export const misconceptions: { readonly [id: string]: Misconception<Cap> } = {
   },
   'lends-and-keeps': {
     idea: english.ideas['lends-and-keeps'],
-    replaces: { lend: { ...rules.lend, act: withLetter('lend-and-keep') } },
+    replaces: { lend: { ...rules.lend, act: withMessage('lend-and-keep') } },
     breaks: ['no-overdraft'],
     heldBy: 'one',
   },

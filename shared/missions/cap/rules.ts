@@ -7,7 +7,7 @@ import type { Action, Cap, Request, Self } from './types.ts'
 import { english } from './words/en.ts'
 
 export type CapRule = Rule<Cap>
-type ForLetter = Extract<Action, { letter: number }>['kind']
+type ForMessage = Extract<Action, { letter: number }>['kind']
 
 /** What may change the next step at the bank: money and lists that come, and time that runs out. */
 const AT_THE_BANK: readonly Trigger[] = [
@@ -49,24 +49,24 @@ function onStep(step: Step, sort: CapRule['sort'], on: readonly Trigger[]): CapR
 }
 
 /** Does one thing with the letter that has come. */
-export const withLetter =
-  (kind: ForLetter): CapRule['act'] =>
+export const withMessage =
+  (kind: ForMessage): CapRule['act'] =>
   (_self, event) =>
     event.on === 'message' ? [{ kind, letter: event.letter.n }] : []
 
-const onLetter = (kind: 'merge' | 'tell' | 'lend', sort: CapRule['sort'], on: readonly Trigger[]): CapRule => ({
+const onMessage = (kind: 'merge' | 'tell' | 'lend', sort: CapRule['sort'], on: readonly Trigger[]): CapRule => ({
   on,
   sort,
   sentence: english.rules[kind],
   when: (_self, event) => event.on === 'message' && !event.letter.handled,
-  act: withLetter(kind),
+  act: withMessage(kind),
 })
 
 /** In the order in which they are asked: lists are merged before anything is made of them. */
 export const rules = {
-  merge: onLetter('merge', 'chore', ['message news', 'message lists', 'message loan']),
-  tell: onLetter('tell', 'chore', ['message ask-lists']),
-  lend: onLetter('lend', 'handler', ['message ask-loan']),
+  merge: onMessage('merge', 'chore', ['message news', 'message lists', 'message loan']),
+  tell: onMessage('tell', 'chore', ['message ask-lists']),
+  lend: onMessage('lend', 'handler', ['message ask-loan']),
   deposit: onStep('deposit', 'chore', ['request']),
   post: onStep('post', 'chore', ['request']),
   show: onStep('show', 'chore', ['request', 'message news', 'message lists', 'message loan']),

@@ -1,4 +1,4 @@
-import type { ClockMs, Letter, NodeEvent, NodeId } from '../../sim/model/types.ts'
+import type { ClockMs, InboxMessage, NodeEvent, NodeId } from '../../sim/model/types.ts'
 import { lentBy, ownPart, partOf } from './account.ts'
 import { heldCount } from './chat.ts'
 import { markingGains } from './prices.ts'
@@ -31,7 +31,7 @@ export function lendersFor(self: Self, request: Request): NodeId[] {
  * What a node lends on a letter: what is asked and was not lent yet, as far as its part goes. It keeps what it can pay
  * to a customer of its own, or a loan would be lent on before it was paid out.
  */
-export function loanOn(self: Self, { from, message }: Letter<Message>): number {
+export function loanOn(self: Self, { from, body: message }: InboxMessage<Message>): number {
   if (message.kind !== 'ask-loan') return 0
   const spare = self.requests.reduce(
     (left, { operation }) =>
@@ -127,7 +127,7 @@ function allowsFor(self: Self, request: Request, action: Action): boolean {
 /** What a node that plays well could have done, with what it knew and at the prices of its round. */
 export function allows(self: Self, event: NodeEvent<Cap>, action: Action | 'nothing'): boolean {
   if (action === 'nothing') {
-    const isAsked = event.on === 'message' && ['ask-loan', 'ask-lists'].includes(event.letter.message.kind)
+    const isAsked = event.on === 'message' && ['ask-loan', 'ask-lists'].includes(event.letter.body.kind)
     return !isAsked && concernedBy(self, event).every(request => mayWait(self, request))
   }
   if (action.kind === 'set-policy') return action.credit === 0

@@ -1,18 +1,18 @@
-import { durable, integer, letter, peer, request } from '../../sim/model/fields.ts'
+import { durable, integer, messageField, peer, request } from '../../sim/model/fields.ts'
 import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { majority } from '../voting/ballots.ts'
 import { becomeFollower, holdsLease, mustWait, takeTerm, timeoutOf } from './state.ts'
 import { BEATS_KEPT } from './types.ts'
 import type { Election, Message, Self } from './types.ts'
 import type { ElectionWords } from './words/en.ts'
-import { isLetter, letterOf, requestOf } from '../usual/in-hand.ts'
+import { isMessage, messageOf, requestOf } from '../usual/in-hand.ts'
 import type { On } from '../usual/in-hand.ts'
 
 /** The least that can be set. The first timeout of a round may be shorter. */
 const TIMEOUT_MS_MIN = 10_000
 
 const asks = (on: On<Election>, ...kinds: Message['kind'][]): boolean =>
-  isLetter(on) && !on.handled && kinds.includes(on.message.kind)
+  isMessage(on) && !on.handled && kinds.includes(on.body.kind)
 const standing = (self: Self): boolean => self.memory.role === 'candidate'
 
 function askVotes(self: Self, out: Out<Election>): void {
@@ -120,19 +120,19 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
   },
   grant: {
     key: 1,
-    fields: { letter: letter('ask-vote'), durable: durable() },
+    fields: { letter: messageField('ask-vote'), durable: durable() },
     label: () => say.grant,
-    consequence: (_self, on) => (isLetter(on) ? say.to(on.from) : ''),
+    consequence: (_self, on) => (isMessage(on) ? say.to(on.from) : ''),
     offered: (_self, on) => asks(on, 'ask-vote'),
     warning(self, action) {
-      const { from, message } = letterOf(self, action.letter)
+      const { from, body: message } = messageOf(self, action.letter)
       const { term, votedFor } = self.disk
       if (message.term < term) return say.termOver(message.term)
       if (message.term === term && votedFor !== null && votedFor !== from) return say.voteTwice(votedFor, term)
       return null
     },
     perform(self, action, out) {
-      const { from, message } = letterOf(self, action.letter)
+      const { from, body: message } = messageOf(self, action.letter)
       takeTerm(self, message.term)
       if (self.disk.term === message.term) self.disk.votedFor = from
       self.memory.waitsSinceMs = self.clockMs
@@ -142,40 +142,40 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
   },
   deny: {
     key: 2,
-    fields: { letter: letter('ask-vote') },
+    fields: { letter: messageField('ask-vote') },
     label: () => say.deny,
     consequence: self => say.sayTerm(self.disk.term),
     offered: (_self, on) => asks(on, 'ask-vote'),
     perform(self, action, out) {
-      const { from } = letterOf(self, action.letter)
+      const { from } = messageOf(self, action.letter)
       out.send(from, { kind: 'vote', term: self.disk.term, granted: false })
     },
   },
   'count-vote': {
     key: 1,
-    fields: { letter: letter('vote') },
+    fields: { letter: messageField('vote') },
     label: () => say.count,
-    consequence: (self, on) => (isLetter(on) ? say.soFar(on.from, self.memory.votes.length) : ''),
+    consequence: (self, on) => (isMessage(on) ? say.soFar(on.from, self.memory.votes.length) : ''),
     offered: (self, on) =>
       asks(on, 'vote') &&
-      isLetter(on) &&
-      on.message.kind === 'vote' &&
-      on.message.granted &&
+      isMessage(on) &&
+      on.body.kind === 'vote' &&
+      on.body.granted &&
       self.memory.role !== 'leader' &&
       !self.memory.votes.includes(on.from),
     perform(self, action) {
-      const { from } = letterOf(self, action.letter)
+      const { from } = messageOf(self, action.letter)
       if (!self.memory.votes.includes(from)) self.memory.votes.push(from)
     },
   },
   ack: {
     key: 1,
-    fields: { letter: letter('beat') },
+    fields: { letter: messageField('beat') },
     label: () => say.acknowledge,
-    consequence: (_self, on) => (isLetter(on) ? say.to(on.from) : ''),
+    consequence: (_self, on) => (isMessage(on) ? say.to(on.from) : ''),
     offered: (_self, on) => asks(on, 'beat'),
     perform(self, action, out) {
-      const { from, message } = letterOf(self, action.letter)
+      const { from, body: message } = messageOf(self, action.letter)
       const { term } = self.disk
       if (message.kind === 'beat')
         out.send(from, {
@@ -188,12 +188,12 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
   },
   'note-ack': {
     key: 1,
-    fields: { letter: letter('beat-ack') },
+    fields: { letter: messageField('beat-ack') },
     label: () => say.note,
-    consequence: (_self, on) => (isLetter(on) ? say.hearsYou(on.from) : ''),
+    consequence: (_self, on) => (isMessage(on) ? say.hearsYou(on.from) : ''),
     offered: (_self, on) => asks(on, 'beat-ack'),
     perform(self, action) {
-      const { from, message } = letterOf(self, action.letter)
+      const { from, body: message } = messageOf(self, action.letter)
       const sent =
         message.kind === 'beat-ack' && message.of === undefined
           ? self.memory.beats.find(one => one.beat === message.beat)
@@ -203,14 +203,14 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
   },
   'adopt-term': {
     key: 2,
-    fields: { letter: letter(), durable: durable() },
+    fields: { letter: messageField(), durable: durable() },
     label: () => say.adoptTerm,
-    consequence: (_self, on) => (isLetter(on) ? say.andFollow(on.message.term) : ''),
+    consequence: (_self, on) => (isMessage(on) ? say.andFollow(on.body.term) : ''),
     // An answered letter still tells of its term: where heartbeats are acknowledged by themselves, this is all that is
     // left to do.
-    offered: (self, on) => isLetter(on) && on.message.term > self.disk.term && on.message.kind !== 'ask-vote',
+    offered: (self, on) => isMessage(on) && on.body.term > self.disk.term && on.body.kind !== 'ask-vote',
     perform(self, action, out) {
-      takeTerm(self, letterOf(self, action.letter).message.term)
+      takeTerm(self, messageOf(self, action.letter).body.term)
       if (action.durable) out.sync()
     },
   },
@@ -219,7 +219,7 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     fields: { request: request() },
     label: () => say.stamp,
     consequence: self => say.asLeader(self.disk.term),
-    offered: (_self, on) => on !== null && !isLetter(on),
+    offered: (_self, on) => on !== null && !isMessage(on),
     warning: self => (self.memory.role !== 'leader' ? say.notLeading : holdsLease(self) ? null : say.stampWithoutLease),
     perform(self, action, out) {
       const waiting = requestOf(self, action.request)
@@ -231,7 +231,7 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     fields: { request: request(), to: peer() },
     label: () => say.redirect,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.toAPeer : say.to(to)),
-    offered: (_self, on) => on !== null && !isLetter(on),
+    offered: (_self, on) => on !== null && !isMessage(on),
     perform(self, action, out) {
       out.redirect(requestOf(self, action.request), action.to)
     },

@@ -3,7 +3,7 @@ import type { Action, Self } from './types.ts'
 import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { majority, otherVote } from '../voting/ballots.ts'
 import { holdsLease } from './state.ts'
-import { letterOf } from '../usual/in-hand.ts'
+import { messageOf } from '../usual/in-hand.ts'
 
 /** What a bot notes of its own play. */
 export const diaryIn =
@@ -23,11 +23,11 @@ export const diaryIn =
       case 'stand':
         return { text: diary.vote(self.id, disk.term + 1, action.durable), isClue: !action.durable }
       case 'grant': {
-        const letter = letterOf(self, action.letter)
-        const before = otherVote(self, letter)
+        const message = messageOf(self, action.letter)
+        const before = otherVote(self, message)
         return before === null
-          ? { text: diary.vote(letter.from, letter.message.term, action.durable), isClue: !action.durable }
-          : { text: diary.voteAgain(letter.from, disk.term, before), isClue: true }
+          ? { text: diary.vote(message.from, message.body.term, action.durable), isClue: !action.durable }
+          : { text: diary.voteAgain(message.from, disk.term, before), isClue: true }
       }
       case 'serve':
         return { text: diary.stamp(holdsLease(self)), isClue: !holdsLease(self) }

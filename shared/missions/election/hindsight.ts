@@ -6,7 +6,7 @@ import { majority, otherVote } from '../voting/ballots.ts'
 import { holdsLease, leaseEndsAtMs, mustWait, timeoutOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'
 import { knowsLeader } from './rules.ts'
-import { letterOf } from '../usual/in-hand.ts'
+import { messageOf } from '../usual/in-hand.ts'
 import { secondsText } from '../../i18n/format.ts'
 
 /** Of the nodes that believe that they lead, the one of the highest term. `but`: a node that is left out. */
@@ -35,20 +35,20 @@ function reviewVote(
   { kind, letter: n }: Extract<Action, { kind: 'grant' | 'deny' }>,
   truth: Truth<Election>,
 ): Review {
-  const letter = letterOf(self, n)
-  const { term } = letter.message
-  const before = otherVote(self, letter)
+  const message = messageOf(self, n)
+  const { term } = message.body
+  const before = otherVote(self, message)
   const { leader } = self.memory
   const ruling = leaderOf(truth)
   const bar = before !== null ? was.voted(before) : term < self.disk.term ? was.over(self.disk.term) : null
-  const isDeserved = bar === null && (ruling?.id === letter.from || !governs(truth, ruling))
+  const isDeserved = bar === null && (ruling?.id === message.from || !governs(truth, ruling))
   if (kind === 'deny' && bar === null && mustWait(self))
-    return { did: did.deny(letter.from, term), was: was.lease, fitted: true, weight: 5 }
+    return { did: did.deny(message.from, term), was: was.lease, fitted: true, weight: 5 }
   return {
     did:
       kind === 'grant' && bar === null && leader !== null && mustWait(self)
-        ? did.grantEarly(letter.from, secondsText(self.clockMs - leader.atMs, 'whole'))
-        : did[kind](letter.from, term),
+        ? did.grantEarly(message.from, secondsText(self.clockMs - leader.atMs, 'whole'))
+        : did[kind](message.from, term),
     was: bar ?? whoLed(was, truth),
     fitted: kind === 'grant' ? isDeserved : bar !== null || governs(truth, ruling),
     weight: before === null ? 3 : 6,

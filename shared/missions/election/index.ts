@@ -28,7 +28,7 @@ const base: Omit<
   | 'actions'
   | 'refusals'
   | 'view'
-  | 'tellLetter'
+  | 'describeMessage'
   | 'tellRequest'
   | 'tellReply'
   | 'tellOperation'
@@ -110,10 +110,10 @@ function allows(self: Self, event: Parameters<Mission<Election>['allows']>[1], a
   if (kind === 'lead') return self.memory.role === 'candidate' && self.memory.votes.length >= majority(self)
   if (kind === 'stand') return !mustWait(self)
   if (kind === 'draw-timeout') return true
-  if (kind === 'adopt-term') return event.on === 'message' && event.letter.message.term > self.disk.term
+  if (kind === 'adopt-term') return event.on === 'message' && event.letter.body.term > self.disk.term
   switch (event.on) {
     case 'message':
-      if (event.letter.message.kind === 'ask-vote')
+      if (event.letter.body.kind === 'ask-vote')
         return kind === 'grant'
           ? mayGrant(self, event)
           : (kind === 'deny' || kind === 'nothing') && !mayGrant(self, event)

@@ -10,7 +10,7 @@ type ElectionRule = Rule<Election>
 
 /** The message an event brings. Rules on messages are only ever told of messages. */
 export function messageOf(event: Event): Message | null {
-  return event.on === 'message' ? event.letter.message : null
+  return event.on === 'message' ? event.letter.body : null
 }
 const letterOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
 const isNew = (event: Event): boolean => event.on === 'message' && !event.letter.handled
@@ -75,7 +75,7 @@ export const rules = {
     when: (self, event) =>
       event.on === 'message' &&
       !mayGrant(self, event) &&
-      !(self.disk.term === event.letter.message.term && self.disk.votedFor === event.letter.from),
+      !(self.disk.term === event.letter.body.term && self.disk.votedFor === event.letter.from),
     act: (_self, event) => [{ kind: 'deny', letter: letterOf(event) }],
   },
   'count-vote': {

@@ -1,7 +1,7 @@
 import { withLatest } from '../usual/latest.ts'
 import { secondsText, unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
-import { integer, letter } from '../../sim/model/fields.ts'
+import { integer, messageField } from '../../sim/model/fields.ts'
 import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { PLACES, deskMsOf, isAtDoor, isBank, readAtDesk, waiting } from './state.ts'
 import type { BankAction, Charge, ExactlyOnce, Handled, Refusal, Self } from './types.ts'
@@ -14,7 +14,7 @@ export const PLACES_MAX = 20
 const TURN_MS = 1_200
 
 function chargeIn(self: Self, n: number): Charge {
-  const message = self.inbox.find(one => one.n === n)?.message
+  const message = self.inbox.find(one => one.n === n)?.body
   if (message?.kind !== 'charge') return fail(`letter ${n} is no charge`)
   const { kind: _kind, ...charge } = message
   return charge
@@ -41,8 +41,8 @@ function finish(self: Self, how: 'book' | 'repeat', out: Out<ExactlyOnce>): void
 
 const atDoor = {
   role: 'bank',
-  fields: { letter: letter('charge') },
-  offered: (self: Self, on: On<ExactlyOnce>): boolean => on !== null && 'message' in on && isAtDoor(self, on),
+  fields: { letter: messageField('charge') },
+  offered: (self: Self, on: On<ExactlyOnce>): boolean => on !== null && 'body' in on && isAtDoor(self, on),
   refusal: (self: Self, action: { letter: number }): Refusal | null =>
     self.inbox.find(({ n }) => n === action.letter)?.handled === true ? { code: 'answered-already' } : null,
 }

@@ -28,7 +28,7 @@ import { workload } from './workload.ts'
  */
 const base: Omit<
   Mission<ExactlyOnce>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'exactly-once',
   version: 1,

@@ -16,7 +16,7 @@ const LAST_PLACES = 1
 const isAbout = (event: Event, { request, tries }: Payment): boolean =>
   event.on === 'request'
     ? event.request.n === request.n
-    : event.on !== 'message' || tries.keys.includes(event.letter.message.key)
+    : event.on !== 'message' || tries.keys.includes(event.letter.body.key)
 
 /** Payments of an event that have waited for as long as the till's backoff says. */
 const overdue = (self: Self, event: Event): Payment[] =>

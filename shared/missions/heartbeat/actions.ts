@@ -1,12 +1,12 @@
 import { fail } from '../../sim/model/assert.ts'
-import { integer, letter, peer } from '../../sim/model/fields.ts'
+import { integer, messageField, peer } from '../../sim/model/fields.ts'
 import { placeOf } from '../../sim/engine/inbox.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import { clears, doubtAtMs, isSetByHand, knownOf, silentMs, timing, tunedMs, waitMs } from './state.ts'
 import { INTERVAL_MS, TIMEOUT_MS } from './types.ts'
 import type { Action, Heartbeat, Known, Self } from './types.ts'
 import type { HeartbeatWords } from './words/en.ts'
-import { isLetter } from '../usual/in-hand.ts'
+import { isMessage } from '../usual/in-hand.ts'
 
 const seconds = (ms: number): number => Math.round(ms / 1_000)
 const known = (self: Self, id: string): Known => knownOf(self, id) ?? fail(`${id} is no peer of ${self.id}`)
@@ -62,10 +62,10 @@ export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['acti
   },
   trust: {
     key: 1,
-    fields: { letter: letter('beat') },
+    fields: { letter: messageField('beat') },
     label: () => say.trust,
-    consequence: (_self, on) => (isLetter(on) ? say.again(on.from) : ''),
-    offered: (self, on) => isLetter(on) && clears(self, on),
+    consequence: (_self, on) => (isMessage(on) ? say.again(on.from) : ''),
+    offered: (self, on) => isMessage(on) && clears(self, on),
     perform(self, action) {
       known(
         self,

@@ -17,7 +17,7 @@ export const diaryIn =
     if (action?.kind === 'trust')
       return { text: diary.trust(self.inbox.find(({ n }) => n === action.letter)?.from ?? ''), isClue: false }
     if (action !== null) return null
-    const unforgiven = self.inbox.findLast(letter => clears(self, letter) && self.clockMs - letter.atMs < 3_000)
+    const unforgiven = self.inbox.findLast(message => clears(self, message) && self.clockMs - message.atMs < 3_000)
     if (unforgiven !== undefined) return { text: diary.grudge(unforgiven.from), isClue: true }
     const trustedFor = (ms: number): string | undefined =>
       self.peers.find(peer => !suspects(self, peer) && silentMs(self, peer) > ms)

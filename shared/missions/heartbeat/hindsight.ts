@@ -33,12 +33,12 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<H
         weight: cause === 'crashed' ? 5 : 7,
       }
     }
-    const letter = action.kind === 'trust' ? self.inbox.find(({ n }) => n === action.letter) : undefined
-    if (letter === undefined) return null
-    const cause = causeOf(truth, letter.from, self.id)
+    const message = action.kind === 'trust' ? self.inbox.find(({ n }) => n === action.letter) : undefined
+    if (message === undefined) return null
+    const cause = causeOf(truth, message.from, self.id)
     return {
-      did: did.trust(letter.from, secondsText(self.clockMs - letter.atMs, 'whole')),
-      was: was[cause](letter.from),
+      did: did.trust(message.from, secondsText(self.clockMs - message.atMs, 'whole')),
+      was: was[cause](message.from),
       fitted: cause === 'open',
       weight: 2,
     }

@@ -23,7 +23,7 @@ import { hindsightIn } from './hindsight.ts'
  */
 const base: Omit<
   Mission<Heartbeat>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'heartbeat',
   version: 7,

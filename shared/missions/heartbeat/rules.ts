@@ -10,7 +10,7 @@ type HeartbeatRule = Rule<Heartbeat>
 
 const doubts: readonly Trigger[] = NODE_IDS.map((peer): Trigger => `alarm ${doubtName(peer)}`)
 export const senderOf = (event: Event): NodeId | null => (event.on === 'message' ? event.letter.from : null)
-const letterOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
+const messageOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
 const inDoubt = (event: Event): NodeId | null => (event.on === 'alarm' ? doubted(event.name) : null)
 
 /** Whether the timeout of the peer that an alarm names has run out, and it is still believed alive. */
@@ -34,7 +34,7 @@ export const rules = {
     sort: 'judgement',
     sentence: english.rules.trust,
     when: (self, event) => event.on === 'message' && clears(self, event.letter),
-    act: (_self, event) => [{ kind: 'trust', letter: letterOf(event) }],
+    act: (_self, event) => [{ kind: 'trust', letter: messageOf(event) }],
   },
   tune: {
     on: ['message beat'],

@@ -1,5 +1,5 @@
 import { fail } from '../../sim/model/assert.ts'
-import { integer, letter, request } from '../../sim/model/fields.ts'
+import { integer, messageField, request } from '../../sim/model/fields.ts'
 import type { Out, Mission } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { isFull, isReady, placesOf, readyAtMs } from './desk.ts'
@@ -8,7 +8,7 @@ import { UNTUNED, timingOf } from './timings.ts'
 import { PARTS } from './types.ts'
 import type { LatencyBudget, Part, Refusal, Reply, Request, Self } from './types.ts'
 import type { LatencyWords } from './words/en.ts'
-import { isLetter, isRequest, letterOf } from '../usual/in-hand.ts'
+import { isMessage, isRequest, messageOf } from '../usual/in-hand.ts'
 import type { On } from '../usual/in-hand.ts'
 
 type Specs = Mission<LatencyBudget>['actions']
@@ -17,7 +17,7 @@ type Say = LatencyWords['keys']
 const waitingOf = (self: Self, n: number): Request => requestOf(self, n) ?? fail(`request ${n} does not wait`)
 const isNew = (self: Self, on: On<LatencyBudget>): boolean => isRequest(on) && pageOf(self, on) === undefined
 const isOpenGet = (_self: Self, on: On<LatencyBudget>): boolean =>
-  isLetter(on) && !on.handled && on.message.kind === 'get'
+  isMessage(on) && !on.handled && on.body.kind === 'get'
 const askedAlready = (self: Self, action: { request: number }): Refusal | null =>
   isNew(self, waitingOf(self, action.request)) ? null : { code: 'asked-already' }
 
@@ -104,17 +104,15 @@ const forCustomers = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-
   },
   'fail-over': {
     key: 5,
-    fields: { letter: letter('busy') },
+    fields: { letter: messageField('busy') },
     label: () => say.hedge,
     consequence: (self, on) =>
-      isLetter(on)
-        ? say.hedges([{ part: on.message.part, to: holdersOf(self, on.message.page, on.message.part)[1] }])
-        : '',
-    offered: (self, on) => isLetter(on) && canFailOver(self, on.message),
+      isMessage(on) ? say.hedges([{ part: on.body.part, to: holdersOf(self, on.body.page, on.body.part)[1] }]) : '',
+    offered: (self, on) => isMessage(on) && canFailOver(self, on.body),
     refusal: (self, action) =>
-      canFailOver(self, letterOf(self, action.letter).message) ? null : { code: 'nobody-left' },
+      canFailOver(self, messageOf(self, action.letter).body) ? null : { code: 'nobody-left' },
     perform(self, action, out) {
-      const { request: n, page, part } = letterOf(self, action.letter).message
+      const { request: n, page, part } = messageOf(self, action.letter).body
       askFor(self, waitingOf(self, n), part, holdersOf(self, page, part)[1], out)
     },
   },
@@ -124,13 +122,13 @@ const forCustomers = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-
 const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
   take: {
     key: 5,
-    fields: { letter: letter('get') },
+    fields: { letter: messageField('get') },
     label: () => say.take,
     consequence: self => say.asNumber(self.memory.line.length + 1),
     offered: isOpenGet,
     warning: self => (isFull(self) ? say.lineIsFull(placesOf(self)) : null),
     perform(self, action) {
-      const { from, message } = letterOf(self, action.letter)
+      const { from, body: message } = messageOf(self, action.letter)
       const { memory } = self
       if (memory.line.length === 0) memory.readyAtMs = readyAtMs(self)
       memory.line.push({ from, request: message.request, page: message.page, part: message.part })
@@ -138,12 +136,12 @@ const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
   },
   busy: {
     key: 6,
-    fields: { letter: letter('get') },
+    fields: { letter: messageField('get') },
     label: () => say.busy,
-    consequence: (_self, on) => (isLetter(on) ? say.goesElsewhere(on.from) : ''),
+    consequence: (_self, on) => (isMessage(on) ? say.goesElsewhere(on.from) : ''),
     offered: isOpenGet,
     perform(self, action, out) {
-      const { from, message } = letterOf(self, action.letter)
+      const { from, body: message } = messageOf(self, action.letter)
       out.send(from, { ...message, kind: 'busy' })
     },
   },

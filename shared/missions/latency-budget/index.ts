@@ -29,7 +29,7 @@ const about = ({ request, part }: Wanted): string => `${request} ${part}`
  */
 const base: Omit<
   Mission<LatencyBudget>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'latency-budget',
   version: 1,

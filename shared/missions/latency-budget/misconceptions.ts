@@ -1,6 +1,6 @@
 import type { Misconception } from '../../sim/model/scenario.ts'
 import { lateOf, missingOf } from './pages.ts'
-import { forLetter, forRequests, isUnasked, rules } from './rules.ts'
+import { forMessage, forRequests, isUnasked, rules } from './rules.ts'
 import type { LatencyBudget } from './types.ts'
 import { english } from './words/en.ts'
 
@@ -28,7 +28,7 @@ export const misconceptions: { readonly [id: string]: Misconception<LatencyBudge
   },
   'endless-line': {
     idea: english.ideas['endless-line'],
-    replaces: { admit: { ...rules.admit, ...forLetter('take', () => true) } },
+    replaces: { admit: { ...rules.admit, ...forMessage('take', () => true) } },
     breaks: ['short-line'],
     heldBy: 'one',
   },

@@ -1,5 +1,5 @@
 import type { Rule } from '../../sim/model/scenario.ts'
-import type { ClockMs, Letter, NodeEvent } from '../../sim/model/types.ts'
+import type { ClockMs, InboxMessage, NodeEvent } from '../../sim/model/types.ts'
 import { isFull, isReady, placesOf } from './desk.ts'
 import { canFailOver, giveUpAtMs, hedgesOf, isWhole, lateOf, pageOf, requestOf, waitedMs } from './pages.ts'
 import { BUDGET_MS } from './timings.ts'
@@ -19,7 +19,7 @@ const HEDGE_SLACK_MS = 4_000
 /** The requests that an event may be about. */
 function concerned(self: Self, event: Event): readonly Request[] {
   if (event.on === 'request') return self.requests.filter(({ n }) => n === event.request.n)
-  if (event.on === 'message') return self.requests.filter(({ n }) => n === event.letter.message.request)
+  if (event.on === 'message') return self.requests.filter(({ n }) => n === event.letter.body.request)
   return self.requests
 }
 
@@ -33,7 +33,10 @@ export const forRequests = (kind: Extract<Action, { request: number }>['kind'], 
 })
 
 /** Does one thing about a letter that nothing has answered yet, if something holds of it. */
-export const forLetter = (kind: Extract<Action, { letter: number }>['kind'], holds: Holds<Letter<Message>>): Deed => ({
+export const forMessage = (
+  kind: Extract<Action, { letter: number }>['kind'],
+  holds: Holds<InboxMessage<Message>>,
+): Deed => ({
   when: (self, event) => event.on === 'message' && !event.letter.handled && holds(self, event.letter),
   act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.letter.n }] : []),
 })
@@ -67,19 +70,19 @@ export const rules = {
     on: ['message busy'],
     sort: 'handler',
     sentence: english.rules['fail-over'],
-    ...forLetter('fail-over', (self, { message }) => canFailOver(self, message)),
+    ...forMessage('fail-over', (self, { body: message }) => canFailOver(self, message)),
   },
   admit: {
     on: ['message get'],
     sort: 'chore',
     sentence: english.rules.admit,
-    ...forLetter('take', self => !isFull(self)),
+    ...forMessage('take', self => !isFull(self)),
   },
   busy: {
     on: ['message get'],
     sort: 'judgement',
     sentence: english.rules.busy,
-    ...forLetter('busy', (self, { atMs }) => isFull(self) && self.clockMs - atMs < ASKED_LATELY_MS),
+    ...forMessage('busy', (self, { atMs }) => isFull(self) && self.clockMs - atMs < ASKED_LATELY_MS),
   },
   serve: {
     on: ['alarm desk'],
@@ -108,7 +111,7 @@ export const alarms = (self: Self): { readonly [name: string]: ClockMs | null } 
 
 /** Whether good rules would act on an event now. */
 function asksForSomething(self: Self, event: Event): boolean {
-  const about = event.on === 'message' ? ` ${event.letter.message.kind}` : event.on === 'alarm' ? ` ${event.name}` : ''
+  const about = event.on === 'message' ? ` ${event.letter.body.kind}` : event.on === 'alarm' ? ` ${event.name}` : ''
   return Object.values<LatencyRule>(rules).some(
     rule => rule.on.some(trigger => trigger === event.on + about) && rule.when(self, event),
   )

@@ -2,7 +2,7 @@ import { unreachable } from '../../sim/model/assert.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { rules } from './rules.ts'
 import type { LeaseRule } from './rules.ts'
-import { leftMs, letterOf, lineOf, running, stageOf, timeOf } from './state.ts'
+import { leftMs, messageOf, lineOf, running, stageOf, timeOf } from './state.ts'
 import type { Action, Asker, Lease, Self } from './types.ts'
 
 /** What a key and a way through the network take, in ms. With less of a lease left, to give up is sound too. */
@@ -15,7 +15,7 @@ const LEASE_MS = { least: 24_000, most: 60_000 }
 const MARGIN_MS_MAX = 24_000
 
 function isCurrent({ inbox, disk }: Self, n: number): boolean {
-  const message = inbox.find(one => one.n === n)?.message
+  const message = inbox.find(one => one.n === n)?.body
   return message !== undefined && 'token' in message && message.token >= disk.fence
 }
 
@@ -46,11 +46,11 @@ export function isSound(self: Self, action: Action): boolean {
       return action.start === 'ask'
     // To pass over the line is unfair, and breaks nothing.
     case 'grant': {
-      const letter = letterOf(
+      const message = messageOf(
         self.inbox.find(({ n }) => n === action.letter),
         'ask',
       )
-      return letter !== undefined && isFreeFor(self, { node: letter.from, ask: letter.message.ask })
+      return message !== undefined && isFreeFor(self, { node: message.from, ask: message.body.ask })
     }
     case 'next':
       return isFreeFor(self, lineOf(self)[0])

@@ -30,7 +30,7 @@ import { workload } from './workload.ts'
  */
 const base: Omit<
   Mission<Lease>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'lease',
   version: 1,

@@ -57,7 +57,7 @@ export const answering = (
   when: (self, event) =>
     event.on === 'message' &&
     actions[kind].offered(self, event.letter) &&
-    holds(self, 'token' in event.letter.message ? event.letter.message.token : 0),
+    holds(self, 'token' in event.letter.body ? event.letter.body.token : 0),
   act: (_self, event) => (event.on === 'message' && kind !== 'take' ? [{ kind, letter: event.letter.n }] : []),
 })
 

@@ -1,16 +1,16 @@
 import { fail } from '../../sim/model/assert.ts'
-import { choice, integer, letter, request, stamp } from '../../sim/model/fields.ts'
+import { choice, integer, messageField, request, stamp } from '../../sim/model/fields.ts'
 import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { applied, broughtBy, entryOf, insert, isKnown, isReady, nextStamp, pairOf, relationOf } from './state.ts'
 import { RELATIONS, REPEAT_MS } from './types.ts'
 import type { Entry, LogicalClocks, Operation, Relation, Self, Stamp } from './types.ts'
 import type { ClockWords } from './words/en.ts'
-import { isLetter, isRequest, letterOf, requestOf } from '../usual/in-hand.ts'
+import { isMessage, isRequest, messageOf, requestOf } from '../usual/in-hand.ts'
 import type { On } from '../usual/in-hand.ts'
 
 /** The operation in a letter that was not answered, if it holds one. */
 export const opIn = (on: On<LogicalClocks>): Entry | null =>
-  isLetter(on) && !on.handled && on.message.kind === 'op' ? on.message.entry : null
+  isMessage(on) && !on.handled && on.body.kind === 'op' ? on.body.entry : null
 /** The same by the letter's number; null where there is no such letter. */
 export const opNumbered = (self: Self, n: number): Entry | null => opIn(self.inbox.find(one => one.n === n) ?? null)
 
@@ -69,7 +69,7 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
     },
     apply: {
       key: 1,
-      fields: { letter: letter('op'), stamp: stamp(say.stampField) },
+      fields: { letter: messageField('op'), stamp: stamp(say.stampField) },
       label: () => say.apply,
       consequence: (self, on) => {
         const entry = opIn(on)
@@ -81,10 +81,10 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
       },
       // A letter that was answered has its stamp too: why it cannot be applied again, the refusal says.
       fill: (self, on) =>
-        isLetter(on) && on.message.kind === 'op' ? { stamp: [...nextStamp(self, on.message.entry.stamp)] } : {},
+        isMessage(on) && on.body.kind === 'op' ? { stamp: [...nextStamp(self, on.body.entry.stamp)] } : {},
       // A letter that was answered is asked about too: a second press would count an event that never happened.
       refusal: (self, action) => {
-        const message = self.inbox.find(one => one.n === action.letter)?.message
+        const message = self.inbox.find(one => one.n === action.letter)?.body
         return message?.kind === 'op' && entryOf(self, message.entry.name) !== undefined ? { code: 'in-book' } : null
       },
       warning: (self, action) => {
@@ -92,7 +92,7 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
         return entry === null || isReady(self, entry) ? null : say.lacks(entry.name)
       },
       perform(self, action, out) {
-        const { from, message } = letterOf(self, action.letter)
+        const { from, body: message } = messageOf(self, action.letter)
         if (message.kind !== 'op' || entryOf(self, message.entry.name) !== undefined) return
         self.disk.stamp = action.stamp as unknown as Stamp
         insert(self, message.entry)
@@ -102,15 +102,15 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
     },
     ack: {
       key: 2,
-      fields: { letter: letter('op') },
+      fields: { letter: messageField('op') },
       label: () => say.ack,
-      consequence: (_self, on) => (isLetter(on) ? say.tell(on.from) : ''),
+      consequence: (_self, on) => (isMessage(on) ? say.tell(on.from) : ''),
       offered: (self, on) => {
         const entry = opIn(on)
         return entry !== null && entryOf(self, entry.name) !== undefined
       },
       perform(self, action, out) {
-        const { from, message } = letterOf(self, action.letter)
+        const { from, body: message } = messageOf(self, action.letter)
         if (message.kind !== 'op' || entryOf(self, message.entry.name) === undefined) return
         out.sync()
         out.send(from, { kind: 'got', name: message.entry.name })
@@ -118,12 +118,12 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
     },
     note: {
       key: 1,
-      fields: { letter: letter('got') },
+      fields: { letter: messageField('got') },
       label: () => say.note,
-      consequence: (_self, on) => (isLetter(on) ? say.hasIt(on.from) : ''),
-      offered: (_self, on) => isLetter(on) && !on.handled && on.message.kind === 'got',
+      consequence: (_self, on) => (isMessage(on) ? say.hasIt(on.from) : ''),
+      offered: (_self, on) => isMessage(on) && !on.handled && on.body.kind === 'got',
       perform(self, action) {
-        const { from, message } = letterOf(self, action.letter)
+        const { from, body: message } = messageOf(self, action.letter)
         const one = message.kind === 'got' ? self.disk.outbox.find(({ name }) => name === message.name) : undefined
         if (one !== undefined && !one.acks.includes(from)) one.acks.push(from)
         self.disk.outbox = self.disk.outbox.filter(({ acks }) => acks.length < self.peers.length)

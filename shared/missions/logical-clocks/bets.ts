@@ -15,7 +15,7 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
     isAboutPeer: true,
     values(self) {
       const entry = self.inbox
-        .flatMap(letter => opIn(letter) ?? [])
+        .flatMap(message => opIn(message) ?? [])
         .find(one => entryOf(self, one.name) === undefined && !isReady(self, one))
       return entry === undefined ? null : [seatOf(entry.node), entry.nth]
     },

@@ -4,7 +4,7 @@ import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { inOrderOf } from './hindsight.ts'
 import { isReady, nextStamp, pairOf } from './state.ts'
 import { rightAnswer } from './actions.ts'
-import { letterOf } from '../usual/in-hand.ts'
+import { messageOf } from '../usual/in-hand.ts'
 import { stampText } from '../../sim/model/fields.ts'
 
 /** What a bot notes of its own play. */
@@ -12,7 +12,7 @@ export const diaryIn =
   ({ diary }: HindsightWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     if (action?.kind === 'apply') {
-      const { message } = letterOf(self, action.letter)
+      const { body: message } = messageOf(self, action.letter)
       const [clock = 0] = action.stamp
       if (message.kind !== 'op') return null
       const { name, stamp } = message.entry

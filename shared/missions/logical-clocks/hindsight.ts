@@ -4,7 +4,7 @@ import type { Hindsight, Review, Truth } from '../../sim/model/shown/screen.ts'
 import { applied, broughtBy, entryOf, isReady, nextStamp, pairOf } from './state.ts'
 import { isSame } from '../../sim/engine/disk.ts'
 import { rightAnswer } from './actions.ts'
-import { letterOf, requestOf } from '../usual/in-hand.ts'
+import { messageOf, requestOf } from '../usual/in-hand.ts'
 import { stampText } from '../../sim/model/fields.ts'
 
 /** How many operations there are: each is in the book of its maker. */
@@ -36,7 +36,7 @@ export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<L
       }
     }
     if (action.kind === 'apply') {
-      const { message } = letterOf(self, action.letter)
+      const { body: message } = messageOf(self, action.letter)
       if (message.kind !== 'op') return null
       const fitted = isReady(self, message.entry)
       return {

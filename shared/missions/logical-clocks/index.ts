@@ -26,7 +26,7 @@ import { hindsightIn } from './hindsight.ts'
  */
 const base: Omit<
   Mission<LogicalClocks>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'logical-clocks',
   version: 7,

@@ -1,21 +1,21 @@
 import { fail } from '../../sim/model/assert.ts'
-import { durable, letter } from '../../sim/model/fields.ts'
+import { durable, messageField } from '../../sim/model/fields.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import { isAsk, letterAt, notesToWrite, openAsk, slotOf, slotToWrite } from './state.ts'
+import { isAsk, messageAt, notesToWrite, openAsk, slotOf, slotToWrite } from './state.ts'
 import type { AcceptorAction, Ask, Paxos, Refusal, Self } from './types.ts'
 import type { PaxosWords } from './words/en.ts'
 import type { On } from '../usual/in-hand.ts'
 
-const askOn = (on: On<Paxos>): Ask | undefined => (on !== null && 'message' in on ? openAsk(on) : undefined)
+const askOn = (on: On<Paxos>): Ask | undefined => (on !== null && 'body' in on ? openAsk(on) : undefined)
 
 function askedIn(self: Self, n: number): { from: NodeId; ask: Ask } {
-  const { from, message } = letterAt(self, n) ?? fail(`letter ${n} is gone`)
+  const { from, body: message } = messageAt(self, n) ?? fail(`letter ${n} is gone`)
   return isAsk(message) ? { from, ask: message } : fail(`letter ${n} asks nothing`)
 }
 
 const refusal = (self: Self, action: AcceptorAction): Refusal | null =>
-  letterAt(self, action.letter)?.handled === true ? { code: 'answered-already' } : null
+  messageAt(self, action.letter)?.handled === true ? { code: 'answered-already' } : null
 
 /**
  * The verbs of an acceptor: phases 1b and 2b. None of them warns: to compare the number with the promise is the
@@ -25,7 +25,7 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Mission<Paxos>[
   return {
     promise: {
       key: 1,
-      fields: { letter: letter('prepare'), durable: durable() },
+      fields: { letter: messageField('prepare'), durable: durable() },
       label: () => say.promise,
       consequence: (_self, on) => say.number(askOn(on)?.number ?? 0),
       offered: (_self, on) => askOn(on)?.kind === 'prepare',
@@ -41,7 +41,7 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Mission<Paxos>[
     },
     accept: {
       key: 1,
-      fields: { letter: letter('accept'), durable: durable() },
+      fields: { letter: messageField('accept'), durable: durable() },
       label: () => say.accept,
       consequence: (_self, on) => say.number(askOn(on)?.number ?? 0),
       offered: (_self, on) => askOn(on)?.kind === 'accept',
@@ -60,7 +60,7 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Mission<Paxos>[
     },
     no: {
       key: 2,
-      fields: { letter: letter('prepare', 'accept') },
+      fields: { letter: messageField('prepare', 'accept') },
       label: () => say.no,
       consequence: (self, on) => say.promised(slotOf(self.disk, askOn(on)?.flight ?? 0).promised),
       offered: (_self, on) => askOn(on) !== undefined,

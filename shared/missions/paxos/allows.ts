@@ -9,7 +9,7 @@ import {
   REST_MS,
   isAsk,
   isBelowPromise,
-  letterAt,
+  messageAt,
   majorityOf,
   notesOf,
   openBallots,
@@ -38,7 +38,7 @@ export function isSound(self: Self, action: Action): boolean {
     case 'promise':
     case 'accept':
     case 'no': {
-      const message = letterAt(self, action.letter)?.message
+      const message = messageAt(self, action.letter)?.body
       if (message === undefined || !isAsk(message)) return false
       return action.kind === 'no' ? isBelowPromise(self, message) : action.durable && !isBelowPromise(self, message)
     }

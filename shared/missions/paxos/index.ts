@@ -7,7 +7,7 @@ import { chaos, chaosLimits } from './chaos.ts'
 import { claims } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
-import { lateLetterIn } from './positions/late-letter.ts'
+import { lateMessageIn } from './positions/late-letter.ts'
 import { twoGatesIn } from './positions/two-gates.ts'
 import { proposerActionsIn } from './proposer.ts'
 import { levels, rules } from './rules.ts'
@@ -31,7 +31,7 @@ const about: MessageSpec<Message>['about'] = ({ flight, number }) => `${flight}.
  */
 const base: Omit<
   Mission<Paxos>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'paxos',
   version: 2,
@@ -70,7 +70,7 @@ export function paxosIn(words: PaxosWords): Mission<Paxos> {
     title: words.title,
     lesson: words.lesson,
     actions: { ...acceptorActionsIn(words.keys), ...proposerActionsIn(words) },
-    positions: { 'two-gates': twoGatesIn(words.positions), 'late-letter': lateLetterIn(words.positions) },
+    positions: { 'two-gates': twoGatesIn(words.positions), 'late-letter': lateMessageIn(words.positions) },
     refusals: words.refusals,
     bets: betsIn(words.hindsight),
     hindsight: hindsightIn(words.hindsight),

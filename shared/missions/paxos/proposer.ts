@@ -4,14 +4,14 @@
 
 import { drawBetween } from '../../sim/engine/random.ts'
 import { fail } from '../../sim/model/assert.ts'
-import { integer, letter, request } from '../../sim/model/fields.ts'
+import { integer, messageField, request } from '../../sim/model/fields.ts'
 import type { Out, Mission } from '../../sim/model/scenario.ts'
 import {
   JITTER_MS,
   REST_MS,
   isNewsForRivals,
   knownChosen,
-  letterAt,
+  messageAt,
   nextNumber,
   notesOf,
   notesToWrite,
@@ -27,8 +27,7 @@ import type { PaxosWords } from './words/en.ts'
 import type { On } from '../usual/in-hand.ts'
 
 /** No flight has the number 0: nothing is known of it. */
-const flightOn = (on: On<Paxos>): number =>
-  on === null ? 0 : 'operation' in on ? on.operation.flight : on.message.flight
+const flightOn = (on: On<Paxos>): number => (on === null ? 0 : 'operation' in on ? on.operation.flight : on.body.flight)
 const flightAt = (self: Self, action: { request: number }): number => flightOn(requestAt(self, action.request) ?? null)
 const isIn =
   (...phases: Phase[]) =>
@@ -148,16 +147,16 @@ export function proposerActionsIn({
     },
     tell: {
       key: 1,
-      fields: { letter: letter('accepted') },
+      fields: { letter: messageField('accepted') },
       label: () => say.tell,
       consequence: (self, on) => say.toRivals(notesOf(self, flightOn(on)).rivals),
-      offered: (self, on) => on !== null && 'message' in on && !on.handled && isNewsForRivals(self, on),
+      offered: (self, on) => on !== null && 'body' in on && !on.handled && isNewsForRivals(self, on),
       refusal: (self, action) =>
-        notesOf(self, flightOn(letterAt(self, action.letter) ?? null)).chosen === null
+        notesOf(self, flightOn(messageAt(self, action.letter) ?? null)).chosen === null
           ? { code: 'nothing-to-tell' }
           : null,
       perform(self, action, out) {
-        const flight = flightOn(letterAt(self, action.letter) ?? null)
+        const flight = flightOn(messageAt(self, action.letter) ?? null)
         const notes = notesToWrite(self, flight)
         const chosen = notes.chosen ?? fail('refused before')
         for (const rival of notes.rivals.splice(0)) out.send(rival, { kind: 'chosen', flight, ...chosen })

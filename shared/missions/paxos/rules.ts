@@ -12,7 +12,7 @@ type Named = Pick<PaxosRule, 'sort' | 'sentence'>
 const concerned = ({ requests }: Self, event: NodeEvent<Paxos>): OpenRequest<Operation>[] =>
   requests.filter(({ n, operation }) =>
     event.on === 'message'
-      ? operation.flight === event.letter.message.flight
+      ? operation.flight === event.letter.body.flight
       : event.on === 'request' && n === event.request.n,
   )
 

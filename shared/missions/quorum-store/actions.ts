@@ -1,17 +1,17 @@
 import { fail } from '../../sim/model/assert.ts'
-import { durable, integer, letter, request } from '../../sim/model/fields.ts'
+import { durable, integer, messageField, request } from '../../sim/model/fields.ts'
 import type { Out, Mission } from '../../sim/model/scenario.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { Letter } from '../../sim/model/types.ts'
+import type { InboxMessage } from '../../sim/model/types.ts'
 import { answered, copyOf, holders, newest, quorumOf, take, under, underOf } from './state.ts'
 import type { Copy, Message, Operation, QuorumStore, Refusal, Self } from './types.ts'
 import type { QuorumWords } from './words/en.ts'
-import { isLetter, isRequest, letterOf, requestOf } from '../usual/in-hand.ts'
+import { isMessage, isRequest, messageOf, requestOf } from '../usual/in-hand.ts'
 import type { On } from '../usual/in-hand.ts'
 
 type Specs = Mission<QuorumStore>['actions']
-const letterAsks = (on: On<QuorumStore>, ...kinds: Message['kind'][]): on is Letter<Message> =>
-  isLetter(on) && !on.handled && kinds.includes(on.message.kind)
+const messageAsks = (on: On<QuorumStore>, ...kinds: Message['kind'][]): on is InboxMessage<Message> =>
+  isMessage(on) && !on.handled && kinds.includes(on.body.kind)
 
 /** Sends a copy to be stored everywhere, from the own disk on. */
 function storeAt(self: Self, n: number, copy: Copy, isDurable: boolean, out: Out<QuorumStore>): void {
@@ -224,12 +224,12 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
     },
     answer: {
       key: 1,
-      fields: { letter: letter('query'), durable: durable() },
+      fields: { letter: messageField('query'), durable: durable() },
       label: () => say.answer,
-      consequence: (self, on) => (isLetter(on) ? say.yourCopy(copyOf(self, on.message.key).value) : ''),
-      offered: (_self, on) => letterAsks(on, 'query'),
+      consequence: (self, on) => (isMessage(on) ? say.yourCopy(copyOf(self, on.body.key).value) : ''),
+      offered: (_self, on) => messageAsks(on, 'query'),
       perform(self, action, out) {
-        const { from, message } = letterOf(self, action.letter)
+        const { from, body: message } = messageOf(self, action.letter)
         // What others will build on must be on disk first.
         if (action.durable) out.sync()
         out.send(from, { kind: 'value', op: message.op, key: message.key, copy: copyOf(self, message.key) })
@@ -237,12 +237,12 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
     },
     ack: {
       key: 1,
-      fields: { letter: letter('store'), durable: durable() },
+      fields: { letter: messageField('store'), durable: durable() },
       label: () => say.ack,
-      consequence: (_self, on) => (isLetter(on) ? say.tells(on.from) : ''),
-      offered: (_self, on) => letterAsks(on, 'store'),
+      consequence: (_self, on) => (isMessage(on) ? say.tells(on.from) : ''),
+      offered: (_self, on) => messageAsks(on, 'store'),
       perform(self, action, out) {
-        const { from, message } = letterOf(self, action.letter)
+        const { from, body: message } = messageOf(self, action.letter)
         if (message.kind !== 'store') return
         take(self, message.key, message.copy)
         if (action.durable) out.sync()
@@ -251,13 +251,12 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
     },
     count: {
       key: 1,
-      fields: { letter: letter('value', 'stored') },
+      fields: { letter: messageField('value', 'stored') },
       label: () => say.count,
-      consequence: (_self, on) => (isLetter(on) ? say.from(on.from) : ''),
-      offered: (self, on) =>
-        letterAsks(on, 'value', 'stored') && under(self).some(({ one }) => one.op === on.message.op),
+      consequence: (_self, on) => (isMessage(on) ? say.from(on.from) : ''),
+      offered: (self, on) => messageAsks(on, 'value', 'stored') && under(self).some(({ one }) => one.op === on.body.op),
       perform(self, action) {
-        const { from, message } = letterOf(self, action.letter)
+        const { from, body: message } = messageOf(self, action.letter)
         const one = under(self).find(each => each.one.op === message.op)?.one
         if (one === undefined) return
         if (message.kind === 'value' && one.phase === 'query') {

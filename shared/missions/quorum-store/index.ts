@@ -38,7 +38,7 @@ import { hindsightIn } from './hindsight.ts'
  */
 const base: Omit<
   Mission<QuorumStore>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'quorum-store',
   version: 7,
@@ -146,7 +146,7 @@ function allows(self: Self, event: NodeEvent<QuorumStore>, action: Action | 'not
     case 'request':
       return kind === 'nothing' ? false : kind === 'query'
     case 'message': {
-      const { message } = event.letter
+      const { body: message } = event.letter
       if (message.kind === 'query') return kind === 'answer'
       // To store what is older changes nothing, but its sender waits to hear of it.
       if (message.kind === 'store') return kind === 'ack'

@@ -7,7 +7,7 @@ import { english } from './words/en.ts'
 
 type Event = NodeEvent<QuorumStore>
 export type QuorumRule = Rule<QuorumStore>
-const letterOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
+const messageOf = (event: Event): number => (event.on === 'message' ? event.letter.n : -1)
 
 /** Goes on with whatever an event made ready. `act`: with which request. */
 export function whenReady(
@@ -39,8 +39,8 @@ export const rules = {
     on: ['message value', 'message stored'],
     sort: 'chore',
     sentence: english.rules.count,
-    when: (self, event) => event.on === 'message' && under(self).some(({ one }) => one.op === event.letter.message.op),
-    act: (_self, event) => [{ kind: 'count', letter: letterOf(event) }],
+    when: (self, event) => event.on === 'message' && under(self).some(({ one }) => one.op === event.letter.body.op),
+    act: (_self, event) => [{ kind: 'count', letter: messageOf(event) }],
   },
   store: whenReady('store', english.rules.store, request => ({ kind: 'store', request, durable: true })),
   'write-back': whenReady('write-back', english.rules['write-back'], request => ({
@@ -55,14 +55,14 @@ export const rules = {
     sort: 'chore',
     sentence: english.rules.answer,
     when: () => true,
-    act: (_self, event) => [{ kind: 'answer', letter: letterOf(event), durable: true }],
+    act: (_self, event) => [{ kind: 'answer', letter: messageOf(event), durable: true }],
   },
   ack: {
     on: ['message store'],
     sort: 'handler',
     sentence: english.rules.ack,
     when: () => true,
-    act: (_self, event) => [{ kind: 'ack', letter: letterOf(event), durable: true }],
+    act: (_self, event) => [{ kind: 'ack', letter: messageOf(event), durable: true }],
   },
   repeat: {
     on: ['alarm repeat'],

@@ -1,6 +1,6 @@
 import { triggerOf } from '../../sim/model/types.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
-import { isLetter, letterOf, requestOf } from '../usual/in-hand.ts'
+import { isMessage, messageOf, requestOf } from '../usual/in-hand.ts'
 import { endOf, indexOf, keptBy } from './log.ts'
 import { rules } from './rules.ts'
 import type { LogRule } from './rules.ts'
@@ -24,19 +24,19 @@ const TIMEOUT = { beatsLeast: 2, msMost: 30_000 }
 export function isSound(self: Self, action: Action): boolean {
   switch (action.kind) {
     case 'grant': {
-      const letter = letterOf(self, action.letter, 'ask-vote')
-      return mayGrant(self, letter) || isVoteGiven(self, letter)
+      const message = messageOf(self, action.letter, 'ask-vote')
+      return mayGrant(self, message) || isVoteGiven(self, message)
     }
     case 'deny':
-      return !mayGrant(self, letterOf(self, action.letter, 'ask-vote'))
+      return !mayGrant(self, messageOf(self, action.letter, 'ask-vote'))
     case 'refuse':
-      return answerTo(self, letterOf(self, action.letter, 'append').message) === 'refuse'
+      return answerTo(self, messageOf(self, action.letter, 'append').body) === 'refuse'
     case 'take':
     case 'cut': {
-      const { message } = letterOf(self, action.letter, 'append')
+      const { body } = messageOf(self, action.letter, 'append')
       // A cut that drops nothing is a taking.
-      const does = action.kind === 'cut' && keptBy(self.disk.log, message) < self.disk.log.length ? 'cut' : 'take'
-      return action.durable && answerTo(self, message) === does
+      const does = action.kind === 'cut' && keptBy(self.disk.log, body) < self.disk.log.length ? 'cut' : 'take'
+      return action.durable && answerTo(self, body) === does
     }
     case 'stand':
       return (
@@ -65,12 +65,12 @@ export function isSound(self: Self, action: Action): boolean {
 
 /** A vote that is not to be had and entries that are here already need no answer: silence does no harm. */
 function mayPass(self: Self, event: NodeEvent<ReplicatedLog>): boolean {
-  const letter = event.on === 'message' ? event.letter : null
-  if (isLetter(letter, 'ask-vote')) return !mayGrant(self, letter)
+  const message = event.on === 'message' ? event.letter : null
+  if (isMessage(message, 'ask-vote')) return !mayGrant(self, message)
   return (
-    isLetter(letter, 'append') &&
-    (letter.message.term < self.disk.term ||
-      (answerTo(self, letter.message) === 'take' && endOf(letter.message) <= self.disk.log.length))
+    isMessage(message, 'append') &&
+    (message.body.term < self.disk.term ||
+      (answerTo(self, message.body) === 'take' && endOf(message.body) <= self.disk.log.length))
   )
 }
 

@@ -33,7 +33,7 @@ import { workload } from './workload.ts'
  */
 const base: Omit<
   Mission<ReplicatedLog>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'tellLetter' | 'tellRequest' | 'tellReply' | 'badge'
+  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
 > = {
   id: 'replicated-log',
   version: 1,
@@ -99,7 +99,7 @@ export function replicatedLogIn(words: LogWords): Mission<ReplicatedLog> {
     hindsight: hindsightIn(words.hindsight),
     diary: diaryIn(words.hindsight),
     tellFact: factsIn(words.facts),
-    drawing: (self, canvas, _request, letter) => drawing(self, canvas, letter, words.picture),
+    drawing: (self, canvas, _request, message) => drawing(self, canvas, message, words.picture),
     ...tellingIn(words.screen),
   }
 }

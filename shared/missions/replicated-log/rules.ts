@@ -1,12 +1,12 @@
 import type { Rule } from '../../sim/model/scenario.ts'
-import type { Letter, NodeEvent, OpenRequest } from '../../sim/model/types.ts'
-import { isLetter } from '../usual/in-hand.ts'
+import type { InboxMessage, NodeEvent, OpenRequest } from '../../sim/model/types.ts'
+import { isMessage } from '../usual/in-hand.ts'
 import { levelsBySort } from '../usual/levels.ts'
 import { callsForMore } from './actions/leader.ts'
 import { isCovered, isEarly, isOvertaken, isRefusedAgain } from './letters.ts'
 import { endOf, indexOf } from './log.ts'
 import { answerFor, answerTo, copiedUpTo, hasWon, isLeader, isVoteGiven, mayCommit, mayGrant } from './state.ts'
-import type { Append, AppendLetter, Ask, Operation, ReplicatedLog, Self } from './types.ts'
+import type { Append, AppendMessage, Ask, Operation, ReplicatedLog, Self } from './types.ts'
 import { english } from './words/en.ts'
 
 export type LogRule = Rule<ReplicatedLog>
@@ -14,19 +14,19 @@ type Named = Pick<LogRule, 'sort' | 'sentence'>
 type Event = NodeEvent<ReplicatedLog>
 
 const named = (id: keyof typeof english.rules, sort: LogRule['sort']): Named => ({ sort, sentence: english.rules[id] })
-const openLetter = (event: Event) => (event.on === 'message' && !event.letter.handled ? event.letter : null)
+const openMessage = (event: Event) => (event.on === 'message' && !event.letter.handled ? event.letter : null)
 
 /** Answers a request for a vote of which something holds. */
 export const onAsk = (
   kind: 'grant' | 'deny',
   name: Named,
-  holds: (self: Self, letter: Letter<Ask>) => boolean,
+  holds: (self: Self, message: InboxMessage<Ask>) => boolean,
 ): LogRule => ({
   ...name,
   on: ['message ask-vote'],
   when(self, event) {
-    const letter = openLetter(event)
-    return isLetter(letter, 'ask-vote') && holds(self, letter)
+    const message = openMessage(event)
+    return isMessage(message, 'ask-vote') && holds(self, message)
   },
   act: (_self, event) => (event.on === 'message' ? [{ kind, letter: event.letter.n }] : []),
 })
@@ -35,14 +35,14 @@ export const onAsk = (
 export const onAppend = (
   kind: 'take' | 'cut' | 'refuse',
   name: Named,
-  holds: (self: Self, append: Append, letter: AppendLetter) => boolean,
+  holds: (self: Self, append: Append, message: AppendMessage) => boolean,
   durable = true,
 ): LogRule => ({
   ...name,
   on: ['message append'],
   when(self, event) {
-    const letter = openLetter(event)
-    return isLetter(letter, 'append') && holds(self, letter.message, letter)
+    const message = openMessage(event)
+    return isMessage(message, 'append') && holds(self, message.body, message)
   },
   act: (_self, event) =>
     event.on !== 'message'
@@ -65,10 +65,10 @@ export const rules = {
   'deny-plain': onAsk(
     'deny',
     named('deny-plain', 'chore'),
-    ({ disk, id }, { message }) => message.term < disk.term || disk.votedFor === id,
+    ({ disk, id }, { body }) => body.term < disk.term || disk.votedFor === id,
   ),
   grant: onAsk('grant', named('grant', 'judgement'), mayGrant),
-  deny: onAsk('deny', named('deny', 'judgement'), (self, letter) => !mayGrant(self, letter)),
+  deny: onAsk('deny', named('deny', 'judgement'), (self, message) => !mayGrant(self, message)),
   lead: {
     ...named('lead', 'handler'),
     // The alarm is for a bot that takes over from a candidate who had the votes: none of them comes again.
@@ -81,24 +81,24 @@ export const rules = {
   'refuse-again': onAppend(
     'refuse',
     named('refuse-again', 'chore'),
-    (self, _append, letter) => isRefusedAgain(self, letter) && !isCovered(self, letter) && !isEarly(self, letter),
+    (self, _append, message) => isRefusedAgain(self, message) && !isCovered(self, message) && !isEarly(self, message),
   ),
   take: onAppend(
     'take',
     named('take', 'judgement'),
-    (self, append, letter) => answerTo(self, append) === 'take' && !isOvertaken(self, letter),
+    (self, append, message) => answerTo(self, append) === 'take' && !isOvertaken(self, message),
   ),
   cut: onAppend('cut', named('cut', 'judgement'), (self, append) => answerTo(self, append) === 'cut'),
   refuse: onAppend(
     'refuse',
     named('refuse', 'judgement'),
-    (self, append, letter) =>
-      answerTo(self, append) === 'refuse' && !isRefusedAgain(self, letter) && !isEarly(self, letter),
+    (self, append, message) =>
+      answerTo(self, append) === 'refuse' && !isRefusedAgain(self, message) && !isEarly(self, message),
   ),
   'catch-up': {
     ...named('catch-up', 'chore'),
     on: ['message ok', 'message no'],
-    when: (self, event) => callsForMore(self, openLetter(event)),
+    when: (self, event) => callsForMore(self, openMessage(event)),
     act: (_self, event) => (event.on === 'message' ? [{ kind: 'catch-up', letter: event.letter.n }] : []),
   },
   append: {

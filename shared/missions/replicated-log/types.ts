@@ -1,4 +1,4 @@
-import type { ClockMs, Letter, NodeId, Self as AnySelf } from '../../sim/model/types.ts'
+import type { ClockMs, InboxMessage, NodeId, Self as AnySelf } from '../../sim/model/types.ts'
 import type { AskVote, Role, Vote } from '../voting/ballots.ts'
 
 /** Customers count from 1, and so do the operations of each: the two numbers are an operation's name. */
@@ -122,4 +122,4 @@ export interface ReplicatedLog {
 
 export type Self = AnySelf<ReplicatedLog>
 export type Disk = ReplicatedLog['disk']
-export type AppendLetter = Letter<Append>
+export type AppendMessage = InboxMessage<Append>

@@ -3,7 +3,7 @@
 
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
-import { isLetter } from '../usual/in-hand.ts'
+import { isMessage } from '../usual/in-hand.ts'
 import { canSpare, hasOneRange, hasRoom, hotRange, lineOf } from './load.ts'
 import { canGive, copyAsked, shouldGive, shouldHelp } from './rules.ts'
 import { isNew, ownedBy } from './state.ts'
@@ -42,8 +42,8 @@ export function allows(self: Self, event: NodeEvent<Sharding>, action: Action | 
       return action.to === self.memory.hand?.ranked[0] || canSpare(self, action.to)
     case 'take':
     case 'confirm': {
-      const letter = self.inbox.find(({ n }) => n === action.letter)
-      return isLetter(letter, 'move') && isNew(self, letter.message.shard) === (action.kind === 'take')
+      const message = self.inbox.find(({ n }) => n === action.letter)
+      return isMessage(message, 'move') && isNew(self, message.body.shard) === (action.kind === 'take')
     }
     case 'serve-on':
     case 'forget-early':

@@ -79,11 +79,11 @@ const verbs: { [K in Own['kind']]: Perform<K> } = {
     for (const [range, { version, confirmed }] of Object.entries(self.disk.followers))
       if (confirmed !== version) sendReplica(self, Number(range), out)
   },
-  apply(self, { letter }, out) {
-    const { from, message } = self.inbox.find(({ n }) => n === letter) ?? fail('no such letter')
-    if (message.kind !== 'replica') return
+  apply(self, { letter: message }, out) {
+    const { from, body } = self.inbox.find(({ n }) => n === message) ?? fail('no such letter')
+    if (body.kind !== 'replica') return
     const { disk, memory, clockMs } = self
-    const { shard, version } = message
+    const { shard, version } = body
     const writes = version - (disk.replicas[shard.range]?.version ?? version)
     if (writes < 0) return
     disk.replicas[shard.range] = { shard, version }
@@ -93,7 +93,7 @@ const verbs: { [K in Own['kind']]: Perform<K> } = {
     out.send(from, { kind: 'applied', range: shard.range, version })
   },
   note({ inbox, disk }, { letter }) {
-    const message = inbox.find(({ n }) => n === letter)?.message
+    const message = inbox.find(({ n }) => n === letter)?.body
     const follower = message?.kind === 'applied' ? disk.followers[message.range] : undefined
     if (message?.kind === 'applied' && follower !== undefined)
       follower.confirmed = Math.max(follower.confirmed ?? 0, message.version)

@@ -4,7 +4,7 @@ import { wordedIn } from '../worded.ts'
 import { usualPace } from '../usual/pace.ts'
 import { deskActions } from './actions/desk.ts'
 import { givingActions } from './actions/giving.ts'
-import { letterActions } from './actions/letters.ts'
+import { messageActions } from './actions/letters.ts'
 import { allows } from './allows.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { claims, history } from './claims/index.ts'
@@ -47,7 +47,7 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
     },
     arrive,
     // Giving comes last: five ranges must not push the map off a screen that is played by hand.
-    actions: { ...deskActions(words.keys), ...letterActions(words.keys), ...givingActions(words.keys) },
+    actions: { ...deskActions(words.keys), ...messageActions(words.keys), ...givingActions(words.keys) },
     refusals: words.refusals,
     alarms,
     levels,

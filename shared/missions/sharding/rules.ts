@@ -1,7 +1,7 @@
 import type { Rule } from '../../sim/model/scenario.ts'
-import type { ClockMs, Letter, NodeEvent } from '../../sim/model/types.ts'
+import type { ClockMs, InboxMessage, NodeEvent } from '../../sim/model/types.ts'
 import { rangeInHand } from './actions/giving.ts'
-import { isLetter } from '../usual/in-hand.ts'
+import { isMessage } from '../usual/in-hand.ts'
 import { isHandFree } from './actions/in-hand.ts'
 import { endsMove } from './actions/letters.ts'
 import { byHeat, canSpare, hasOffered, hasRoom, lineOf, poorHelpers } from './load.ts'
@@ -11,7 +11,7 @@ import { english } from './words/en.ts'
 
 export type ShardingRule = Rule<Sharding>
 type Event = NodeEvent<Sharding>
-const letterIn = (event: Event): Letter<Message> | null => (event.on === 'message' ? event.letter : null)
+const messageIn = (event: Event): InboxMessage<Message> | null => (event.on === 'message' ? event.letter : null)
 
 /** Whether a node could give a range away and keep one. */
 export const canGive = ({ disk }: Node): boolean => disk.leaving === null && disk.held.length > 1
@@ -50,12 +50,12 @@ export const shouldHelp = (self: Node): boolean =>
 
 /** The copy that an event asks about. Of several letters with the same copy only the last one asks. */
 export function copyAsked(self: Self, event: Event): Shard | null {
-  const letter = letterIn(event)
-  if (!isLetter(letter, 'move') || letter.handled) return null
-  const { shard } = letter.message
-  const isSame = (other: Letter<Message>): boolean =>
-    isLetter(other, 'move') && other.message.shard.range === shard.range && other.message.shard.epoch === shard.epoch
-  return self.inbox.some(other => other.n > letter.n && isSame(other)) ? null : shard
+  const message = messageIn(event)
+  if (!isMessage(message, 'move') || message.handled) return null
+  const { shard } = message.body
+  const isSame = (other: InboxMessage<Message>): boolean =>
+    isMessage(other, 'move') && other.body.shard.range === shard.range && other.body.shard.epoch === shard.epoch
+  return self.inbox.some(other => other.n > message.n && isSame(other)) ? null : shard
 }
 
 /** The two rules for a copy that comes: take it over where `takes` says so, else only say "have". */
@@ -68,14 +68,14 @@ export function copyRules(takes: (self: Node, shard: Shard) => boolean): { take:
       const shard = copyAsked(self, event)
       return shard !== null && takes(self, shard) === (kind === 'take')
     },
-    act: (_self, event) => [{ kind, letter: letterIn(event)?.n ?? -1 }],
+    act: (_self, event) => [{ kind, letter: messageIn(event)?.n ?? -1 }],
   })
   return { take: rule('take'), confirm: rule('confirm') }
 }
 
 /** A copy that waits is answered before a sentence is begun: its sender can do nothing until then. */
 const mayBegin = (self: Self): boolean =>
-  isHandFree(self) && self.inbox.every(letter => copyAsked(self, { on: 'message', letter }) === null)
+  isHandFree(self) && self.inbox.every(message => copyAsked(self, { on: 'message', letter: message }) === null)
 
 const astray = (self: Node): Self['requests'] =>
   self.requests.filter(({ operation }) => nextHop(self, rangeOf(operation)) !== null)
@@ -87,10 +87,10 @@ export const rules = {
     sort: 'chore',
     sentence: english.rules.learn,
     when(self, event) {
-      const letter = letterIn(event)
-      return isLetter(letter, 'map') && newsIn(self, letter.message.map).length > 0
+      const message = messageIn(event)
+      return isMessage(message, 'map') && newsIn(self, message.body.map).length > 0
     },
-    act: (_self, event) => [{ kind: 'learn', letter: letterIn(event)?.n ?? -1 }],
+    act: (_self, event) => [{ kind: 'learn', letter: messageIn(event)?.n ?? -1 }],
   },
   ...copyRules(isNew),
   forget: {
@@ -98,10 +98,10 @@ export const rules = {
     sort: 'handler',
     sentence: english.rules.forget,
     when(self, event) {
-      const letter = letterIn(event)
-      return isLetter(letter, 'have') && endsMove(self, letter.message)
+      const message = messageIn(event)
+      return isMessage(message, 'have') && endsMove(self, message.body)
     },
-    act: (_self, event) => [{ kind: 'forget', letter: letterIn(event)?.n ?? -1 }],
+    act: (_self, event) => [{ kind: 'forget', letter: messageIn(event)?.n ?? -1 }],
   },
   serve: {
     on: ['request', 'alarm desk', 'message move'],

@@ -1,5 +1,5 @@
 import type { MessageSpec } from '../../sim/model/scenario.ts'
-import type { Letter, NodeId, Self } from '../../sim/model/types.ts'
+import type { InboxMessage, NodeId, Self } from '../../sim/model/types.ts'
 
 /** Terms and votes as Raft has them (Ongaro and Ousterhout, 2014, section 5.2), for missions that elect a leader. */
 
@@ -45,5 +45,5 @@ export function latestOfMajority(acks: { readonly [peer: NodeId]: number }, majo
 /** The node that has the vote for which a letter asks, if that is another than its sender. */
 export const otherVote = (
   { disk }: { disk: { term: number; votedFor: NodeId | null } },
-  { from, message }: Letter<{ term: number }>,
+  { from, body: message }: InboxMessage<{ term: number }>,
 ): NodeId | null => (message.term === disk.term && disk.votedFor !== from ? disk.votedFor : null)

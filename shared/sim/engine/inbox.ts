@@ -1,8 +1,8 @@
-import type { Letter } from '../model/types.ts'
+import type { InboxMessage } from '../model/types.ts'
 import type { NodeWorld, Origin } from '../model/world.ts'
 
 /** Returns the index of message `n` in the inbox, or -1. Searches backwards, since it is usually the latest. */
-export function placeOf(inbox: readonly Letter<unknown>[], n: number): number {
+export function placeOf(inbox: readonly InboxMessage<unknown>[], n: number): number {
   let at = inbox.length - 1
   while (at >= 0 && inbox[at]?.n !== n) at--
   return at
@@ -15,12 +15,12 @@ export function idOf({ message, copy }: Origin): string {
 }
 
 /** Returns the global id, as used in recordings, of a node's message `n`, or undefined if it has left the inbox. */
-export function letterIdOf(node: NodeWorld, n: number): string | undefined {
+export function toGlobalMessageId(node: NodeWorld, n: number): string | undefined {
   const origin = node.origins[placeOf(node.self.inbox, n)]
   return origin === undefined ? undefined : idOf(origin)
 }
 
 /** Returns the node's local number of the message with this global id, or undefined if it is not in the inbox. */
-export function letterOfId(node: NodeWorld, id: string): number | undefined {
+export function toInboxNumber(node: NodeWorld, id: string): number | undefined {
   return node.self.inbox[node.origins.findIndex(one => idOf(one) === id)]?.n
 }

@@ -1,7 +1,7 @@
 // In a fork, a bot can take over a seat whose student had already decided on some messages and requests. Those are
 // reserved for the recorded inputs that follow (`NodeWorld.reservedIds`), and the bot's rules treat them as handled.
 
-import { letterIdOf } from './inbox.ts'
+import { toGlobalMessageId } from './inbox.ts'
 import type { NodeEvent, Self } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
 
@@ -18,7 +18,7 @@ function setOf(leaves: readonly string[]): ReadonlySet<string> {
 export function isLeft(node: NodeWorld, event: NodeEvent): boolean {
   const id =
     event.on === 'message'
-      ? letterIdOf(node, event.letter.n)
+      ? toGlobalMessageId(node, event.letter.n)
       : event.on === 'request'
         ? node.requestIds[event.request.n]
         : undefined
@@ -35,8 +35,8 @@ export function withoutLeft(node: NodeWorld): Self {
   const left = setOf(leaves)
   return {
     ...self,
-    inbox: self.inbox.map(letter =>
-      left.has(letterIdOf(node, letter.n) ?? '') ? { ...letter, handled: true } : letter,
+    inbox: self.inbox.map(message =>
+      left.has(toGlobalMessageId(node, message.n) ?? '') ? { ...message, handled: true } : message,
     ),
     requests: self.requests.filter(({ n }) => !left.has(node.requestIds[n] ?? '')),
   }

@@ -19,7 +19,7 @@ export type Field =
 export type Fields = { readonly [name: string]: Field }
 
 /** Declares that the action responds to a message of one of these kinds, or of any kind if none is given. */
-export const letter = (...of: string[]): Field => ({ type: 'letter', of })
+export const messageField = (...of: string[]): Field => ({ type: 'letter', of })
 export const request = (): Field => ({ type: 'request' })
 export const peer = (): Field => ({ type: 'peer' })
 /** Declares a Lamport clock and a vector clock that the student types in. */
@@ -58,7 +58,7 @@ function wrong(field: Field, name: string, value: Json | undefined, self: Self):
     case 'letter': {
       const found = self.inbox.find(one => one.n === value)
       if (found === undefined) return { code: 'letter-gone' }
-      return unless(field.of.length === 0 || field.of.includes(found.message.kind), { code: 'letter', kinds: field.of })
+      return unless(field.of.length === 0 || field.of.includes(found.body.kind), { code: 'letter', kinds: field.of })
     }
     case 'request':
       return self.requests.some(one => one.n === value) ? null : { code: 'request-gone' }

@@ -15,7 +15,7 @@ import type {
   ClockMs,
   Json,
   LatencyShape,
-  Letter,
+  InboxMessage,
   Level,
   NodeEvent,
   NodeId,
@@ -76,13 +76,13 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    */
   consequence?(
     self: Self<S>,
-    letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null,
+    subject: InboxMessage<S['message']> | OpenRequest<S['operation']> | null,
     to?: NodeId | null,
   ): string
   /** Returns the field values that are filled in automatically from L1 on. At L0 the student enters them. */
   fill?(
     self: Self<S>,
-    letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null,
+    subject: InboxMessage<S['message']> | OpenRequest<S['operation']> | null,
   ): { readonly [field: string]: Json }
   /**
    * Returns the current values of the numeric fields, for a form or a slider. If absent, the form shows the defaults
@@ -108,7 +108,7 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    */
   row?(self: Self<S>): readonly (string | null)[]
   /** Returns whether the button is shown now. Limits a screen to six buttons; it is not a permission check. */
-  offered(self: Self<S>, letterOrRequest: Letter<S['message']> | OpenRequest<S['operation']> | null): boolean
+  offered(self: Self<S>, subject: InboxMessage<S['message']> | OpenRequest<S['operation']> | null): boolean
   /**
    * Returns why the action is impossible, or null. An action that only violates the protocol must not be refused. The
    * mission's `refusals` has the text for each code.
@@ -408,10 +408,10 @@ export interface Mission<S extends Shape = Shape> {
     self: Self<S>,
     canvas: Canvas,
     request: OpenRequest<S['operation']> | null,
-    letter?: Letter<S['message']>,
+    message?: InboxMessage<S['message']>,
   ): Drawing
   chart?: Chart
-  tellLetter(self: Self<S>, letter: Letter<S['message']>): Told
+  describeMessage(self: Self<S>, message: InboxMessage<S['message']>): Told
   tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): ToldRequest
   tellReply(reply: S['reply']): string
   /** Describes an operation briefly, for views of the whole cluster. Default: the operation's fields. */

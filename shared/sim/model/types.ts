@@ -38,10 +38,10 @@ export interface Shape {
 }
 
 /** A message in a node's inbox. `n` numbers the arrivals at this node only, so it reveals nothing about other nodes. */
-export interface Letter<M = Shape['message']> {
+export interface InboxMessage<M = Shape['message']> {
   n: number
   from: NodeId
-  message: M
+  body: M
   /** The arrival time, on the node's clock. */
   atMs: ClockMs
   /** Whether an action has responded to the message. */
@@ -67,7 +67,7 @@ export interface Self<S extends Shape = Shape> {
   clockMs: ClockMs
   disk: S['disk']
   memory: S['memory']
-  inbox: Letter<S['message']>[]
+  inbox: InboxMessage<S['message']>[]
   requests: OpenRequest<S['operation']>[]
   /** The mission's timings for this round, which are public and the same on all nodes. */
   timings: Timings
@@ -86,7 +86,7 @@ export type Timings = { readonly [name: string]: number }
 
 /** An event that a node's rules can react to. A rule selects events with a `Trigger`. */
 export type NodeEvent<S extends Shape = Shape> =
-  | { on: 'message'; letter: Letter<S['message']> }
+  | { on: 'message'; letter: InboxMessage<S['message']> }
   | { on: 'request'; request: OpenRequest<S['operation']> }
   | { on: 'alarm'; name: string; dueMs: ClockMs }
   | { on: 'start'; restarted: boolean }
@@ -96,11 +96,7 @@ export type Trigger = `message ${string}` | `alarm ${string}` | 'request' | 'sta
 
 /** Returns the trigger that matches an event. */
 export const triggerOf = (event: NodeEvent): Trigger =>
-  event.on === 'message'
-    ? `message ${event.letter.message.kind}`
-    : event.on === 'alarm'
-      ? `alarm ${event.name}`
-      : event.on
+  event.on === 'message' ? `message ${event.letter.body.kind}` : event.on === 'alarm' ? `alarm ${event.name}` : event.on
 
 /** A distribution of one-way latency, in integer ms. */
 export type LatencyShape =

@@ -83,7 +83,7 @@ export interface NodeWorld {
   lastFact: FactNo
   /** Send counts per message subject, which supply the attempt number in a message id. */
   attempts: Attempts
-  letters: number
+  messageCount: number
   requests: number
   /** The origin of each inbox message, in inbox order. */
   origins: Origin[]

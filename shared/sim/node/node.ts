@@ -13,7 +13,7 @@ import { hasFired, noteFired, refreshAlarms } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { Refusal } from '../model/refusals.ts'
 import type { ActionSpec, Dice, Out } from '../model/scenario.ts'
-import type { Json, Letter, NodeEvent, Self, Shape } from '../model/types.ts'
+import type { Json, InboxMessage, NodeEvent, Self, Shape } from '../model/types.ts'
 import type { Flight, NodeWorld } from '../model/world.ts'
 
 export type Specs = { readonly [kind: string]: ActionSpec<Shape, Shape['action']> }
@@ -23,9 +23,9 @@ export function refusalAt(
   self: Self,
   spec: ActionSpec<Shape, Shape['action']>,
   action: Shape['action'],
-  letter: Letter | undefined,
+  message: InboxMessage | undefined,
 ): Refusal | null {
-  if (action.letter !== undefined && letter === undefined) return { code: 'letter-gone' }
+  if (action.letter !== undefined && message === undefined) return { code: 'letter-gone' }
   const waits = action.request === undefined || self.requests.some(one => one.n === action.request)
   return waits ? (spec.refusal?.(self, action) ?? null) : { code: 'request-gone' }
 }
@@ -37,13 +37,13 @@ export function perform(run: Run, seat: number, action: Shape['action'], rule: s
   const spec = (run.mission.actions as Specs)[action.kind]
   if (spec === undefined) fail(`mission ${run.mission.id} has no action ${action.kind}`)
   const place = action.letter === undefined ? -1 : placeOf(self.inbox, action.letter)
-  const letter = place < 0 ? undefined : self.inbox[place]
-  const refusal = refusalAt(self, spec, action, letter)
+  const message = place < 0 ? undefined : self.inbox[place]
+  const refusal = refusalAt(self, spec, action, message)
   if (refusal !== null) {
     refuse(run, node, action as unknown as Json, refusal)
     return false
   }
-  if (letter !== undefined) letter.handled = true
+  if (message !== undefined) message.handled = true
   emitAt(run, node, {
     n: 0,
     atMs: 0,
@@ -105,8 +105,8 @@ export function deliver(run: Run, flight: Flight): void {
   const self = node.self
   wind(run, node)
   const from = run.ids[flight.from] as string
-  const letter = { n: ++node.letters, from, message: flight.body, atMs: self.clockMs, handled: false }
-  self.inbox.push(letter)
+  const message = { n: ++node.messageCount, from, body: flight.body, atMs: self.clockMs, handled: false }
+  self.inbox.push(message)
   node.origins.push({ message: flight.message, copy: flight.copy })
   if (self.inbox.length > INBOX_MAX) {
     self.inbox.shift()
@@ -120,13 +120,13 @@ export function deliver(run: Run, flight: Flight): void {
     message: flight.message,
     from,
     body: flight.body,
-    letter: letter.n,
+    letter: message.n,
     copy: flight.copy,
     before: since(node, flight.sent),
     because: flight.corrupted === undefined ? [] : [flight.corrupted.because],
   })
   run.mission.arrive(self, from, flight.body)
-  tell(run, flight.to, { on: 'message', letter })
+  tell(run, flight.to, { on: 'message', letter: message })
 }
 
 /** Completes the oldest pending fsync and sends the output that was waiting for it. */
@@ -194,7 +194,8 @@ export function offerWaiting(run: Run, seat: number, fresh: ReadonlySet<string>)
   if (fresh.size === 0) return
   const node = nodeAt(run, seat)
   wind(run, node)
-  for (const letter of [...node.self.inbox]) if (!letter.handled) offer(run, seat, { on: 'message', letter }, fresh)
+  for (const message of [...node.self.inbox])
+    if (!message.handled) offer(run, seat, { on: 'message', letter: message }, fresh)
   for (const request of [...node.self.requests]) {
     if (node.self.requests.includes(request)) offer(run, seat, { on: 'request', request }, fresh)
   }

@@ -63,7 +63,7 @@ export function rulesAt(run: Run, seat: number): RuleBook {
 export function triggeredBy(book: RuleBook, event: NodeEvent): readonly Ruled[] | undefined {
   switch (event.on) {
     case 'message':
-      return book.message.get(event.letter.message.kind)
+      return book.message.get(event.letter.body.kind)
     case 'alarm':
       return book.alarm.get(event.name)
     case 'request':

@@ -2,7 +2,7 @@ import { clockAt } from '../engine/clock.ts'
 import { fail } from '../model/assert.ts'
 import { parseFields } from '../model/fields.ts'
 import type { RecordedAction } from '../model/inputs.ts'
-import { letterOfId, placeOf } from '../engine/inbox.ts'
+import { toInboxNumber, placeOf } from '../engine/inbox.ts'
 import { perform, refusalAt, refuse } from './node.ts'
 import type { Specs } from './node.ts'
 import { nodeAt, wind } from '../engine/context.ts'
@@ -23,7 +23,7 @@ export function localise(
 ): { ok: true; local: Local } | { ok: false; refusal: Refusal } {
   const local: Local = { ...action }
   if (action.letter !== undefined) {
-    local['letter'] = letterOfId(node, action.letter)
+    local['letter'] = toInboxNumber(node, action.letter)
     if (local['letter'] === undefined) return { ok: false, refusal: { code: 'letter-gone' } }
   }
   if (action.request !== undefined) {
@@ -42,12 +42,12 @@ export function localise(
 export function machineFills(
   node: NodeWorld,
   spec: Specs[string],
-  { letter, request }: { readonly [name: string]: Json | undefined },
+  { letter: message, request }: { readonly [name: string]: Json | undefined },
 ): { readonly [name: string]: Json } {
   if (spec.fill === undefined || node.level === 'L0') return {}
   return spec.fill(
     node.self,
-    node.self.inbox.find(({ n }) => n === letter) ?? node.self.requests.find(({ n }) => n === request) ?? null,
+    node.self.inbox.find(({ n }) => n === message) ?? node.self.requests.find(({ n }) => n === request) ?? null,
   )
 }
 

@@ -60,7 +60,7 @@ export class Player {
     }
   }
 
-  #read(letter: number, body: Shape['message']): Click[] {
+  #read(messageId: number, body: Shape['message']): Click[] {
     const term = 'term' in body && typeof body.term === 'number' ? body.term : 0
     if (term > this.#term) {
       this.#leads = false
@@ -71,7 +71,7 @@ export class Player {
       return []
     }
     this.#term = term
-    return [this.#click({ kind: 'grant', letter, durable: true })]
+    return [this.#click({ kind: 'grant', letter: messageId, durable: true })]
   }
 
   #note(action: Shape['action']): void {

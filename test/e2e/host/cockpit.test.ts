@@ -37,7 +37,7 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     return { page, students }
   }
   const focused = (page: Page): Promise<string> => page.evaluate(() => document.activeElement?.textContent ?? '')
-  const node = (page: Page, letter: string) => page.locator(`.stage-twin [data-node="${letter}"]`)
+  const node = (page: Page, nodeId: string) => page.locator(`.stage-twin [data-node="${nodeId}"]`)
 
   test("partitions, opens a node's menu and views as a node without a mouse", async () => {
     const { page } = await inRound()

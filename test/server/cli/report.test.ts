@@ -40,7 +40,7 @@ describe('netsplit report', () => {
     expect(out).toMatch(/Time without a leader +181\.8 s\n/)
     expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')
-    expect(out).toMatch(new RegExp(`Letters received +${seats.map(({ letters }) => letters.received).join(' +')}\n`))
+    expect(out).toMatch(new RegExp(`Letters received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
     expect(out).toContain(
       `04:20.2  quorum-to-lead (severe)\n  ${breaches[0]?.sentence}\n  Prevented by: ${breaches[0]?.prevention}\n`,
     )

@@ -50,9 +50,9 @@ async function handsIn(url: string, host: TestPage): Promise<string[]> {
     const { facts, digestOk } = replay(read.recording, read.damage)
     expect(digestOk).toBe(true)
     for (const node of read.recording.header.settings.playedBy.keys()) {
-      const letter = 'ABCDEFG'[node]
+      const nodeId = 'ABCDEFG'[node]
       hands.push(
-        `${name} ${letter} ${facts.flatMap(fact => (fact.kind === 'seat-changed' && fact.node === letter ? [fact.playedBy] : [])).join(' ')}`,
+        `${name} ${nodeId} ${facts.flatMap(fact => (fact.kind === 'seat-changed' && fact.node === nodeId ? [fact.playedBy] : [])).join(' ')}`,
       )
     }
   }

@@ -101,9 +101,9 @@ export function play(
     const self = sim.world.nodes[seat]?.self
     if (self === undefined || seat >= seats) return
     const hear = (event: NodeEvent): unknown => events.push({ seat, event })
-    const letter = fact.kind === 'delivered' ? self.inbox.findLast(({ n }) => n === fact.letter) : undefined
+    const message = fact.kind === 'delivered' ? self.inbox.findLast(({ n }) => n === fact.letter) : undefined
     const request = fact.kind === 'requested' ? self.requests.findLast(({ n }) => n === fact.local) : undefined
-    if (letter !== undefined) hear({ on: 'message', letter })
+    if (message !== undefined) hear({ on: 'message', letter: message })
     if (request !== undefined) hear({ on: 'request', request })
     if (fact.kind === 'timer') hear({ on: 'alarm', name: fact.name, dueMs: fact.dueMs })
     if (fact.kind === 'restarted') hear({ on: 'start', restarted: true })

@@ -24,7 +24,7 @@ const never: Changed = { when: () => false }
 const onEvery = (mission: string, kind: string): Changed => ({
   when: (self, event) => event.on === 'message' && scenarios[mission]!.actions[kind]!.offered(self, event.letter),
 })
-const isOpenLetter: Rule<Shape>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
+const isUnhandledMessage: Rule<Shape>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
 /** Rules for `cap` that answer every withdrawal and every balance query at once with a fixed action. */
 const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]: Changed } => ({
   ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
@@ -50,7 +50,7 @@ const refusing: { readonly [mission: string]: { readonly [rule: string]: Changed
   'quorum-store': { query: turnAway('reply-fail') },
   election: { grant: { when: () => false }, deny: { when: () => true }, serve: { when: () => false } },
   cap: atTheBank('refuse', 'refuse'),
-  paxos: { promise: { when: () => false }, accept: { when: () => false }, no: { when: isOpenLetter } },
+  paxos: { promise: { when: () => false }, accept: { when: () => false }, no: { when: isUnhandledMessage } },
   sharding: { take: { when: () => false }, volunteer: { when: () => false } },
   lease: {
     write: { act: () => [{ kind: 'release' }] },
@@ -118,8 +118,8 @@ const agreeing: typeof refusing = {
   },
   cap: atTheBank('pay', 'say-sure'),
   paxos: {
-    promise: { when: isOpenLetter },
-    accept: { when: isOpenLetter },
+    promise: { when: isUnhandledMessage },
+    accept: { when: isUnhandledMessage },
     no: { when: () => false },
     propose: { act: proposing((_highest, wish) => wish).act as Rule<Shape>['act'] },
   },

@@ -35,6 +35,6 @@ test.each([
   ['НТ5', '5', 'otherScript', 'НТ'],
   ['aß', 'A', 'otherScript', 'ß'],
   ['a０l', 'A', 'lookAlike', '0L'],
-])('cleans %s to %s and reports the dropped characters', (typed, code, why, letters) =>
-  expect([cleanCode(typed), leftOut(typed)]).toEqual([code, { why, letters }]),
+])('cleans %s to %s and reports the dropped characters', (typed, code, why, chars) =>
+  expect([cleanCode(typed), leftOut(typed)]).toEqual([code, { why, chars }]),
 )

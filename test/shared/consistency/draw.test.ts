@@ -219,16 +219,16 @@ test('draws a labelled arrow and an explanation for each edge of a cycle', () =>
   expect(textsOf(svg)).toEqual(
     expect.arrayContaining(['1 before 4: it was read', '4 before 1: <b>old</b>', '1 before 2: same client']),
   )
-  const letters = elements(svg)
+  const labels = elements(svg)
     .filter(({ name, text }) => name === 'text' && /^[abc]$/.test(text))
     .map(({ text, attributes }) => ({
       text,
       x: Number(/ x="([-\d.]+)/.exec(attributes)?.[1]),
       y: Number(/ y="([-\d.]+)/.exec(attributes)?.[1]),
     }))
-  expect(letters.map(({ text }) => text)).toEqual(['a', 'b', 'c', 'a', 'b', 'c'])
-  for (const a of letters)
-    for (const b of letters)
+  expect(labels.map(({ text }) => text)).toEqual(['a', 'b', 'c', 'a', 'b', 'c'])
+  for (const a of labels)
+    for (const b of labels)
       expect(a === b ? 19 : Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y))).toBeGreaterThan(18)
 })
 
@@ -426,7 +426,7 @@ describe('diagrams of arbitrary histories', () => {
             ends,
           ).length
         }
-        const { letters } = arrows(
+        const { labels } = arrows(
           witnessOf(witness, { edges: edges.slice(0, 3) }),
           layout,
           middles,
@@ -434,10 +434,10 @@ describe('diagrams of arbitrary histories', () => {
           140,
           1_168,
         )
-        for (const letter of letters)
+        for (const label of labels)
           expect(
             crossed(
-              [{ x: Number(/cx="([-\d.]+)/.exec(letter)?.[1]), y: Number(/cy="([-\d.]+)/.exec(letter)?.[1]) }],
+              [{ x: Number(/cx="([-\d.]+)/.exec(label)?.[1]), y: Number(/cy="([-\d.]+)/.exec(label)?.[1]) }],
               [],
               5,
             ),

@@ -30,7 +30,7 @@ export interface Toy {
 
 const values: readonly Json[] = [0, 1, 2]
 const one = <T>(random: Random, of: readonly T[]): T => of[random(of.length)] as T
-const letters = ['a', 'b', 'ab']
+const strings = ['a', 'b', 'ab']
 
 /** One reference object per model in the registry. */
 export const toys: { readonly [type: string]: Toy } = {
@@ -61,7 +61,7 @@ export const toys: { readonly [type: string]: Toy } = {
     inits: [''],
     ask(random) {
       const f = one(random, ['get', 'get', 'append', 'append', 'put'])
-      return { f, arg: f === 'get' ? null : one(random, letters) }
+      return { f, arg: f === 'get' ? null : one(random, strings) }
     },
     act: (state, { f, arg }) =>
       f === 'get' ? { state, result: state } : { state: f === 'put' ? arg : `${String(state)}${String(arg)}` },

@@ -35,7 +35,7 @@ describe.each(examples)('$name', ({ id, claim, breaking, nearly }) => {
  * Lists invariants without an example, examples of unknown invariants, and examples that use another id's invariant.
  */
 function unexampled(names: readonly string[], some: readonly Example[]): string[] {
-  const ids = names.map(name => name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`))
+  const ids = names.map(name => name.replace(/[A-Z]/g, char => `-${char.toLowerCase()}`))
   return [
     ...ids.filter(id => some.every(one => one.id !== id)),
     ...some.filter(one => !ids.includes(one.id)).map(one => one.name),

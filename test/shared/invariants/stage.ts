@@ -154,7 +154,7 @@ function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[
     claims,
     figures: {},
     view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
-    tellLetter: () => ({ text: '', why: null, stale: false }),
+    describeMessage: () => ({ text: '', why: null, stale: false }),
     tellRequest: () => ({ command: '', hold: '' }),
     tellReply: () => '',
     badge: () => ({ fill: 'empty', pennant: false, tab: '', words: '' }),

@@ -98,7 +98,7 @@ export function court(mission: Mission, id: string, nodes = 5): Court {
     fold?.(state, fact, judge, cluster)
     return fact.n
   }
-  let letters = 0
+  let messageCounts = 0
   let messages = 0
   return {
     verdicts,
@@ -114,7 +114,7 @@ export function court(mission: Mission, id: string, nodes = 5): Court {
         from,
         body,
         message: `m${messages++}`,
-        letter: ++letters,
+        letter: ++messageCounts,
         copy: 0,
       }),
     does: (atMs, node, action, on = {}) =>

@@ -45,8 +45,8 @@ function said(mission: Mission, self: Self, { refusalWords }: Refusing): string[
     view.ring?.label,
     ...view.plate.flatMap(({ label, value, note }) => [label, value, note]),
     ...peers.map(({ note }) => note),
-    ...self.inbox.flatMap(letter => {
-      const { text, why } = mission.tellLetter(self, letter)
+    ...self.inbox.flatMap(message => {
+      const { text, why } = mission.describeMessage(self, message)
       return [text, why]
     }),
     ...self.requests.flatMap(request => {

@@ -1,7 +1,7 @@
 import type { Canvas, Mark } from '#shared/sim/model/shown/drawing.ts'
 
 /** The width of a letter as a share of its size, on average, in the two faces of the pages. */
-const LETTER = { text: 0.5, mono: 0.62 }
+const MESSAGE = { text: 0.5, mono: 0.62 }
 
 type Area = { left: number; right: number; top: number; bottom: number }
 
@@ -18,7 +18,7 @@ function areaOf(mark: Mark): Area {
     case 'text': {
       const { at, sizePx = 13, mono, anchor } = mark
       const share = anchor === undefined ? 0.5 : anchor === 'start' ? 0 : 1
-      return around(at, mark.text.length * sizePx * LETTER[mono ? 'mono' : 'text'], sizePx, share)
+      return around(at, mark.text.length * sizePx * MESSAGE[mono ? 'mono' : 'text'], sizePx, share)
     }
     case 'line': {
       const [xs, ys] = [mark.points.map(([x]) => x), mark.points.map(([, y]) => y)]

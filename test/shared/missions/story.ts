@@ -110,6 +110,6 @@ function sentence(mission: Mission, fact: Fact): string {
 
 /** A node's own numbers of letters and requests say nothing to a reader. */
 function withoutNumbers(action: { kind: string; letter?: number; request?: number }): { kind: string } {
-  const { letter: _letter, request: _request, ...rest } = action
+  const { letter: _message, request: _request, ...rest } = action
   return rest
 }

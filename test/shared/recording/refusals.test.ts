@@ -3,7 +3,7 @@ import { faults } from '#shared/faults/index.ts'
 import { botSettings, recordInputs } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { letterIdOf } from '#shared/sim/engine/inbox.ts'
+import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
@@ -47,7 +47,7 @@ function reckless(mission: Mission): { inputs: Input[]; refused: FactOf<'refused
     const valueOf = (field: Field): Json | undefined => {
       switch (field.type) {
         case 'letter':
-          return last === undefined ? undefined : letterIdOf(node, last.n)
+          return last === undefined ? undefined : toGlobalMessageId(node, last.n)
         case 'request':
           return Object.values(node.requestIds).at(-1)
         case 'peer':

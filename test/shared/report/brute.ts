@@ -85,7 +85,7 @@ export function waitingAt(node: string, soFar: readonly Fact[]): number {
   const since = soFar.slice(down + 1)
   const came = of(since, 'delivered')
     .filter(fact => fact.node === node)
-    .map(({ letter }) => letter)
+    .map(({ letter: message }) => message)
   const newest = Math.max(0, ...came)
   const handled = new Set(
     of(since, 'acted')
@@ -101,7 +101,7 @@ export function waitingAt(node: string, soFar: readonly Fact[]): number {
     const last = since.findLast(fact => 'request' in fact && fact.request === request && fact.kind !== 'acted')
     return last?.kind === 'requested' && last.node === node
   })
-  return came.filter(letter => letter > newest - 24 && !handled.has(letter)).length + here.length
+  return came.filter(message => message > newest - 24 && !handled.has(message)).length + here.length
 }
 
 /** Returns how far a node's disk is behind the most advanced one, or -1 if the mission does not measure lag. */

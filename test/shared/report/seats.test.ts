@@ -83,9 +83,9 @@ describe('seat reports', () => {
           inbox = inbox.filter(one => one !== fact.action.letter)
         }
       }
-      expect(seat.letters).toEqual({ received, handled })
+      expect(seat.messages).toEqual({ received, handled })
     }
-    expect(own?.letters.handled).toBeGreaterThan(5)
+    expect(own?.messages.handled).toBeGreaterThan(5)
   })
 
   test('attribute a violation only to nodes with an action in its witness', () => {

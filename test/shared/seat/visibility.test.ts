@@ -144,8 +144,8 @@ describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
             ...(mission.cast === undefined ? [] : ['role', 'roles']),
             'timings',
           ])
-          for (const letter of self.inbox)
-            expect(Object.keys(letter).toSorted()).toEqual(['atMs', 'from', 'handled', 'message', 'n'])
+          for (const message of self.inbox)
+            expect(Object.keys(message).toSorted()).toEqual(['atMs', 'from', 'handled', 'message', 'n'])
           for (const request of self.requests)
             expect(Object.keys(request).toSorted()).toEqual(['atMs', 'deadlineAtMs', 'n', 'operation'])
         }

@@ -15,11 +15,11 @@ const fault = (type: string, params: Extract<Input, { kind: 'fault' }>['params']
   params,
   durationMs: 1_000,
 })
-const act = (seat: number, letter: string): Input => ({
+const act = (seat: number, messageId: string): Input => ({
   kind: 'act',
   atMs: 1,
   seat,
-  action: { kind: 'grant', letter, durable: true },
+  action: { kind: 'grant', letter: messageId, durable: true },
 })
 
 const settings = {

@@ -25,7 +25,7 @@ interface Life {
   rangSince: boolean
   lastHeldDueMs: SimMs
   last: FactNo | null
-  letters: number
+  messageCount: number
   /** The durable disk contents as JSON. Computed lazily, because logs are long and few callers check disks. */
   disk: () => string
   /** The timers that have fired since the last start, each with its due time. */
@@ -66,7 +66,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
         rangSince: false,
         lastHeldDueMs: -1,
         last: null,
-        letters: 0,
+        messageCount: 0,
         disk: textOf(cloneJson(node.syncedDisk)),
         rung: new Set(),
         waiting: new Set(),
@@ -146,7 +146,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
       fact,
       'its content changed on the way',
     )
-    law(fact.letter === ++own.letters, fact, `the node had counted ${own.letters - 1} letters`)
+    law(fact.letter === ++own.messageCount, fact, `the node had counted ${own.messageCount - 1} letters`)
     const kept = sent.get(fact.message)?.dueMs[fact.copy]
     law(kept !== null, fact, 'it is kept back')
     const dueMs = kept ?? from.atMs + (from.arrivals[fact.copy] ?? Infinity)

@@ -1,4 +1,4 @@
-import { choice, durable, integer, letter, peer, request } from '#shared/sim/model/fields.ts'
+import { choice, durable, integer, messageField, peer, request } from '#shared/sim/model/fields.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Seed, Level, PlayedBy, Settings } from '#shared/sim/model/types.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
@@ -34,8 +34,7 @@ const rules: { [id: string]: Rule<Probe> } = {
     on: ['message note'],
     sort: 'handler',
     sentence: '',
-    when: (_self, event) =>
-      event.on === 'message' && !event.letter.handled && !event.letter.message.text.startsWith('re'),
+    when: (_self, event) => event.on === 'message' && !event.letter.handled && !event.letter.body.text.startsWith('re'),
     act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.letter.n }] : []),
   },
   serve: {
@@ -97,12 +96,12 @@ export const probe: Mission<Probe> = {
       },
     },
     answer: {
-      fields: { letter: letter('note') },
+      fields: { letter: messageField('note') },
       label: () => 'Answer',
       offered: () => true,
       perform(self, action, out) {
         const on = self.inbox.find(one => one.n === action.letter)
-        if (on !== undefined) out.send(on.from, { kind: 'note', text: `re ${on.message.text}` })
+        if (on !== undefined) out.send(on.from, { kind: 'note', text: `re ${on.body.text}` })
       },
     },
     serve: {
@@ -149,7 +148,7 @@ export const probe: Mission<Probe> = {
   claims: {},
   figures: {},
   view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
-  tellLetter: () => ({ text: '', why: null, stale: false }),
+  describeMessage: () => ({ text: '', why: null, stale: false }),
   tellRequest: () => ({ command: '', hold: '' }),
   tellReply: () => '',
   badge: () => ({ fill: 'empty', pennant: false, tab: '', words: '' }),

@@ -5,7 +5,7 @@ import type { FaultField, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import { CAUGHT_HOW } from '#shared/sim/model/inputs.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
-import { letterIdOf } from '#shared/sim/engine/inbox.ts'
+import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
@@ -50,8 +50,8 @@ const JUNK: readonly Json[] = [
 function sampleField(field: Field, node: NodeWorld, chance: Chance): Json | undefined {
   switch (field.type) {
     case 'letter': {
-      const fit = node.self.inbox.filter(letter => field.of.length === 0 || field.of.includes(letter.message.kind))
-      return fit.length === 0 ? undefined : letterIdOf(node, one(chance, fit).n)
+      const fit = node.self.inbox.filter(message => field.of.length === 0 || field.of.includes(message.body.kind))
+      return fit.length === 0 ? undefined : toGlobalMessageId(node, one(chance, fit).n)
     }
     case 'request':
       return node.self.requests.length === 0 ? undefined : node.requestIds[one(chance, node.self.requests).n]
@@ -85,7 +85,7 @@ function legalClick(mission: Mission, node: NodeWorld, chance: Chance): Recorded
       for (const [name, field] of Object.entries(spec.fields)) {
         action[name] =
           target !== null && field.type === 'letter'
-            ? letterIdOf(node, target.n)
+            ? toGlobalMessageId(node, target.n)
             : target !== null && field.type === 'request'
               ? node.requestIds[target.n]
               : field.type === 'durable'

@@ -41,19 +41,19 @@ export function useKeys(keys: Keys): void {
   useLayoutEffect(() => {
     const press = (event: KeyboardEvent): void => {
       if (isTaken(event)) return
-      const letter = latinKey(event).toLowerCase()
+      const char = latinKey(event).toLowerCase()
       if (event.key === ' ' && !event.repeat) latest.current.pause()
       else if (event.key === 'ArrowRight') latest.current.step()
       else if (event.key === '+' && !event.repeat) latest.current.extend()
       else if (/^[0-9]$/.test(event.key)) latest.current.select((Number(event.key) + 9) % 10)
-      else if (letter === 'n') latest.current.turn(1)
-      else if (letter === 'p') latest.current.turn(-1)
-      else if (letter === 'c') latest.current.cut()
-      else if (letter === 'k') latest.current.mark()
-      else if (letter === 'm') latest.current.catchOne()
-      else if (letter === 'e') latest.current.eyes()
-      else if (letter === 'r') latest.current.people()
-      else if (letter === 'f') latest.current.ask()
+      else if (char === 'n') latest.current.turn(1)
+      else if (char === 'p') latest.current.turn(-1)
+      else if (char === 'c') latest.current.cut()
+      else if (char === 'k') latest.current.mark()
+      else if (char === 'm') latest.current.catchOne()
+      else if (char === 'e') latest.current.eyes()
+      else if (char === 'r') latest.current.people()
+      else if (char === 'f') latest.current.ask()
       else if (event.key === 'Escape') latest.current.escape()
       else return
       event.preventDefault()

@@ -1,7 +1,7 @@
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Level } from '#shared/sim/model/types.ts'
 import { Card } from '../../../components/slips.tsx'
-import type { Desk, LetterCard } from '../../../model/student/desk.ts'
+import type { Desk, MessageCard } from '../../../model/student/desk.ts'
 import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { focusHot } from './focus-hot.ts'
@@ -18,12 +18,12 @@ function Slip({
   desk,
 }: {
   game: Game
-  card: LetterCard
+  card: MessageCard
   mission: Mission
   clockMs: ClockMs
   desk: Desk
 }) {
-  const spec = mission.messages[card.letter.message.kind]
+  const spec = mission.messages[card.letter.body.kind]
   if (spec === undefined) return null
   const answered = card.letter.handled ? game.student.answered.get(card.letter.n) : undefined
   const pickable = card.choices.length > 0 && card.state !== 'hot'
@@ -31,7 +31,7 @@ function Slip({
   const why = answered === undefined ? card.told.why : texts.youDid(answered)
   return (
     <Card
-      packet={{ family: spec.family, letter: spec.letter, hollow: spec.hollow?.(card.letter.message) ?? false }}
+      packet={{ family: spec.family, letter: spec.letter, hollow: spec.hollow?.(card.letter.body) ?? false }}
       sentence={<Glossed text={card.told.text} glossary={glossary} />}
       why={why && <Glossed text={why} glossary={glossary} />}
       kind={card.times > 1 ? texts.times(spec.name, card.times) : spec.name}

@@ -14,7 +14,7 @@ const lateMs = 5_000
 export function useSounds(game: Game, desk: Desk, clockMs: ClockMs, level: Level, on: boolean): void {
   const { student } = game
   const last = useRef({ letter: 0, outcome: 0, knocked: new Set<number>(), asked: 0 })
-  const letter = Math.max(0, ...desk.cards.map(card => card.letter.n))
+  const lastMessageId = Math.max(0, ...desk.cards.map(card => card.letter.n))
   const outcome = student.outcomes.value[0]?.key ?? 0
   const asked = student.question.value?.n ?? 0
   const late = desk.tickets
@@ -25,11 +25,11 @@ export function useSounds(game: Game, desk: Desk, clockMs: ClockMs, level: Level
     const before = last.current
     const fresh = late.filter(n => !before.knocked.has(n))
     if (!student.frozen.value && level !== 'L3') {
-      if (letter > before.letter && before.letter > 0) play('tick')
+      if (lastMessageId > before.letter && before.letter > 0) play('tick')
       if (outcome !== before.outcome && student.outcomes.value[0]?.how !== 'expired' && outcome !== 0) play('tock')
       if (fresh.length > 0) play('knock')
     }
     if (asked !== 0 && asked !== before.asked) play('freeze')
-    last.current = { letter: Math.max(letter, before.letter), outcome, knocked: new Set(late), asked }
+    last.current = { letter: Math.max(lastMessageId, before.letter), outcome, knocked: new Set(late), asked }
   })
 }

@@ -58,7 +58,7 @@ function Disk({ self }: { self: Self }) {
 
 function Known({ mission, self }: { mission: Mission; self: Self }) {
   const view = mission.view(self)
-  const open = self.inbox.filter(letter => !letter.handled).length
+  const open = self.inbox.filter(message => !message.handled).length
   return (
     <div class="node-known">
       <dl>

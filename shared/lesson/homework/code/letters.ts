@@ -8,59 +8,61 @@ import type { Bit } from './bits.ts'
 
 /** Omits U, and also I, L and O, which are read as 1, 1 and 0. */
 export const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
-const BITS_PER_LETTER = 5
+const BITS_PER_CHAR = 5
 /** Both markers contain letters outside the alphabet, and are unlikely to occur in the surrounding text. */
 const OPENING = 'NSPLIT'
 const CLOSING = 'TILPSN'
 /** Characters between spaces, which allow line breaks. */
 const GROUP = 10
 /** Maximum length of a code: enough for a long round and several full worksheets. */
-export const LETTERS_MAX = 60_000
+export const CODE_CHARS_MAX = 60_000
 
 /**
  * CRC-30/CDMA. It detects every burst error of up to 30 bits, including one changed character or two swapped
  * neighbours. Other errors go undetected with probability 2^-30. It does not prevent forgery.
  */
 const CRC = { width: 30, polynomial: 0x2030_b9c7, mask: 0x3fff_ffff }
-const CRC_LETTERS = CRC.width / BITS_PER_LETTER
+const CRC_CHARS = CRC.width / BITS_PER_CHAR
 
 /** How a code was damaged in transit. */
 export type Damage = { code: 'cut-off'; at: 'beginning' | 'end' } | { code: 'changed' } | { code: 'too-long' }
 export type Unwrapped = { ok: true; bits: readonly Bit[] } | { ok: false; refusal: Damage }
 
-function bitsOf(letters: string): Bit[] {
+function bitsOf(chars: string): Bit[] {
   const bits: Bit[] = []
-  for (const letter of letters) {
-    const value = ALPHABET.indexOf(letter)
-    for (let place = BITS_PER_LETTER - 1; place >= 0; place--) bits.push(((value >> place) & 1) === 0 ? 0 : 1)
+  for (const char of chars) {
+    const value = ALPHABET.indexOf(char)
+    for (let place = BITS_PER_CHAR - 1; place >= 0; place--) bits.push(((value >> place) & 1) === 0 ? 0 : 1)
   }
   return bits
 }
 
 /** Pads the last character with zero bits. */
-function lettersOf(bits: readonly Bit[]): string {
-  let letters = ''
-  for (let from = 0; from < bits.length; from += BITS_PER_LETTER) {
+function encodeBase32(bits: readonly Bit[]): string {
+  let chars = ''
+  for (let from = 0; from < bits.length; from += BITS_PER_CHAR) {
     let value = 0
-    for (let place = 0; place < BITS_PER_LETTER; place++) value = 2 * value + (bits[from + place] ?? 0)
-    letters += ALPHABET.charAt(value)
+    for (let place = 0; place < BITS_PER_CHAR; place++) value = 2 * value + (bits[from + place] ?? 0)
+    chars += ALPHABET.charAt(value)
   }
-  return letters
+  return chars
 }
 
 function checksumOf(bits: readonly Bit[]): string {
   let rest = CRC.mask
   for (const bit of bits) rest = ((rest << 1) & CRC.mask) ^ (rest >>> (CRC.width - 1) === bit ? 0 : CRC.polynomial)
   rest ^= CRC.mask
-  return lettersOf(Array.from({ length: CRC.width }, (_, at) => (((rest >>> (CRC.width - 1 - at)) & 1) === 0 ? 0 : 1)))
+  return encodeBase32(
+    Array.from({ length: CRC.width }, (_, at) => (((rest >>> (CRC.width - 1 - at)) & 1) === 0 ? 0 : 1)),
+  )
 }
 
 /** Encodes bits as a code. Up to four zero bits are appended as padding. */
 export function wrap(bits: readonly Bit[]): string {
-  const content = lettersOf(bits)
-  const letters = content + checksumOf(bitsOf(content))
-  const groups = Array.from({ length: Math.ceil(letters.length / GROUP) }, (_, at) =>
-    letters.slice(at * GROUP, (at + 1) * GROUP),
+  const content = encodeBase32(bits)
+  const chars = content + checksumOf(bitsOf(content))
+  const groups = Array.from({ length: Math.ceil(chars.length / GROUP) }, (_, at) =>
+    chars.slice(at * GROUP, (at + 1) * GROUP),
   )
   return [OPENING, ...groups, CLOSING].join(' ')
 }
@@ -89,10 +91,10 @@ export function unwrap(code: string): Unwrapped {
   const text = bare(code)
   if (!text.startsWith(OPENING)) return { ok: false, refusal: { code: 'cut-off', at: 'beginning' } }
   if (!text.endsWith(CLOSING)) return { ok: false, refusal: { code: 'cut-off', at: 'end' } }
-  const letters = text.slice(OPENING.length, -CLOSING.length).replaceAll('O', '0').replaceAll(/[IL]/g, '1')
-  if (letters.length > LETTERS_MAX) return { ok: false, refusal: { code: 'too-long' } }
-  const bits = bitsOf(letters.slice(0, -CRC_LETTERS))
-  return !letters.includes('U') && checksumOf(bits) === letters.slice(-CRC_LETTERS)
+  const chars = text.slice(OPENING.length, -CLOSING.length).replaceAll('O', '0').replaceAll(/[IL]/g, '1')
+  if (chars.length > CODE_CHARS_MAX) return { ok: false, refusal: { code: 'too-long' } }
+  const bits = bitsOf(chars.slice(0, -CRC_CHARS))
+  return !chars.includes('U') && checksumOf(bits) === chars.slice(-CRC_CHARS)
     ? { ok: true, bits }
     : { ok: false, refusal: { code: 'changed' } }
 }

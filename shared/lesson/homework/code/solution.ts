@@ -7,7 +7,7 @@ import type { Exercise } from '../../../classroom/exercises.ts'
 import type { Pass } from '../../../wire/homework.ts'
 import type { Move, Outcome } from '../play.ts'
 import { BitReader, BitWriter, Unreadable } from './bits.ts'
-import { LETTERS_MAX, unwrap, wrap } from './letters.ts'
+import { CODE_CHARS_MAX, unwrap, wrap } from './letters.ts'
 import type { Damage } from './letters.ts'
 import { readMoves, writeMoves } from './moves.ts'
 
@@ -94,7 +94,7 @@ function solutionIn(from: BitReader, tasks: readonly Task[]): ReadSolution {
     madeAtMs: from.fixed(MINUTE_BITS) * MINUTE_MS,
     claimed: { earned: from.signed(5), print: from.fixed(PRINT_BITS) },
     moves: readMoves(from, mission, nodeIds(exercise.nodes)),
-    sheets: exercise.sheets.map(() => from.text(LETTERS_MAX)),
+    sheets: exercise.sheets.map(() => from.text(CODE_CHARS_MAX)),
   }
   if (from.left > 4 || from.fixed(from.left) !== 0) throw new Unreadable('more follows than fills the last letter')
   return { ok: true, task, solution }

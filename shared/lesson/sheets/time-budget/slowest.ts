@@ -92,11 +92,11 @@ function stay({ facts, header }: OwnRound, arrived: Fact, left: FactOf<'sent' | 
 }
 
 function flight(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): Step {
-  const { family = 'ask', letter = '' } = round.mission.messages[sent.body.kind] ?? {}
+  const { family = 'ask', letter: glyph = '' } = round.mission.messages[sent.body.kind] ?? {}
   const way = isAnswer(round, sent)
     ? ({ kind: 'answer', node: sent.node } as const)
     : ({ kind: 'question', node: sent.to } as const)
-  return { ...way, ms: delivered.atMs - sent.atMs, packet: { family, letter } }
+  return { ...way, ms: delivered.atMs - sent.atMs, packet: { family, letter: glyph } }
 }
 
 /**

@@ -19,7 +19,7 @@ export type Match =
 export type Choices = { readonly [student: string]: string }
 
 /** ASCII spellings of letters that Unicode does not decompose. */
-const SPELLED: { readonly [letter: string]: string } = { ß: 'ss', ø: 'o', æ: 'a', ł: 'l', đ: 'd', ı: 'i' }
+const SPELLED: { readonly [char: string]: string } = { ß: 'ss', ø: 'o', æ: 'a', ł: 'l', đ: 'd', ı: 'i' }
 
 /**
  * Splits a name into lower-case tokens without accents or punctuation. `Müller`, `Mueller` and `muller` give the same
@@ -30,7 +30,7 @@ function wordsOf(name: string): string[] {
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[\p{M}'’]/gu, '')
-    .replace(/[ßøæłđı]/g, letter => SPELLED[letter] ?? letter)
+    .replace(/[ßøæłđı]/g, char => SPELLED[char] ?? char)
     .replace(/([aou])e/g, '$1')
   return plain.match(/[\p{L}\p{N}]+/gu) ?? []
 }

@@ -1,4 +1,4 @@
-import type { Letter } from '../../../sim/model/types.ts'
+import type { InboxMessage } from '../../../sim/model/types.ts'
 import { lentBy } from '../account.ts'
 import type { Message, Self } from '../types.ts'
 
@@ -11,14 +11,16 @@ const JUST_MS = 15_000
  * What was lent of the amount that a letter asks for. Null before it is answered, and once a later one of that peer is:
  * a list has only the sum of all loans to a peer.
  */
-export function lentOn(self: Self, { n, from, message, handled }: Letter<Message>): number | null {
-  if (message.kind !== 'ask-loan' || !handled) return null
-  if (self.inbox.some(one => one.n > n && one.from === from && one.message.kind === 'ask-loan' && one.handled))
-    return null
-  const lacking = Math.max(0, message.total - lentBy(self.disk.lists, self.id, from))
-  return Math.max(0, message.amount - lacking)
+export function lentOn(self: Self, { n, from, body, handled }: InboxMessage<Message>): number | null {
+  if (body.kind !== 'ask-loan' || !handled) return null
+  if (self.inbox.some(one => one.n > n && one.from === from && one.body.kind === 'ask-loan' && one.handled)) return null
+  const lacking = Math.max(0, body.total - lentBy(self.disk.lists, self.id, from))
+  return Math.max(0, body.amount - lacking)
 }
 
 /** What has just left the own part as loans: the last one to each peer. */
 export const justLent = (self: Self): number =>
-  self.inbox.reduce((sum, letter) => sum + (self.clockMs - letter.atMs < JUST_MS ? (lentOn(self, letter) ?? 0) : 0), 0)
+  self.inbox.reduce(
+    (sum, message) => sum + (self.clockMs - message.atMs < JUST_MS ? (lentOn(self, message) ?? 0) : 0),
+    0,
+  )

@@ -10,7 +10,7 @@ interface Role {
   /** The highest term that it has spoken of or taken over since it woke up. */
   known: number
   /** Letters in its inbox whose terms are higher than that, oldest first: few, and mostly none. */
-  letters: { letter: number; term: number }[]
+  messages: { letter: number; term: number }[]
 }
 
 /** Who leads, as far as facts can say: from the first heartbeat until an action, or a crash, lays the role down. */
@@ -24,7 +24,7 @@ export type RoleChange = { change: 'led'; node: NodeId; term: number } | { chang
 const learn = (role: Role, term: number): void => {
   if (term <= role.known) return
   role.known = term
-  if (role.letters.length > 0) role.letters = role.letters.filter(one => one.term > term)
+  if (role.messages.length > 0) role.messages = role.messages.filter(one => one.term > term)
 }
 
 const layDown = (role: Role, node: NodeId): RoleChange => {
@@ -33,7 +33,7 @@ const layDown = (role: Role, node: NodeId): RoleChange => {
   return { change: 'laid-down', node }
 }
 
-const roleOf = (roles: Roles, node: NodeId): Role => (roles[node] ??= { leads: null, known: 0, letters: [] })
+const roleOf = (roles: Roles, node: NodeId): Role => (roles[node] ??= { leads: null, known: 0, messages: [] })
 
 /**
  * One fold for each kind of fact, in constant time: a function that meets one kind only reads it several times faster
@@ -53,10 +53,10 @@ export const roleFolds = {
   delivered(roles: Roles, fact: FactOf<'delivered'>): null {
     const { term } = fact.body as Message
     const role = roleOf(roles, fact.node)
-    const { letters } = role
+    const { messages } = role
     // What fell out of the inbox lays nothing down any more.
-    if (letters.length > 0 && letters[0]?.letter === fact.letter - INBOX_MAX) letters.shift()
-    if (term > role.known) letters.push({ letter: fact.letter, term })
+    if (messages.length > 0 && messages[0]?.letter === fact.letter - INBOX_MAX) messages.shift()
+    if (term > role.known) messages.push({ letter: fact.letter, term })
     return null
   },
   acted(roles: Roles, fact: FactOf<'acted'>): RoleChange {
@@ -71,7 +71,7 @@ export const roleFolds = {
     const role = roles[fact.node]
     if (role === undefined) return null
     if (action.kind === 'step-down' || action.kind === 'stand') return layDown(role, fact.node)
-    const term = role.letters.find(one => one.letter === action.letter)?.term
+    const term = role.messages.find(one => one.letter === action.letter)?.term
     if (term === undefined) return null
     learn(role, term)
     return layDown(role, fact.node)
@@ -80,7 +80,7 @@ export const roleFolds = {
     const role = roles[fact.node]
     if (role === undefined) return null
     role.known = 0
-    role.letters = []
+    role.messages = []
     return layDown(role, fact.node)
   },
 }

@@ -30,7 +30,7 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
     values: self => (isBank(self) ? null : []),
     question: () => bets.line,
     answers: bets.howMany,
-    settle: truth => ({ right: placeOf(lineOf(truth).length), was: was.letters(lineOf(truth).length) }),
+    settle: truth => ({ right: placeOf(lineOf(truth).length), was: was.messages(lineOf(truth).length) }),
   },
   unheard: {
     values: self => (isBank(self) && self.disk.book.length > 0 ? [] : null),

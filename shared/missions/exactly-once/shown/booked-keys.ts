@@ -7,7 +7,7 @@ type Sent = Pick<Tries, 'keys' | 'booked'>
 
 /** The keys of a purchase of which the till has heard “booked”, each once, in the order of hearing. */
 export function bookedKeys({ inbox }: Self, { keys, booked }: Sent): string[] {
-  const heard = inbox.flatMap(({ message: { kind, key } }) => (kind === 'booked' && keys.includes(key) ? key : []))
+  const heard = inbox.flatMap(({ body: { kind, key } }) => (kind === 'booked' && keys.includes(key) ? key : []))
   return [...new Set(booked === null ? heard : [booked, ...heard])]
 }
 

@@ -56,7 +56,7 @@ function reviewBank(
 
 function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
   const { did, was } = words
-  const letters = was.letters(lineOf(truth).length)
+  const messages = was.messages(lineOf(truth).length)
   switch (action.kind) {
     case 'book':
     case 'repeat':
@@ -65,19 +65,19 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
     case 'busy':
       return {
         did: did[action.kind],
-        was: letters,
+        was: messages,
         fitted: isSound(self, action),
         weight: action.kind === 'busy' ? 7 : 2,
       }
     case 'set-backoff':
       return {
         did: did.backoff(secondsText(action.firstWaitMs), action.growth),
-        was: letters,
+        was: messages,
         fitted: isSound(self, action),
         weight: 9,
       }
     case 'set-places':
-      return { did: did.places(action.places), was: letters, fitted: isSound(self, action), weight: 9 }
+      return { did: did.places(action.places), was: messages, fitted: isSound(self, action), weight: 9 }
     default:
       return reviewTill(self, action, truth, words)
   }
@@ -132,7 +132,7 @@ export const hindsightIn = (words: HindsightWords): Hindsight<ExactlyOnce> => ({
     if (key !== undefined)
       return { was: (isBank(peer) ? words.was.hadBooked : words.was.waitedFor)(key), differs: true }
     return {
-      was: isBank(peer) ? words.was.letters(peer.memory.line.length) : words.was.customers(peer.requests.length),
+      was: isBank(peer) ? words.was.messages(peer.memory.line.length) : words.was.customers(peer.requests.length),
       differs: false,
     }
   },

@@ -16,7 +16,7 @@ const freePlaces = (places: number): string => (places === 1 ? 'One place is fre
 const screen = {
   youAre: { till: 'you are a till', bank: 'you are the bank' },
   is: { till: 'a till', bank: 'the bank' },
-  bankWith: (letters: number): string => `the bank, with ${letters} to do`,
+  bankWith: (messages: number): string => `the bank, with ${messages} to do`,
   items: { tea: 'tea', cake: 'cake', book: 'book', hat: 'hat', lamp: 'lamp', coat: 'coat' },
   command: (item: string, amount: number): string => `pay ${item} ${amount}`,
   notSent: (purchase: string): string => `Purchase ${purchase}. You have sent nothing yet.`,

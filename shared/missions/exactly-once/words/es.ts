@@ -9,7 +9,7 @@ const freePlaces = (places: number): string => (places === 1 ? 'Queda un sitio' 
 const screen: OnceWords['screen'] = {
   youAre: { till: 'eres una caja', bank: 'eres el banco' },
   is: { till: 'una caja', bank: 'el banco' },
-  bankWith: letters => `el banco, con ${letters} por atender`,
+  bankWith: messages => `el banco, con ${messages} por atender`,
   items: { tea: 'té', cake: 'tarta', book: 'libro', hat: 'gorro', lamp: 'farol', coat: 'abrigo' },
   command: (item, amount) => `pagar ${item} ${amount}`,
   notSent: purchase => `Compra ${purchase}. Aún no has enviado nada.`,

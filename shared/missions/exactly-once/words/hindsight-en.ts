@@ -36,7 +36,7 @@ export const hindsight = {
     newPurchase: 'It was a new purchase.',
     inBook: 'Its key was in your book.',
     otherKey: 'You had booked that purchase under another key.',
-    letters: (count: number): string => `The bank had ${count} ${count === 1 ? 'letter' : 'letters'} to do.`,
+    messages: (count: number): string => `The bank had ${count} ${count === 1 ? 'letter' : 'letters'} to do.`,
     customers: (count: number): string => `${count} ${count === 1 ? 'customer was' : 'customers were'} waiting.`,
     allHeard: 'No till did.',
     unheard: (till: string): string => `${till} did.`,

@@ -34,7 +34,7 @@ export const hindsight: HindsightWords = {
     newPurchase: 'Era una compra nueva.',
     inBook: 'Su clave estaba en tu libro.',
     otherKey: 'Habías anotado esa compra con otra clave.',
-    letters: count => `El banco tenía ${count} ${count === 1 ? 'carta' : 'cartas'} por atender.`,
+    messages: count => `El banco tenía ${count} ${count === 1 ? 'carta' : 'cartas'} por atender.`,
     customers: count => (count === 1 ? 'Esperaba 1 cliente.' : `Esperaban ${count} clientes.`),
     allHeard: 'Ninguna caja lo esperaba.',
     unheard: till => `${till} lo esperaba.`,

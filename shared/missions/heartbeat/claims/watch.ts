@@ -18,7 +18,7 @@ export interface Watch {
   intervalMs: { [node: NodeId]: SimMs }
   crashed: { [node: NodeId]: Mark }
   /** By node: the sender of each letter that may still be answered. */
-  senders: { [node: NodeId]: { [letter: string]: NodeId } }
+  senders: { [node: NodeId]: { [message: string]: NodeId } }
 }
 export interface Mark {
   atMs: SimMs

@@ -10,7 +10,7 @@ import { onCard, onSlider } from './on-card.ts'
 const isNew = (self: Self, call: Call): boolean => answerBefore(self, call) === null
 
 /** Disk before word: a file that forgot its highest token in a crash would let an old holder in. */
-function tell({ disk }: Self, { from, message }: Call, isServed: boolean, out: Out<Lease>): void {
+function tell({ disk }: Self, { from, body: message }: Call, isServed: boolean, out: Out<Lease>): void {
   const { token } = message
   out.sync()
   if (!isServed) out.send(from, { kind: 'too-old', token, fence: disk.fence })
@@ -25,7 +25,7 @@ function tell({ disk }: Self, { from, message }: Call, isServed: boolean, out: O
  */
 function decide(self: Self, call: Call, isServed: boolean, out: Out<Lease>): void {
   const { disk, memory } = self
-  const { from, message } = call
+  const { from, body: message } = call
   const { token } = message
   const n = (memory.visits.at(-1)?.n ?? 0) + 1
   memory.visits = withLatest(memory.visits, {
@@ -60,7 +60,7 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
     accept: {
       ...onCard<'write'>('file', ['write'], {
         fits: isNew,
-        consequence: ({ disk }, { message }) => say.changes(disk.count, message.count),
+        consequence: ({ disk }, { body: message }) => say.changes(disk.count, message.count),
         perform: (self, write, out) => decide(self, write, true, out),
       }),
       key: 1,

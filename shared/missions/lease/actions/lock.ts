@@ -8,7 +8,7 @@ import type { Asker, Lease, LockAction, Self } from '../types.ts'
 import type { LeaseWords } from '../words/en.ts'
 import { onCard, onSlider } from './on-card.ts'
 
-const askerOf = ({ from, atMs, message: { ask, askedMs } }: LetterOf<'ask'>): Asker => ({
+const askerOf = ({ from, atMs, body: { ask, askedMs } }: LetterOf<'ask'>): Asker => ({
   node: from,
   ask,
   askedMs,
@@ -55,7 +55,7 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
         consequence: self => say.place(lineOf(self).length + 1),
         perform(self, ask, out) {
           self.memory.line = [...lineOf(self), askerOf(ask)]
-          out.send(ask.from, { kind: 'wait', ask: ask.message.ask, place: self.memory.line.length })
+          out.send(ask.from, { kind: 'wait', ask: ask.body.ask, place: self.memory.line.length })
         },
       }),
       key: 2,
@@ -85,7 +85,7 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
     },
     'take-back': {
       ...onCard('lock', ['free'], {
-        fits: ({ disk }, { message }) => disk.grant?.token === message.token && disk.grant.backMs === null,
+        fits: ({ disk }, { body: message }) => disk.grant?.token === message.token && disk.grant.backMs === null,
         consequence: () => say.isFree,
         perform(self, _free, out) {
           self.disk.grant = { ...(self.disk.grant ?? fail('refused before')), backMs: self.clockMs }

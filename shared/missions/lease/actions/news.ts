@@ -1,4 +1,4 @@
-import { choice, letter } from '../../../sim/model/fields.ts'
+import { choice, messageField } from '../../../sim/model/fields.ts'
 import type { Out, Mission } from '../../../sim/model/scenario.ts'
 import { nodeIn } from '../state.ts'
 import type { LetterOf } from '../state.ts'
@@ -9,12 +9,12 @@ import { onCard } from './on-card.ts'
 import { heldBy, jobOf, leave, sendOpen } from './worker.ts'
 
 /** Only the grant of the open ask is taken: a late copy of another may be of a lease that was given back. */
-const isWanted = ({ memory, requests }: Self, { message }: LetterOf<'granted'>): boolean =>
+const isWanted = ({ memory, requests }: Self, { body: message }: LetterOf<'granted'>): boolean =>
   message.ask === memory.ask && requests.length > 0
-const isOwn = ({ memory: { held } }: Self, { message }: { message: { token: number } }): boolean =>
+const isOwn = ({ memory: { held } }: Self, { body: message }: { body: { token: number } }): boolean =>
   held?.token === message.token
 
-function noteAnswer({ memory: { late } }: Self, { message }: LetterOf<'stored' | 'too-old'>): void {
+function noteAnswer({ memory: { late } }: Self, { body: message }: LetterOf<'stored' | 'too-old'>): void {
   if (late?.token === message.token) late.answer = message.kind
 }
 
@@ -46,14 +46,14 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
       ...onCard<'granted', Extract<NewsAction, { kind: 'take' }>>('worker', ['granted'], {
         fits: isWanted,
         consequence: () => say.reads,
-        perform(self, { atMs, message: { token, leaseMs, askedMs, fromMs } }, out, { start }) {
+        perform(self, { atMs, body: { token, leaseMs, askedMs, fromMs } }, out, { start }) {
           const endsMs = { ask: askedMs, answer: atMs, lock: fromMs }[start] + leaseMs
           self.memory.ask = null
           self.memory.held = { token, start, endsMs, leaseMs, cameMs: atMs, copy: null, hasWritten: false, job: null }
           sendOpen(self, out)
         },
       }),
-      fields: { letter: letter('granted'), start: choice(say.take, STARTS) },
+      fields: { letter: messageField('granted'), start: choice(say.take, STARTS) },
       key: 1,
       label: () => say.take,
       option: (_self, start) => say.starts[start as Start],
@@ -62,7 +62,7 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
       ...onCard('worker', ['granted'], {
         fits: (self, grant) => !isWanted(self, grant) && !isOwn(self, grant),
         consequence: (_self, { from }) => say.to(from),
-        perform(self, { from, message: { ask, token } }, out) {
+        perform(self, { from, body: { ask, token } }, out) {
           if (ask === self.memory.ask) Object.assign(self.memory, { ask: null, sinceMs: self.clockMs })
           out.send(from, { kind: 'free', token })
         },
@@ -73,8 +73,8 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
     note: {
       ...onCard('worker', ['copy'], {
         fits: (self, copy) => isOwn(self, copy) && heldBy(self).copy === null,
-        consequence: (_self, { message }) => say.fileSays(message.count),
-        perform(self, { message }, out) {
+        consequence: (_self, { body: message }) => say.fileSays(message.count),
+        perform(self, { body: message }, out) {
           settle(self, message.yours, out)
           heldBy(self).copy = message.count
           self.memory.sinceMs = self.clockMs
@@ -86,16 +86,16 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
     answer: {
       ...onCard('worker', ['stored'], {
         fits: (self, stored) =>
-          isOwn(self, stored) ? heldBy(self).job?.count === stored.message.count : isUnsureOf(self, stored.message),
+          isOwn(self, stored) ? heldBy(self).job?.count === stored.body.count : isUnsureOf(self, stored.body),
         consequence: () => say.toCustomers,
         perform(self, stored, out) {
           noteAnswer(self, stored)
           if (!isOwn(self, stored)) {
-            settle(self, stored.message, out)
+            settle(self, stored.body, out)
             return
           }
           sayDone(self, jobOf(self), out)
-          Object.assign(heldBy(self), { copy: stored.message.count, hasWritten: true, job: null })
+          Object.assign(heldBy(self), { copy: stored.body.count, hasWritten: true, job: null })
           self.memory.sinceMs = self.clockMs
         },
       }),
@@ -108,7 +108,7 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
         consequence: self => say.drops(heldBy(self).job?.count ?? null, nodeIn('lock', self.roles)),
         perform(self, refusal, out) {
           noteAnswer(self, refusal)
-          leave(self, out, refusal.message.fence)
+          leave(self, out, refusal.body.fence)
         },
       }),
       key: 5,

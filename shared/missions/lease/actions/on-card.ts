@@ -1,15 +1,15 @@
 import { fail } from '../../../sim/model/assert.ts'
-import { letter } from '../../../sim/model/fields.ts'
+import { messageField } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
-import { isOpen, letterOf } from '../state.ts'
+import { isOpen, messageOf } from '../state.ts'
 import type { LetterOf, On } from '../state.ts'
 import type { Lease, Message, Refusal, Role, Self } from '../types.ts'
 
 interface Card<K extends Message['kind'], A> {
   /** Whether the letter means anything to the node as it is now. Physics refuses the action on any other. */
-  fits(self: Self, letter: LetterOf<K>): boolean
-  consequence(self: Self, letter: LetterOf<K>): string
-  perform(self: Self, letter: LetterOf<K>, out: Out<Lease>, action: A): void
+  fits(self: Self, message: LetterOf<K>): boolean
+  consequence(self: Self, message: LetterOf<K>): string
+  perform(self: Self, message: LetterOf<K>, out: Out<Lease>, action: A): void
 }
 
 /** The parts of an action that answers a letter of one of `kinds`, which are handed that letter itself. */
@@ -19,19 +19,19 @@ export function onCard<K extends Message['kind'], A extends { letter: number } =
   { fits, consequence, perform }: Card<K, A>,
 ) {
   const named = (self: Self, action: A): LetterOf<K> =>
-    letterOf(
+    messageOf(
       self.inbox.find(({ n }) => n === action.letter),
       ...kinds,
     ) ?? fail(`letter ${action.letter} is no ${kinds.join(' or ')}`)
   return {
     role,
-    fields: { letter: letter(...kinds) },
+    fields: { letter: messageField(...kinds) },
     offered(self: Self, on: On): boolean {
-      const one = letterOf(on, ...kinds)
+      const one = messageOf(on, ...kinds)
       return one !== undefined && isOpen(self, one) && fits(self, one)
     },
     consequence(self: Self, on: On): string {
-      const one = letterOf(on, ...kinds)
+      const one = messageOf(on, ...kinds)
       return one === undefined ? '' : consequence(self, one)
     },
     refusal(self: Self, action: A): Refusal | null {

@@ -1,7 +1,7 @@
 import { secondsText } from '../../../i18n/format.ts'
 import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
-import { endOf, leftMs, letterOf, running } from '../state.ts'
+import { endOf, leftMs, messageOf, running } from '../state.ts'
 import type { Action, Self, Start } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
 
@@ -33,12 +33,12 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
     }
     case 'accept':
     case 'refuse': {
-      const call = letterOf(
+      const call = messageOf(
         self.inbox.find(({ n }) => n === action.letter),
         'read',
         'write',
       )
-      return call === undefined ? null : `${say.comes(call.message.token, self.disk.fence)} ${say.does[action.kind]}`
+      return call === undefined ? null : `${say.comes(call.body.token, self.disk.fence)} ${say.does[action.kind]}`
     }
     default:
       return null

@@ -1,6 +1,6 @@
 import { line, text } from '../../marks.ts'
 import type { Canvas, Drawing, Mark, Point } from '../../../sim/model/shown/drawing.ts'
-import { countIn, isUndecided, letterOf } from '../state.ts'
+import { countIn, isUndecided, messageOf } from '../state.ts'
 import type { Self, Visit } from '../types.ts'
 import type { LeaseWords } from '../words/en.ts'
 
@@ -23,10 +23,10 @@ const tokensOf = (visits: readonly Shown[], fence: number): number[] =>
 
 /** The letters that wait come last, the newest at the very end. */
 function visitsOf(self: Self): Shown[] {
-  const waiting = self.inbox.flatMap(letter => {
-    const call = letterOf(letter, 'read', 'write')
+  const waiting = self.inbox.flatMap(message => {
+    const call = messageOf(message, 'read', 'write')
     if (call === undefined || !isUndecided(self, call)) return []
-    return { from: call.from, token: call.message.token, count: countIn(call.message), fence: self.disk.fence }
+    return { from: call.from, token: call.body.token, count: countIn(call.body), fence: self.disk.fence }
   })
   return [...self.memory.visits, ...waiting.slice(-2).map(one => ({ ...one, isServed: null }))]
 }

@@ -1,7 +1,7 @@
 import { secondsText } from '../../../i18n/format.ts'
 import type { Hindsight, Review } from '../../../sim/model/shown/screen.ts'
 import { enoughMsOf, isSound } from '../allows.ts'
-import { leftMs, letterOf, roleOf, running, stageOf } from '../state.ts'
+import { leftMs, messageOf, roleOf, running, stageOf } from '../state.ts'
 import type { Action, Lease, Self } from '../types.ts'
 import type { HindsightWords } from '../words/hindsight-en.ts'
 import { surpriseOf } from './surprises.ts'
@@ -68,18 +68,18 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
       return reviewLock(self, action, truth, words)
     case 'accept':
     case 'refuse': {
-      const call = letterOf(
+      const call = messageOf(
         self.inbox.find(({ n }) => n === action.letter),
         'read',
         'write',
       )
       if (call === undefined) return null
-      const { token } = call.message
+      const { token } = call.body
       return {
         did: did[action.kind](token, self.disk.fence),
         was: holder,
         fitted,
-        weight: token < self.disk.fence && call.message.kind === 'write' ? 9 : 1,
+        weight: token < self.disk.fence && call.body.kind === 'write' ? 9 : 1,
       }
     }
     case 'set-margin':

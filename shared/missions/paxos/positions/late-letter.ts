@@ -53,7 +53,7 @@ const chaos: readonly PlanStep[] = [
 const slotAt = (disks: readonly Disk[], seat: number) => disks[seat] && slotOf(disks[seat], FLIGHT)
 
 /** The position in the words of a language. */
-export const lateLetterIn = ({ lateLetter: say, ending }: PositionWords): Position<Paxos> => ({
+export const lateMessageIn = ({ lateMessage: say, ending }: PositionWords): Position<Paxos> => ({
   ...say.told,
   nodes: 5,
   minutes: 2,

@@ -26,7 +26,7 @@ export const english = {
         'Only west: the highest number counts, not the most reports. C, D and E had chosen west, and A heard only C. South was not chosen, or 15 would have been south too.',
     },
   },
-  lateLetter: {
+  lateMessage: {
     told: {
       title: 'A crash between two rivals',
       brief:

@@ -19,7 +19,7 @@ export const spanish: PositionWords = {
         'Solo oeste: cuenta el número más alto, no cuántos lo traen. C, D y E habían elegido oeste, y A solo oyó a C. Sur no estaba elegida: si no, el 15 también habría llevado sur.',
     },
   },
-  lateLetter: {
+  lateMessage: {
     told: {
       title: 'Una caída entre dos rivales',
       brief:

@@ -22,7 +22,7 @@ function rungsOf({ inbox }: Self, { flight, promised, accepted }: Slot): Rung[] 
   }
   if (promised > 0) add(promised, null, false)
   if (accepted !== null) add(accepted.number, accepted.gate, false)
-  for (const { message, handled } of inbox)
+  for (const { body: message, handled } of inbox)
     if (isAsk(message) && message.flight === flight)
       add(message.number, message.kind === 'accept' ? message.gate : null, !handled)
   const weight = ({ number, isOpen }: Rung): number => (number === promised ? 2 : isOpen ? 1 : 0)

@@ -1,6 +1,6 @@
 import { highestOf } from '../proposals.ts'
 import { gateToSay } from '../proposer.ts'
-import { isAsk, letterAt, notesOf, openBallots, requestAt, slotOf } from '../state.ts'
+import { isAsk, messageAt, notesOf, openBallots, requestAt, slotOf } from '../state.ts'
 import type { Action, Deed, Self } from '../types.ts'
 
 /** What an action is to hindsight and to a diary. Null for routine, and for what cannot be done. */
@@ -12,7 +12,7 @@ export function deedOf(self: Self, action: Action): Deed | null {
       : { kind: 'again', flight: open.flight, waitedMs: self.clockMs - open.ballot.sentAtMs }
   }
   if (action.kind === 'promise' || action.kind === 'accept' || action.kind === 'no') {
-    const message = letterAt(self, action.letter)?.message
+    const message = messageAt(self, action.letter)?.body
     if (message === undefined || !isAsk(message)) return null
     const { flight, number } = message
     return { kind: action.kind, flight, number, promised: slotOf(self.disk, flight).promised }

@@ -1,15 +1,15 @@
-import { durable, letter } from '../../../sim/model/fields.ts'
+import { durable, messageField } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
-import { isLetter, letterOf } from '../../usual/in-hand.ts'
+import { isMessage, messageOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
 import { backFrom, conflictIn, endOf, fits, keptBy } from '../log.ts'
 import { commitUpTo, isLeader } from '../state.ts'
-import type { Append, AppendLetter, ReplicatedLog, Self } from '../types.ts'
+import type { Append, AppendMessage, ReplicatedLog, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
 import { write } from './specs.ts'
 import type { Specs } from './specs.ts'
 
-const isOpen = (on: On<ReplicatedLog>): on is AppendLetter => isLetter(on, 'append') && !on.handled
+const isOpen = (on: On<ReplicatedLog>): on is AppendMessage => isMessage(on, 'append') && !on.handled
 
 function cutOff(self: Self, append: Append): void {
   const { disk, memory } = self
@@ -25,7 +25,7 @@ function cutOff(self: Self, append: Append): void {
   for (const [peer, match] of Object.entries(memory.match)) memory.match[peer] = Math.min(match, kept)
 }
 
-function accept(self: Self, { from, message }: AppendLetter, isDurable: boolean, out: Out<ReplicatedLog>): void {
+function accept(self: Self, { from, body: message }: AppendMessage, isDurable: boolean, out: Out<ReplicatedLog>): void {
   const { disk, memory } = self
   const known = Math.max(0, disk.log.length - message.prev.index)
   for (const command of message.commands.slice(known)) write(disk, message.of, command)
@@ -45,23 +45,23 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
   return {
     take: {
       key: 1,
-      fields: { letter: letter('append'), durable: durable() },
+      fields: { letter: messageField('append'), durable: durable() },
       label: () => say.take,
       offered: (_self, on) => isOpen(on),
       warning(self, action) {
-        const { message } = letterOf(self, action.letter, 'append')
+        const { body: message } = messageOf(self, action.letter, 'append')
         const conflict = conflictIn(self.disk.log, message)
         return misfit(self, message) ?? (conflict === null ? null : say.keepsOther(conflict))
       },
-      perform: (self, action, out) => accept(self, letterOf(self, action.letter, 'append'), action.durable, out),
+      perform: (self, action, out) => accept(self, messageOf(self, action.letter, 'append'), action.durable, out),
     },
     refuse: {
       key: 2,
-      fields: { letter: letter('append') },
+      fields: { letter: messageField('append') },
       label: () => say.refuse,
       offered: (_self, on) => isOpen(on),
       perform(self, action, out) {
-        const { from, message } = letterOf(self, action.letter, 'append')
+        const { from, body: message } = messageOf(self, action.letter, 'append')
         const { term, log } = self.disk
         if (message.term === term && !fits(log, message))
           self.memory.refused = { term, letter: self.inbox.at(-1)?.n ?? action.letter }
@@ -71,16 +71,16 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
     },
     cut: {
       key: 3,
-      fields: { letter: letter('append'), durable: durable() },
+      fields: { letter: messageField('append'), durable: durable() },
       label: () => say.cut,
       consequence: (self, on) =>
-        isOpen(on) ? say.drops(keptBy(self.disk.log, on.message) + 1, self.disk.log.length) : '',
+        isOpen(on) ? say.drops(keptBy(self.disk.log, on.body) + 1, self.disk.log.length) : '',
       offered: (self, on) =>
-        isOpen(on) && on.message.commands.length > 0 && keptBy(self.disk.log, on.message) < self.disk.log.length,
-      warning: (self, action) => misfit(self, letterOf(self, action.letter, 'append').message),
+        isOpen(on) && on.body.commands.length > 0 && keptBy(self.disk.log, on.body) < self.disk.log.length,
+      warning: (self, action) => misfit(self, messageOf(self, action.letter, 'append').body),
       perform(self, action, out) {
-        const sent = letterOf(self, action.letter, 'append')
-        cutOff(self, sent.message)
+        const sent = messageOf(self, action.letter, 'append')
+        cutOff(self, sent.body)
         accept(self, sent, action.durable, out)
       },
     },

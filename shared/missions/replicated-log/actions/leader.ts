@@ -1,9 +1,9 @@
 import { placeOf } from '../../../sim/engine/inbox.ts'
 import { fail } from '../../../sim/model/assert.ts'
-import { integer, letter, request } from '../../../sim/model/fields.ts'
+import { integer, messageField, request } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { isLetter, isRequest, requestOf } from '../../usual/in-hand.ts'
+import { isMessage, isRequest, requestOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
 import { majority } from '../../voting/ballots.ts'
 import { indexOf, runAfter, termAt } from '../log.ts'
@@ -50,8 +50,8 @@ function append(self: Self, command: Command, out: Out<ReplicatedLog>): void {
  * leads no further back the next heartbeat tries again, or a follower that always says no would be asked without end.
  */
 export function callsForMore(self: Self, on: On<ReplicatedLog>): boolean {
-  if (!isLetter(on, 'ok') && !isLetter(on, 'no')) return false
-  const { from, message } = on
+  if (!isMessage(on, 'ok') && !isMessage(on, 'no')) return false
+  const { from, body: message } = on
   const sent = self.memory.sent[from] ?? Infinity
   if (on.handled || message.term !== self.disk.term || sent >= self.disk.log.length) return false
   if (message.kind === 'no') return message.back < message.prev
@@ -146,7 +146,7 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
     },
     'catch-up': {
       key: 1,
-      fields: { letter: letter('ok', 'no') },
+      fields: { letter: messageField('ok', 'no') },
       label: () => say.catchUp,
       offered: callsForMore,
       refusal,

@@ -1,6 +1,6 @@
-import { integer, letter } from '../../../sim/model/fields.ts'
+import { integer, messageField } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
-import { isLetter, letterOf } from '../../usual/in-hand.ts'
+import { isMessage, messageOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
 import { otherVote } from '../../voting/ballots.ts'
 import { lastOf } from '../log.ts'
@@ -9,7 +9,7 @@ import type { ReplicatedLog, Self } from '../types.ts'
 import type { LogWords } from '../words/en.ts'
 import type { Specs } from './specs.ts'
 
-const isAsked = (_self: Self, on: On<ReplicatedLog>): boolean => isLetter(on, 'ask-vote') && !on.handled
+const isAsked = (_self: Self, on: On<ReplicatedLog>): boolean => isMessage(on, 'ask-vote') && !on.handled
 
 function askVotes(self: Self, out: Out<ReplicatedLog>): void {
   const { term, log } = self.disk
@@ -24,18 +24,18 @@ export const voterActionsIn = (
 ): Specs<'grant' | 'deny' | 'stand' | 'ask-again' | 'set-timing'> => ({
   grant: {
     key: 1,
-    fields: { letter: letter('ask-vote') },
+    fields: { letter: messageField('ask-vote') },
     label: () => say.grant,
     offered: isAsked,
     // Whether the candidate's log will do is the lesson, and no slip.
     warning(self, action) {
-      const asked = letterOf(self, action.letter, 'ask-vote')
-      const { term } = asked.message
+      const asked = messageOf(self, action.letter, 'ask-vote')
+      const { term } = asked.body
       const other = otherVote(self, asked)
       return term < self.disk.term ? say.termOver(term) : other === null ? null : say.voteTwice(other, term)
     },
     perform(self, action, out) {
-      const { from, message } = letterOf(self, action.letter, 'ask-vote')
+      const { from, body: message } = messageOf(self, action.letter, 'ask-vote')
       if (message.term === self.disk.term) self.disk.votedFor = from
       self.memory.waitsSinceMs = self.clockMs
       out.sync()
@@ -44,12 +44,12 @@ export const voterActionsIn = (
   },
   deny: {
     key: 2,
-    fields: { letter: letter('ask-vote') },
+    fields: { letter: messageField('ask-vote') },
     label: () => say.deny,
     offered: isAsked,
     perform(self, action, out) {
       out.sync()
-      out.send(letterOf(self, action.letter, 'ask-vote').from, { kind: 'vote', term: self.disk.term, granted: false })
+      out.send(messageOf(self, action.letter, 'ask-vote').from, { kind: 'vote', term: self.disk.term, granted: false })
     },
   },
   stand: {

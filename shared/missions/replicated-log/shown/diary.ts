@@ -1,5 +1,5 @@
 import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
-import { letterOf, requestOf } from '../../usual/in-hand.ts'
+import { messageOf, requestOf } from '../../usual/in-hand.ts'
 import { isSound } from '../allows.ts'
 import { endOf, keptBy, lastOf } from '../log.ts'
 import { answerFor, copiesOf } from '../state.ts'
@@ -12,13 +12,13 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
   switch (action.kind) {
     case 'grant':
     case 'deny': {
-      const { from, message } = letterOf(self, action.letter, 'ask-vote')
+      const { from, body: message } = messageOf(self, action.letter, 'ask-vote')
       return message.term < self.disk.term ? null : `${say.logs(from, message.last, lastOf(log))} ${say[action.kind]}`
     }
     case 'take':
     case 'cut':
     case 'refuse': {
-      const { message } = letterOf(self, action.letter, 'append')
+      const { body: message } = messageOf(self, action.letter, 'append')
       const dropped = action.kind === 'cut' ? log.length - keptBy(log, message) : 0
       if (message.commands.length === 0 && dropped === 0) return null
       const does =

@@ -2,7 +2,7 @@ import { secondsText } from '../../../i18n/format.ts'
 import { isSame } from '../../../sim/engine/disk.ts'
 import type { Hindsight, Review, Surprise } from '../../../sim/model/shown/screen.ts'
 import { surprising } from '../../from-above.ts'
-import { letterOf, requestOf } from '../../usual/in-hand.ts'
+import { messageOf, requestOf } from '../../usual/in-hand.ts'
 import { majority, otherVote } from '../../voting/ballots.ts'
 import { isSound } from '../allows.ts'
 import { conflictIn, endOf, fits, isUpToDate, keptBy, lastOf } from '../log.ts'
@@ -18,17 +18,17 @@ type Of<K extends Action['kind']> = Extract<Action, { kind: K }>
 const BEHIND = 3
 
 function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { did, was }: HindsightWords): Review {
-  const letter = letterOf(self, action.letter, 'ask-vote')
-  const { from, message } = letter
+  const message = messageOf(self, action.letter, 'ask-vote')
+  const { from, body } = message
   const committed = committedIn(truth)
-  const other = otherVote(self, letter)
-  const isBehind = !isUpToDate(message.last, lastOf(self.disk.log))
+  const other = otherVote(self, message)
+  const isBehind = !isUpToDate(body.last, lastOf(self.disk.log))
   const lacks = truth.nodes.some(({ self: one }) => one.id === from && !has(one, committed))
   return {
-    did: did[action.kind](from, message.last),
+    did: did[action.kind](from, body.last),
     was:
-      message.term < self.disk.term
-        ? was.termOver(message.term)
+      body.term < self.disk.term
+        ? was.termOver(body.term)
         : other !== null
           ? was.votedFor(other)
           : isBehind
@@ -41,29 +41,29 @@ function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { 
   }
 }
 
-function reviewLetter(
+function reviewMessage(
   self: Self,
   action: Of<'take' | 'cut' | 'refuse'>,
   truth: Cluster,
   { did, was }: HindsightWords,
 ): Review {
-  const { from, message } = letterOf(self, action.letter, 'append')
+  const { from, body } = messageOf(self, action.letter, 'append')
   const { log } = self.disk
-  const conflict = conflictIn(log, message)
-  const kept = keptBy(log, message)
+  const conflict = conflictIn(log, body)
+  const kept = keptBy(log, body)
   const fitted = isSound(self, action)
   const what =
     action.kind === 'cut' && kept < log.length
       ? did.cut(kept + 1, log.length)
-      : did[action.kind === 'refuse' ? 'refuse' : 'take'](from, message.prev.index + 1, endOf(message))
+      : did[action.kind === 'refuse' ? 'refuse' : 'take'](from, body.prev.index + 1, endOf(body))
   const told = (truly: string, weight: number): Review => ({ did: what, was: truly, fitted, weight })
-  if (message.term < self.disk.term) return told(was.termOver(message.term), 4)
-  if (!fits(log, message)) return told(was.noPrev(message.prev), 5)
+  if (body.term < self.disk.term) return told(was.termOver(body.term), 4)
+  if (!fits(log, body)) return told(was.noPrev(body.prev), 5)
   if (conflict !== null)
     return told(was.differed(conflict, from, copiesIn(truth, spotIn(self, conflict)), truth.nodes.length), 9)
   if (kept < log.length) return told(was.late(from), 6)
   const leader = leaderIn(truth)
-  return leader !== undefined && leader.disk.term > message.term
+  return leader !== undefined && leader.disk.term > body.term
     ? { ...told(was.led(leader.id, leader.disk.term), 7), fitted: action.kind === 'refuse' }
     : told(was.fitted, 1)
 }
@@ -95,7 +95,7 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
     case 'take':
     case 'cut':
     case 'refuse':
-      return reviewLetter(self, action, truth, words)
+      return reviewMessage(self, action, truth, words)
     case 'commit':
       return reviewCommit(self, action, truth, words)
     case 'stand':

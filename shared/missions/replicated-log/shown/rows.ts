@@ -1,5 +1,5 @@
-import type { Letter, NodeId } from '../../../sim/model/types.ts'
-import { isLetter } from '../../usual/in-hand.ts'
+import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
+import { isMessage } from '../../usual/in-hand.ts'
 import { conflictIn, endOf, fits, termAt } from '../log.ts'
 import type { Append, Message, Self, Spot } from '../types.ts'
 import { appendInHand, asksOf } from '../letters.ts'
@@ -31,23 +31,23 @@ function differsFrom({ disk: { log } }: Self, last: Spot): number | null {
 }
 
 /** `inHand`: the letter whose card has the keys; absent: the one that the desk would hold out. */
-export function focusOf(self: Self, inHand?: Letter<Message>): Focus | null {
-  const letter =
+export function focusOf(self: Self, inHand?: InboxMessage<Message>): Focus | null {
+  const message =
     (inHand?.handled === false ? inHand : null) ??
     appendInHand(self) ??
     asksOf(self).findLast(({ handled }) => !handled) ??
     null
   const { log } = self.disk
-  if (isLetter(letter, 'append')) {
-    const { from: peer, message } = letter
-    const { index } = message.prev
+  if (isMessage(message, 'append')) {
+    const { from: peer, body } = message
+    const { index } = body.prev
     // A letter that does not fit cuts nothing.
-    const differs = fits(log, message) ? conflictIn(log, message) : null
-    return { peer, from: index, to: endOf(message), differsFrom: differs }
+    const differs = fits(log, body) ? conflictIn(log, body) : null
+    return { peer, from: index, to: endOf(body), differsFrom: differs }
   }
-  if (!isLetter(letter, 'ask-vote')) return null
-  const { last } = letter.message
-  return { peer: letter.from, from: last.index, to: last.index, differsFrom: differsFrom(self, last) }
+  if (!isMessage(message, 'ask-vote')) return null
+  const { last } = message.body
+  return { peer: message.from, from: last.index, to: last.index, differsFrom: differsFrom(self, last) }
 }
 
 /** The term of an entry as a leader's letters tell it; null where none does. A leader's log only grows. */
@@ -58,13 +58,13 @@ function toldIn(appends: readonly Append[], index: number): number | null {
 
 /** A row for each peer; `first` stands right below the own log. */
 export function rowsOf(self: Self, first: NodeId | null): Row[] {
-  const letters = self.inbox.filter(one => isLetter(one, 'append')).filter(one => one.message.term === self.disk.term)
+  const messages = self.inbox.filter(one => isMessage(one, 'append')).filter(one => one.body.term === self.disk.term)
   const asks = asksOf(self)
   return self.peers
     .toSorted((a, b) => Number(b === first) - Number(a === first))
     .map(peer => {
-      const last = asks.findLast(({ from }) => from === peer)?.message.last
-      const appends = letters.flatMap(({ from, message }) => (from === peer ? message : []))
+      const last = asks.findLast(({ from }) => from === peer)?.body.last
+      const appends = messages.flatMap(({ from, body }) => (from === peer ? body : []))
       const match = self.memory.match[peer] ?? 0
       return {
         peer,

@@ -2,7 +2,7 @@ import type { Words } from '../../../i18n/catalogue.ts'
 import type { Operation, Spot } from '../types.ts'
 import { command, count, end, entries } from './names-en.ts'
 
-const letter = (node: string, first: number, last: number): string =>
+const message = (node: string, first: number, last: number): string =>
   `${last < first ? 'a heartbeat' : entries(first, last)} from ${node}`
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
@@ -17,8 +17,8 @@ export const hindsight = {
   did: {
     grant: (node: string, last: Spot): string => `You voted for ${node} (${end(last)}).`,
     deny: (node: string, last: Spot): string => `You denied ${node} your vote (${end(last)}).`,
-    take: (node: string, first: number, last: number): string => `You took ${letter(node, first, last)}.`,
-    refuse: (node: string, first: number, last: number): string => `You said no to ${letter(node, first, last)}.`,
+    take: (node: string, first: number, last: number): string => `You took ${message(node, first, last)}.`,
+    refuse: (node: string, first: number, last: number): string => `You said no to ${message(node, first, last)}.`,
     cut: (first: number, last: number): string => `You cut off your ${entries(first, last)}.`,
     commit: ({ index, term }: Spot): string => `You committed entry ${index} of term ${term}.`,
     waited: ({ index, term }: Spot): string => `You did not commit entry ${index} of term ${term}.`,

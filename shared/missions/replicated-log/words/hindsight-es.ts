@@ -1,7 +1,7 @@
 import type { HindsightWords } from './hindsight-en.ts'
 import { command, count, end, entries } from './names-es.ts'
 
-const letter = (node: string, first: number, last: number): string =>
+const message = (node: string, first: number, last: number): string =>
   `${last < first ? 'un latido' : entries(first, last)} de ${node}`
 
 export const hindsight: HindsightWords = {
@@ -15,8 +15,8 @@ export const hindsight: HindsightWords = {
   did: {
     grant: (node, last) => `Votaste por ${node} (${end(last)}).`,
     deny: (node, last) => `Negaste tu voto a ${node} (${end(last)}).`,
-    take: (node, first, last) => `Aceptaste ${letter(node, first, last)}.`,
-    refuse: (node, first, last) => `Rechazaste ${letter(node, first, last)}.`,
+    take: (node, first, last) => `Aceptaste ${message(node, first, last)}.`,
+    refuse: (node, first, last) => `Rechazaste ${message(node, first, last)}.`,
     cut: (first, last) => `Cortaste ${entries(first, last)}.`,
     commit: ({ index, term }) => `Confirmaste la entrada ${index} del mandato ${term}.`,
     waited: ({ index, term }) => `No confirmaste la entrada ${index} del mandato ${term}.`,

@@ -1,7 +1,7 @@
 import type { Mission } from '../../../sim/model/scenario.ts'
 import { heldOf, isNew, ownerOf } from '../state.ts'
 import type { Node, Range, Self, Sharding } from '../types.ts'
-import { isLetter } from '../../usual/in-hand.ts'
+import { isMessage } from '../../usual/in-hand.ts'
 
 export type Specs<K extends Sharding['action']['kind']> = Pick<Mission<Sharding>['actions'], K>
 
@@ -9,9 +9,7 @@ export type Specs<K extends Sharding['action']['kind']> = Pick<Mission<Sharding>
 export const isComing = (self: Self, range: Range): boolean =>
   heldOf(self, range) === undefined &&
   (ownerOf(self, range) === self.id ||
-    self.inbox.some(
-      one => isLetter(one, 'move') && one.message.shard.range === range && isNew(self, one.message.shard),
-    ))
+    self.inbox.some(one => isMessage(one, 'move') && one.body.shard.range === range && isNew(self, one.body.shard)))
 
 /** While a sentence waits for its peer, the peers have the keys, and no other verb is offered. */
 export const isHandFree = ({ memory }: Node): boolean => memory.hand === null

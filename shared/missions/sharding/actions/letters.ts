@@ -1,10 +1,10 @@
-import { letter } from '../../../sim/model/fields.ts'
+import { messageField } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
-import type { Letter } from '../../../sim/model/types.ts'
+import type { InboxMessage } from '../../../sim/model/types.ts'
 import { isNew, newsIn, noteOwner, takenOf } from '../state.ts'
 import type { Node, Shard, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
-import { isLetter, letterOf } from '../../usual/in-hand.ts'
+import { isMessage, messageOf } from '../../usual/in-hand.ts'
 import { isHandFree } from './in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
 import type { Specs } from './in-hand.ts'
@@ -14,16 +14,16 @@ export const endsMove = ({ disk: { leaving } }: Node, { range, epoch }: { range:
   leaving?.shard.range === range && leaving.shard.epoch + 1 === epoch
 
 /** The giver throws its copy away on this word, so the disk comes first. */
-function sayHave({ from, message: { shard } }: Letter<{ shard: Shard }>, out: Out<Sharding>): void {
+function sayHave({ from, body: { shard } }: InboxMessage<{ shard: Shard }>, out: Out<Sharding>): void {
   out.sync()
   out.send(from, { kind: 'have', range: shard.range, epoch: shard.epoch })
 }
 
 /** The verbs for letters, and the map that is told to all. */
-export function letterActions(
+export function messageActions(
   say: ShardingWords['keys'],
 ): Specs<'take' | 'confirm' | 'forget' | 'forget-early' | 'learn' | 'tell'> {
-  const isOpenMove = (self: Node, on: On<Sharding>): boolean => isHandFree(self) && isLetter(on, 'move') && !on.handled
+  const isOpenMove = (self: Node, on: On<Sharding>): boolean => isHandFree(self) && isMessage(on, 'move') && !on.handled
   const forget = ({ disk }: Node, _action: object, out: Out<Sharding>): void => {
     disk.leaving = null
     out.sync()
@@ -31,15 +31,14 @@ export function letterActions(
   return {
     take: {
       key: 8,
-      fields: { letter: letter('move') },
+      fields: { letter: messageField('move') },
       label: () => say.take,
       consequence: () => say.servesIt,
       offered: isOpenMove,
-      warning: (self, action) =>
-        isNew(self, letterOf(self, action.letter, 'move').message.shard) ? null : say.oldCopy,
+      warning: (self, action) => (isNew(self, messageOf(self, action.letter, 'move').body.shard) ? null : say.oldCopy),
       perform(self, action, out) {
-        const move = letterOf(self, action.letter, 'move')
-        const { range, epoch, values } = move.message.shard
+        const move = messageOf(self, action.letter, 'move')
+        const { range, epoch, values } = move.body.shard
         const { disk, memory, clockMs } = self
         disk.held = [...disk.held.filter(one => one.range !== range), { range, epoch, values: { ...values } }].toSorted(
           (a, b) => a.range - b.range,
@@ -55,34 +54,33 @@ export function letterActions(
     },
     confirm: {
       key: 9,
-      fields: { letter: letter('move') },
+      fields: { letter: messageField('move') },
       label: () => say.confirm,
       consequence: () => say.takesNothing,
       offered: isOpenMove,
-      warning: (self, action) =>
-        isNew(self, letterOf(self, action.letter, 'move').message.shard) ? say.lastCopy : null,
-      perform: (self, action, out) => sayHave(letterOf(self, action.letter, 'move'), out),
+      warning: (self, action) => (isNew(self, messageOf(self, action.letter, 'move').body.shard) ? say.lastCopy : null),
+      perform: (self, action, out) => sayHave(messageOf(self, action.letter, 'move'), out),
     },
     forget: {
       key: 8,
-      fields: { letter: letter('have') },
+      fields: { letter: messageField('have') },
       label: () => say.forget,
       consequence: () => say.endsMove,
-      offered: (self, on) => isHandFree(self) && isLetter(on, 'have') && endsMove(self, on.message),
+      offered: (self, on) => isHandFree(self) && isMessage(on, 'have') && endsMove(self, on.body),
       refusal: (self, action) =>
-        endsMove(self, letterOf(self, action.letter, 'have').message) ? null : { code: 'nothing-leaves' },
+        endsMove(self, messageOf(self, action.letter, 'have').body) ? null : { code: 'nothing-leaves' },
       perform: forget,
     },
     'forget-early': { fields: {}, label: () => say.forget, offered: () => false, perform: forget },
     learn: {
       key: 8,
-      fields: { letter: letter('map') },
+      fields: { letter: messageField('map') },
       label: () => say.learn,
       consequence: () => say.higherWins,
-      offered: (self, on) => isHandFree(self) && isLetter(on, 'map') && newsIn(self, on.message.map).length > 0,
+      offered: (self, on) => isHandFree(self) && isMessage(on, 'map') && newsIn(self, on.body.map).length > 0,
       // No sync: what a power cut takes of it, the next map brings again.
       perform(self, action) {
-        const { map } = letterOf(self, action.letter, 'map').message
+        const { map } = messageOf(self, action.letter, 'map').body
         for (const range of newsIn(self, map)) noteOwner(self, range, map.epochs[range] ?? 0, map.owners[range] ?? '')
       },
     },

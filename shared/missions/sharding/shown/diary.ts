@@ -1,6 +1,6 @@
 import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
 import { rangeInHand } from '../actions/giving.ts'
-import { isLetter } from '../../usual/in-hand.ts'
+import { isMessage } from '../../usual/in-hand.ts'
 import { shouldGive } from '../rules.ts'
 import { isNew, takenOf } from '../state.ts'
 import type { Action, Self } from '../types.ts'
@@ -33,9 +33,9 @@ export const diaryIn =
         return { text: diary.forget(leaves, action.kind === 'forget'), isClue: action.kind === 'forget-early' }
       case 'take':
       case 'confirm': {
-        const letter = self.inbox.find(({ n }) => n === action.letter)
-        if (!isLetter(letter, 'move')) return null
-        const { shard } = letter.message
+        const message = self.inbox.find(({ n }) => n === action.letter)
+        if (!isMessage(message, 'move')) return null
+        const { shard } = message.body
         return {
           text: diary[action.kind](shard.range, shard.epoch, takenOf(self, shard.range)),
           isClue: action.kind === 'take' && !isNew(self, shard),

@@ -2,7 +2,7 @@ import type { Hindsight, Review, Surprise, TrueNode, Truth } from '../../../sim/
 import type { NodeId } from '../../../sim/model/types.ts'
 import { nodesWhere } from '../../from-above.ts'
 import { rangeInHand } from '../actions/giving.ts'
-import { isLetter } from '../../usual/in-hand.ts'
+import { isMessage } from '../../usual/in-hand.ts'
 import { isGoodTaker } from '../allows.ts'
 import { hasOneRange, hotRange, isHotSpot, lineOf, waitingFor } from '../load.ts'
 import { RANGES, heldOf, isNew, ownedBy, ownerOf, servedFrom, takenOf } from '../state.ts'
@@ -55,10 +55,10 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
     }
     case 'take':
     case 'confirm': {
-      const letter = self.inbox.find(({ n }) => n === action.letter)
-      if (!isLetter(letter, 'move')) return null
-      const { range, epoch } = letter.message.shard
-      const isFresh = isNew(self, letter.message.shard)
+      const message = self.inbox.find(({ n }) => n === action.letter)
+      if (!isMessage(message, 'move')) return null
+      const { range, epoch } = message.body.shard
+      const isFresh = isNew(self, message.body.shard)
       return {
         did: did[action.kind](range, epoch, takenOf(self, range)),
         was: isFresh ? was.unserved : was.oldCopy,

@@ -75,7 +75,7 @@ function shown({ student }: Watched): unknown {
     frozen: student.frozen.value,
     crash: crash === null || crash.backInMs === null ? crash : { backAtMs: crash.toldAtMs + crash.backInMs },
     outcomes: student.outcomes.value.map(unkeyed),
-    answered: crash === null ? [...student.answered].filter(([letter]) => here.has(letter)) : null,
+    answered: crash === null ? [...student.answered].filter(([message]) => here.has(message)) : null,
     flights: crash === null ? student.flights().map(unkeyed) : null,
   }
 }

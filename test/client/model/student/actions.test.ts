@@ -10,7 +10,7 @@ import { glossedParts } from '#client/pages/play/round/glossed.tsx'
 import { sceneOf } from '#client/model/student/scene.ts'
 import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
-import { letterIdOf } from '#shared/sim/engine/inbox.ts'
+import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'
@@ -33,7 +33,7 @@ function round(n: number, level: Level, sink: (fact: Fact) => void = () => {}): 
 
 /** Builds node A's state with the given inbox. */
 function selfWith(
-  letters: { from: string; kind: 'ask-vote' | 'beat' | 'vote'; term: number; atMs: number; handled?: boolean }[],
+  messages: { from: string; kind: 'ask-vote' | 'beat' | 'vote'; term: number; atMs: number; handled?: boolean }[],
   clockMs = 60_000,
   term = 1,
 ): Self {
@@ -47,12 +47,12 @@ function selfWith(
     memory,
     requests: [],
     timings: election.timings('L2'),
-    inbox: letters.map(({ from, kind, term: about, atMs, handled = false }, index) => ({
+    inbox: messages.map(({ from, kind, term: about, atMs, handled = false }, index) => ({
       n: index + 1,
       from,
       atMs,
       handled,
-      message:
+      body:
         kind === 'beat'
           ? { kind, term: about, beat: index }
           : kind === 'vote'
@@ -70,7 +70,7 @@ const withRequests = (self: Self, count: number): Self => ({
     deadlineAtMs: self.clockMs + 9_000 - n * 1_000,
   })),
 })
-const hotLetter = (desk: Desk): number | null => desk.cards.find(card => card.state === 'hot')?.letter.n ?? null
+const activeMessageId = (desk: Desk): number | null => desk.cards.find(card => card.state === 'hot')?.letter.n ?? null
 const allChoices = (desk: Desk): Choice[] => [
   ...desk.cards.flatMap(card => card.choices),
   ...desk.tickets.flatMap(ticket => ticket.choices),
@@ -106,17 +106,21 @@ describe('buildActionPanel', () => {
           expect(desk.tickets.filter(ticket => ticket.hot).length).toBeLessThanOrEqual(1)
           const choice = keyAt(desk, numbered[(n * 31 + atMs / 500) % KEYS_MAX]?.number ?? 0)
           if (choice === null || choice.asks.length > 0 || choice.refusal !== null) continue
-          const { kind, letter, request, ...fields } = choice.action
+          const { kind, letter: message, request, ...fields } = choice.action
           expect(
             parseFields(
               mission.actions[kind]?.fields ?? {},
-              { ...fields, ...(letter === undefined ? {} : { letter }), ...(request === undefined ? {} : { request }) },
+              {
+                ...fields,
+                ...(message === undefined ? {} : { letter: message }),
+                ...(request === undefined ? {} : { request }),
+              },
               self,
             ),
           ).toMatchObject({ ok: true })
           pressed++
           // As on the server: recordings refer to messages and requests by their global ids.
-          const letterId = letterIdOf(node, Number(letter))
+          const messageId = toGlobalMessageId(node, Number(message))
           const requestId = node.requestIds[Number(request)]
           sim.submit({
             kind: 'act',
@@ -125,7 +129,7 @@ describe('buildActionPanel', () => {
             action: {
               ...fields,
               kind,
-              ...(letterId === undefined ? {} : { letter: letterId }),
+              ...(messageId === undefined ? {} : { letter: messageId }),
               ...(requestId === undefined ? {} : { request: requestId }),
             },
           })
@@ -139,7 +143,7 @@ describe('buildActionPanel', () => {
 
   test('does not change the active card when a newer message arrives', () => {
     const before = deskOf(mission, selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 58_000 }]), 'L2', none, null)
-    expect(hotLetter(before)).toBe(1)
+    expect(activeMessageId(before)).toBe(1)
     const after = deskOf(
       mission,
       selfWith([
@@ -150,7 +154,7 @@ describe('buildActionPanel', () => {
       before.picked,
       null,
     )
-    expect(hotLetter(after)).toBe(1)
+    expect(activeMessageId(after)).toBe(1)
     expect(after.cards.map(card => card.state)).toEqual(['hot', 'new'])
   })
 
@@ -176,14 +180,16 @@ describe('buildActionPanel', () => {
       none,
       null,
     )
-    expect(hotLetter(desk)).toBe(2)
+    expect(activeMessageId(desk)).toBe(2)
   })
 
   test('deactivates a long-ignored message but lets it be selected', () => {
     const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 30_000 }])
     const desk = deskOf(mission, self, 'L2', none, null)
-    expect([hotLetter(desk), desk.cards[0]?.choices.length]).toEqual([null, 2])
-    expect(hotLetter(deskOf(mission, self, 'L2', { letter: 1, request: null, taken: 1, last: 'letter' }, null))).toBe(1)
+    expect([activeMessageId(desk), desk.cards[0]?.choices.length]).toEqual([null, 2])
+    expect(
+      activeMessageId(deskOf(mission, self, 'L2', { letter: 1, request: null, taken: 1, last: 'letter' }, null)),
+    ).toBe(1)
   })
 
   test('does not activate a stale message, and warns about its old term except at L0', () => {
@@ -218,9 +224,9 @@ describe('buildActionPanel', () => {
     const candidate = withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 3, atMs: 59_000 }]), 2)
     Object.assign(candidate.memory, { role: 'candidate', votes: ['A'] })
     const left = deskOf(mission, candidate, 'L0', none, null)
-    expect([hotLetter(left), left.tickets.some(ticket => ticket.hot)]).toEqual([1, false])
+    expect([activeMessageId(left), left.tickets.some(ticket => ticket.hot)]).toEqual([1, false])
     const right = deskOf(mission, candidate, 'L0', { letter: null, request: 1, taken: null, last: 'request' }, null)
-    expect([hotLetter(right), right.tickets.find(ticket => ticket.hot)?.request.n]).toEqual([null, 1])
+    expect([activeMessageId(right), right.tickets.find(ticket => ticket.hot)?.request.n]).toEqual([null, 1])
   })
 
   test('highlights Lead with enough votes, without renumbering, and warns against a new election', () => {

@@ -18,7 +18,7 @@ const shared = join(top, 'shared')
 
 /** Returns a pattern that matches `text` however it has been formatted. */
 const anyBlanks = (text: string): RegExp =>
-  new RegExp([...text.replace(/\s/g, '')].map(letter => letter.replace(/\W/, '\\$&')).join('\\s*'), 'g')
+  new RegExp([...text.replace(/\s/g, '')].map(char => char.replace(/\W/, '\\$&')).join('\\s*'), 'g')
 
 /**
  * Imports `file` from a temporary, mutated copy of `shared/consistency` and passes the module to `use`. Throws unless

@@ -3,7 +3,7 @@ import { qualityOf } from '#shared/analysis/decisions/decision-quality.ts'
 import { foundIn } from '#shared/lesson/homework/check.ts'
 import { BitWriter } from '#shared/lesson/homework/code/bits.ts'
 import type { Bit } from '#shared/lesson/homework/code/bits.ts'
-import { ALPHABET, codesIn, LETTERS_MAX, unwrap, wrap } from '#shared/lesson/homework/code/letters.ts'
+import { ALPHABET, codesIn, CODE_CHARS_MAX, unwrap, wrap } from '#shared/lesson/homework/code/letters.ts'
 import { codeOf, readSolution } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { copiesAmong } from '#shared/lesson/homework/copies.ts'
@@ -45,17 +45,17 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
     // The checksum is independent of the mission, so try all substitutions for one code and a few for the others.
     const others = `${ALPHABET}U`
     const tried = id === 'heartbeat' ? others.length : draws({ test: 2, soak: others.length })
-    const letters = code.replaceAll(' ', '')
-    const changed = letters.split('').flatMap((letter, at) => {
-      const [before, after] = [letters.slice(0, at), letters.slice(at + 1)]
+    const chars = code.replaceAll(' ', '')
+    const changed = chars.split('').flatMap((char, at) => {
+      const [before, after] = [chars.slice(0, at), chars.slice(at + 1)]
       return [
         ...Array.from({ length: tried }, (_, n) => before + others.charAt((at + n) % others.length) + after),
         before + after,
-        before + after.slice(0, 1) + letter + after.slice(1),
-        ...(at === 0 ? [] : [before + letter + letter + after]),
+        before + after.slice(0, 1) + char + after.slice(1),
+        ...(at === 0 ? [] : [before + char + char + after]),
       ]
     })
-    expect(changed.filter(one => one !== letters && readSolution(one, [task]).ok)).toEqual([])
+    expect(changed.filter(one => one !== chars && readSolution(one, [task]).ok)).toEqual([])
   })
 })
 
@@ -90,9 +90,9 @@ describe('homework code verification', () => {
 
   test('reports a distinct reason for each kind of failure', () => {
     const { moves, claimed } = solution
-    const onLetter = moves.findIndex(({ action }) => 'letter' in action)
+    const messageMoveIndex = moves.findIndex(({ action }) => 'letter' in action)
     const neverCame = moves.map((move, at) =>
-      at === onLetter ? { ...move, action: { ...move.action, letter: 900 } } : move,
+      at === messageMoveIndex ? { ...move, action: { ...move.action, letter: 900 } } : move,
     )
     expect(refusalOf(code.slice(0, 18) + code.slice(29))).toEqual({ code: 'changed' })
     expect(refusalOf(code, taskOf('election', { ...task.exercise, seed: 4712 }))).toEqual({ code: 'other-exercise' })
@@ -100,7 +100,7 @@ describe('homework code verification', () => {
     expect(refusalOf(code, { ...task, mission: { ...task.mission, version: 99 } })).toEqual({ code: 'other-version' })
     expect(refusalOf(forged({ moves: neverCame }))).toMatchObject({
       code: 'impossible',
-      move: onLetter + 1,
+      move: messageMoveIndex + 1,
       why: { code: 'letter-gone' },
     })
     expect(refusalOf(forged({ moves: [...moves, { ...moves[0]!, atMs: 2 ** 37 }] }))).toMatchObject({
@@ -144,7 +144,7 @@ describe('homework code verification', () => {
     expect(refusalOf(forged({ moves: Array.from({ length: MOVES_MAX + 1 }, () => first!) }))).toEqual({
       code: 'unreadable',
     })
-    expect(refusalOf(`NSPLIT ${'7'.repeat(LETTERS_MAX + 1)} TILPSN`)).toEqual({ code: 'too-long' })
+    expect(refusalOf(`NSPLIT ${'7'.repeat(CODE_CHARS_MAX + 1)} TILPSN`)).toEqual({ code: 'too-long' })
   })
 
   test('detects a copy with a move removed, but not two empty attempts', () => {

@@ -46,7 +46,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
       .map(valueIn)
       .at(-1) ?? null
   const having = (value = '') => nodes.filter(node => on(node) === value).join('')
-  const letters = (names = '') => names.replace(/and|[, ]/g, '')
+  const nodeIdsIn = (names = '') => names.replace(/and|[, ]/g, '')
   const asked = (value = '') =>
     all(facts, 'requested').find(({ operation }) => 'value' in operation && operation.value === value)
   const end = (value = '') =>
@@ -83,12 +83,12 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
     )
     .toSorted(({ version: a }, { version: b }) => b[0] - a[0] || b[1].localeCompare(a[1]))
   const claims: [RegExp, (...found: string[]) => boolean][] = [
-    [/^(?:So far only|Only) (.+) had (\d+)$/, (who, value) => having(value) === letters(who)],
+    [/^(?:So far only|Only) (.+) had (\d+)$/, (who, value) => having(value) === nodeIdsIn(who)],
     [
       /^(.+) had (\d+); (.+) (?:did not yet|still did not)$/,
-      (who, value, rest) => having(value) === letters(who) && letters(who + rest).length === nodes.length,
+      (who, value, rest) => having(value) === nodeIdsIn(who) && nodeIdsIn(who + rest).length === nodes.length,
     ],
-    [/^([A-G ,and]+) had (\d+)$/, (who, value) => having(value) === letters(who)],
+    [/^([A-G ,and]+) had (\d+)$/, (who, value) => having(value) === nodeIdsIn(who)],
     [/^(.) told the customer: (\w+)$/, (who, what) => heard(about) === `${who} ${what}`],
     [/^The customer got no answer$/, () => heard(about) === 'expired'],
     [/^The customer was still waiting$/, () => heard(about) === undefined],

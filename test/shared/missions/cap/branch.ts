@@ -53,7 +53,7 @@ export function branch(id: NodeId, chosen: Settings['chosen'] = {}): Branch {
       return self.inbox.push({
         n: self.inbox.length + 1,
         from: peer.self.id,
-        message,
+        body: message,
         atMs: self.clockMs,
         handled: false,
       })

@@ -12,7 +12,7 @@ import { misfitsIn } from '../misfits.ts'
 import { branch, tellsNews } from './branch.ts'
 import type { Branch } from './branch.ts'
 
-const cardsOf = ({ self }: Branch): string[] => self.inbox.map(letter => cap.tellLetter(self, letter).text)
+const cardsOf = ({ self }: Branch): string[] => self.inbox.map(message => cap.describeMessage(self, message).text)
 const drawn = ({ self }: Branch): string => JSON.stringify(cap.drawing?.(self, CANVASES[0], null).marks)
 
 function borrows(asker: Branch, lender: Branch, amount: number): void {

@@ -54,7 +54,7 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
             const { self, up } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, up: false }
             if (self === null || !up) throw new Error(`${fact.node} acted and is not there`)
             mission.view(self)
-            for (const letter of self.inbox) mission.tellLetter(self, letter)
+            for (const message of self.inbox) mission.describeMessage(self, message)
             for (const request of self.requests) mission.tellRequest(self, request)
             mission.badge(self, self)
           }

@@ -90,9 +90,9 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
   test('a card that was dealt with says the same for ever, or that it is over', () => {
     const said = new Map<string, Set<string>>()
     for (const { desk, boots } of snapshots) {
-      for (const { letter, told, choices } of desk.cards) {
-        if (!letter.handled || choices.length > 0) continue
-        const name = `${boots} ${letter.n}`
+      for (const { letter: message, told, choices } of desk.cards) {
+        if (!message.handled || choices.length > 0) continue
+        const name = `${boots} ${message.n}`
         said.set(name, (said.get(name) ?? new Set()).add(told.stale ? 'over' : `${told.text} ${told.why ?? ''}`))
       }
     }

@@ -102,9 +102,9 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
   })
 
   test('marks its packets with one letter each, never that of a node', () => {
-    const letters = Object.values(mission.messages as { [kind: string]: { letter: string } }).map(spec => spec.letter)
-    expect(new Set(letters).size).toBe(letters.length)
-    for (const one of letters) expect(one).toMatch(/^[H-Z]$/)
+    const messages = Object.values(mission.messages as { [kind: string]: { letter: string } }).map(spec => spec.letter)
+    expect(new Set(messages).size).toBe(messages.length)
+    for (const one of messages) expect(one).toMatch(/^[H-Z]$/)
   })
 
   test('where somebody leads, a planned fault that aims at the leader waits until there is one', () => {
@@ -152,8 +152,8 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
           most = Math.max(most, labels.length)
           if (new Set(labels).size !== labels.length || labels.includes(''))
             throw new Error(`buttons of ${node.self.id}: ${labels.join(', ')}`)
-          for (const letter of node.self.inbox) {
-            const cards = actions.filter(([, spec]) => 'letter' in spec.fields && spec.offered(node.self, letter))
+          for (const message of node.self.inbox) {
+            const cards = actions.filter(([, spec]) => 'letter' in spec.fields && spec.offered(node.self, message))
             if (cards.length > 3)
               throw new Error(`too many choices on a card: ${cards.map(([kind]) => kind).join(', ')}`)
           }

@@ -36,9 +36,9 @@ function nodeA(
     timings,
   }
 }
-const letterEvent = (from: string, message: Message): NodeEvent<Election> => ({
+const messageEvent = (from: string, body: Message): NodeEvent<Election> => ({
   on: 'message',
-  letter: { n: 1, from, message, atMs: 100_000, handled: false },
+  letter: { n: 1, from, body, atMs: 100_000, handled: false },
 })
 
 describe('the lease', () => {
@@ -107,7 +107,7 @@ describe('a voter', () => {
     'asked for %s may or may not vote, and its rule, its bot and the judge of its decisions agree',
     (_what, change, message, may) => {
       const self = nodeA(5, change)
-      const event = letterEvent('B', message)
+      const event = messageEvent('B', message)
       expect(election.rules['grant']?.when(self, event)).toBe(may)
       expect(election.allows(self, event, { kind: 'grant', letter: 1, durable: true })).toBe(may)
       expect(election.allows(self, event, { kind: 'deny', letter: 1 })).toBe(!may)
@@ -122,18 +122,18 @@ describe('a slip', () => {
       self,
       action,
     ) ?? null
-  const withLetter = (self: Self, from: string, message: Message): Self => ({
+  const withMessage = (self: Self, from: string, body: Message): Self => ({
     ...self,
-    inbox: [{ n: 1, from, message, atMs: 100_000, handled: false }],
+    inbox: [{ n: 1, from, body, atMs: 100_000, handled: false }],
   })
 
   test("is named before it is made, and never refused: the protocol is the students' own", () => {
-    const voted = withLetter(nodeA(5, { disk: { term: 3, votedFor: 'C' } }), 'B', { kind: 'ask-vote', term: 3 })
+    const voted = withMessage(nodeA(5, { disk: { term: 3, votedFor: 'C' } }), 'B', { kind: 'ask-vote', term: 3 })
     expect(warn(voted, { kind: 'grant', letter: 1, durable: true })).toBe(
       'You voted for C in term 3. Press again to vote twice.',
     )
     expect(
-      warn(withLetter(nodeA(5, { disk: { term: 3 } }), 'B', { kind: 'ask-vote', term: 2 }), {
+      warn(withMessage(nodeA(5, { disk: { term: 3 } }), 'B', { kind: 'ask-vote', term: 2 }), {
         kind: 'grant',
         letter: 1,
         durable: true,
@@ -153,7 +153,7 @@ describe('a slip', () => {
 
   test('that is none is not named', () => {
     expect(
-      warn(withLetter(nodeA(5), 'B', { kind: 'ask-vote', term: 1 }), { kind: 'grant', letter: 1, durable: true }),
+      warn(withMessage(nodeA(5), 'B', { kind: 'ask-vote', term: 1 }), { kind: 'grant', letter: 1, durable: true }),
     ).toBeNull()
     expect(warn(nodeA(5, { memory: { role: 'candidate', votes: ['A', 'B', 'C'] } }), { kind: 'lead' })).toBeNull()
     const { clockMs } = nodeA(5)
@@ -216,9 +216,9 @@ describe('by hand', () => {
   test('the same vote counts once, also when its letter came twice and both are counted', () => {
     const vote: Message = { kind: 'vote', term: 1, granted: true }
     const self = nodeA(3, { memory: { votes: ['A'] } })
-    self.inbox = [1, 2].map(n => ({ n, from: 'B', message: vote, atMs: 100_000, handled: false }))
-    for (const letter of [1, 2]) {
-      const action: Action = { kind: 'count-vote', letter }
+    self.inbox = [1, 2].map(n => ({ n, from: 'B', body: vote, atMs: 100_000, handled: false }))
+    for (const message of [1, 2]) {
+      const action: Action = { kind: 'count-vote', letter: message }
       election.actions['count-vote'].perform(self, action, {} as never)
     }
     expect(self.memory.votes).toEqual(['A', 'B'])

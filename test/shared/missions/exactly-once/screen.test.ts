@@ -39,7 +39,7 @@ function till() {
       return {
         ...exactlyOnce.view(self),
         drawn: exactlyOnce.drawing?.(self, CANVAS, null).summary,
-        cards: self.inbox.map(letter => exactlyOnce.tellLetter(self, letter).text),
+        cards: self.inbox.map(message => exactlyOnce.describeMessage(self, message).text),
       }
     },
   }
@@ -85,10 +85,10 @@ test.each([
 ])('with %i waiting, the bank is told of a key that is %s what it may do', (count, key, why, sound) => {
   const self = structuredClone(till().sim.self(0)) as Self
   const charge = { key: 'old', till: 'B', customer: 1, amount: 4, purchase: 'c1-1' }
-  const letter = { n: 1, from: 'B', atMs: 0, handled: false, message: { kind: 'charge', ...charge, key } } as const
+  const message = { n: 1, from: 'B', atMs: 0, handled: false, body: { kind: 'charge', ...charge, key } } as const
   self.memory.line = Array.from({ length: count + 1 }, () => charge)
-  self.inbox = [letter]
-  expect(exactlyOnce.tellLetter(self, letter).why).toBe(why)
+  self.inbox = [message]
+  expect(exactlyOnce.describeMessage(self, message).why).toBe(why)
   expect((['take', 'busy'] as const).filter(kind => isSound(self, { kind, letter: 1 }))).toEqual(sound)
 })
 

@@ -29,16 +29,16 @@ const does = (node: string, action: object): object => ({
   request: null,
 })
 const suspects = (node: string, peer: string): object => does(node, { kind: 'suspect', peer })
-const hears = (node: string, from: string, letter: number): object => ({
+const hears = (node: string, from: string, message: number): object => ({
   kind: 'delivered',
   node,
   from,
-  message: `${from}${letter}`,
-  letter,
+  message: `${from}${message}`,
+  letter: message,
   copy: 0,
-  body: { kind: 'beat', beat: letter },
+  body: { kind: 'beat', beat: message },
 })
-const trusts = (node: string, letter: number): object => does(node, { kind: 'trust', letter })
+const trusts = (node: string, message: number): object => does(node, { kind: 'trust', letter: message })
 const crashes = (node: string): object => ({ kind: 'crashed', node, lostWrite: false })
 const restarts = (node: string): object => ({ kind: 'restarted', node })
 const starts = (fault: string): object => ({

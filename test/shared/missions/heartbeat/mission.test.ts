@@ -79,7 +79,7 @@ test('what was heard before a suspicion says nothing against it; the next heartb
   /** What the letters of B offer, and whether they say why. */
   const offers = (): string[] =>
     deskOf(heartbeat, sim.self(0), 'L1', { letter: null, request: null, taken: null, last: null }, null)
-      .cards.filter(({ letter }) => letter.from === 'B')
+      .cards.filter(({ letter: message }) => message.from === 'B')
       .flatMap(({ choices, told }) => [
         ...choices.map(({ action }) => action.kind),
         ...(told.why === null ? [] : ['?']),

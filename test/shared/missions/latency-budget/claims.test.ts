@@ -25,7 +25,7 @@ function asks(one: Court, atMs = 0): number {
 }
 
 describe('whole-means-whole', () => {
-  const letter = (part: Part, change: Partial<Message> = {}): Message => ({
+  const message = (part: Part, change: Partial<Message> = {}): Message => ({
     kind: 'part',
     request: 1,
     page: 41,
@@ -37,22 +37,22 @@ describe('whole-means-whole', () => {
     const one = court(mission, 'whole-means-whole')
     const reply = { kind: said, page: 41 }
     asks(one)
-    for (const part of ['picture', 'text'] as const) one.hears(5_000, 'A', 'B', letter(part))
+    for (const part of ['picture', 'text'] as const) one.hears(5_000, 'A', 'B', message(part))
     for (const [node, body] of more) one.hears(6_000, node, 'C', body)
     one.answers(7_000, 'A', reply)
     return one
   }
 
   test('holds with all three parts, and for a page that says what it lacks', () => {
-    expect(sentences(after('whole', ['A', letter('prices')]))).toEqual([])
+    expect(sentences(after('whole', ['A', message('prices')]))).toEqual([])
     expect(sentences(after('degraded'))).toEqual([])
   })
 
   test.each<[string, NodeId, Message]>([
-    ['a part that came twice', 'A', letter('text')],
-    ['a "busy"', 'A', letter('prices', { kind: 'busy' })],
-    ['the part of another request for the same page', 'A', letter('prices', { request: 2 })],
-    ['a part that reached another node', 'D', letter('prices')],
+    ['a part that came twice', 'A', message('text')],
+    ['a "busy"', 'A', message('prices', { kind: 'busy' })],
+    ['the part of another request for the same page', 'A', message('prices', { request: 2 })],
+    ['a part that reached another node', 'D', message('prices')],
   ])('%s does not make a page whole', (_what, node, body) => {
     expect(after('whole', [node, body]).verdicts).toMatchObject([
       { witness: [0, 1, 2, 4], sentence: 'A told a customer that page 41 was whole. It had 2 of the 3 parts.' },

@@ -55,7 +55,7 @@ function nodeAt(clockMs: number) {
     hears(from: NodeId, kind: Message['kind'], part: Message['part']): number {
       const message = { kind, request: 1, page: 40, part }
       const n = self.inbox.length + 1
-      self.inbox.push({ n, from, message, atMs: self.clockMs, handled: false })
+      self.inbox.push({ n, from, body: message, atMs: self.clockMs, handled: false })
       arrive(self, from, message)
       return n
     },

@@ -69,7 +69,7 @@ function office(students: readonly string[]) {
     },
     fault: (type: string, params: Json, durationMs: number) =>
       sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: `${type} ${sim.world.nowMs}`, type, params, durationMs }),
-    heard: (id: string, kind: Message['kind']) => self(id).inbox.some(({ message }) => message.kind === kind),
+    heard: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
     served: () => facts.filter(({ kind }) => kind === 'replied').length,
     broken: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
     headline: (id: string) => mission.hindsight!.surprise(self(id), truthOf(sim))?.headline.join(' '),
@@ -252,8 +252,12 @@ describe('the lock', () => {
     const lock = at.self('A')
     const ask = lock.disk.grant!.ask + byMs
     const isAllowed = (from: string): boolean => {
-      const letter = { n: 9, from, message: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
-      return mission.allows({ ...lock, inbox: [letter] }, { on: 'message', letter }, { kind: 'grant', letter: 9 })
+      const message = { n: 9, from, body: { kind: 'ask', ask, askedMs: ask }, atMs: lock.clockMs, handled: false }
+      return mission.allows(
+        { ...lock, inbox: [message] },
+        { on: 'message', letter: message },
+        { kind: 'grant', letter: 9 },
+      )
     }
     expect([isAllowed('B'), isAllowed('D')]).toEqual([may, false])
   })

@@ -10,7 +10,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
-import { letterIdOf } from '#shared/sim/engine/inbox.ts'
+import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { chanceOf } from '../../sim/wild.ts'
@@ -66,12 +66,12 @@ function nextMove(
   chance: Chance,
 ): { action: RecordedAction; told: Stamp | null } | null {
   const found: { action: RecordedAction; told: Stamp | null }[] = []
-  for (const letter of self.inbox) {
-    for (const kind of offers(self, letter)) {
-      if (kind === 'apply' && !hasty && warning(self, { kind, letter: letter.n, stamp: [] }) !== null) continue
+  for (const message of self.inbox) {
+    for (const kind of offers(self, message)) {
+      if (kind === 'apply' && !hasty && warning(self, { kind, letter: message.n, stamp: [] }) !== null) continue
       found.push({
-        action: { kind, letter: ids.letter(letter.n) ?? '' },
-        told: letter.message.kind === 'op' ? letter.message.entry.stamp : null,
+        action: { kind, letter: ids.letter(message.n) ?? '' },
+        told: message.body.kind === 'op' ? message.body.entry.stamp : null,
       })
     }
   }
@@ -144,7 +144,12 @@ export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as 
     }
     if (!node.up || node.pausedAtMs !== null || pending !== null) continue
     const self = sim.self(seat) as unknown as Self
-    const move = nextMove(self, { letter: n => letterIdOf(node, n), request: n => node.requestIds[n] }, hasty, chance)
+    const move = nextMove(
+      self,
+      { letter: n => toGlobalMessageId(node, n), request: n => node.requestIds[n] },
+      hasty,
+      chance,
+    )
     if (move === null) continue
     const { action, told } = move
     pending = 'right'

@@ -12,7 +12,7 @@ import type {
 import { LEAST } from '#shared/sim/engine/dice.ts'
 import type { ActionSpec, Out } from '#shared/sim/model/scenario.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
-import type { Letter, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
+import type { InboxMessage, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
 
 /** Nodes of this mission as a test lays them out, and what comes of their actions. */
 
@@ -29,18 +29,23 @@ export function entry(name: string, stamp: Stamp, change: Partial<Entry> = {}): 
     ...change,
   }
 }
-export const op = (n: number, from: string, one: Entry, change: Partial<Letter<Message>> = {}): Letter<Message> => ({
+export const op = (
+  n: number,
+  from: string,
+  one: Entry,
+  change: Partial<InboxMessage<Message>> = {},
+): InboxMessage<Message> => ({
   n,
   from,
-  message: { kind: 'op', entry: one },
+  body: { kind: 'op', entry: one },
   atMs: 90_000,
   handled: false,
   ...change,
 })
-export const got = (n: number, from: string, name: string): Letter<Message> => ({
+export const got = (n: number, from: string, name: string): InboxMessage<Message> => ({
   n,
   from,
-  message: { kind: 'got', name },
+  body: { kind: 'got', name },
   atMs: 90_000,
   handled: false,
 })
@@ -121,10 +126,10 @@ export const warning = (self: Self, action: Action): string | null => specOf(act
 export const filled = (
   self: Self,
   kind: Action['kind'],
-  on: Letter<Message> | OpenRequest<Operation>,
+  on: InboxMessage<Message> | OpenRequest<Operation>,
 ): object | undefined => specOf({ kind } as Action).fill?.(self, on)
 /** Kinds of actions that a card, a request or (null) the dock offers. */
-export const offers = (self: Self, on: Letter<Message> | OpenRequest<Operation> | null): string[] =>
+export const offers = (self: Self, on: InboxMessage<Message> | OpenRequest<Operation> | null): string[] =>
   Object.keys(logicalClocks.actions).filter(kind => specOf({ kind } as Action).offered(self, on))
 
 /** What a rule decides at an event; null if it is not its turn. */

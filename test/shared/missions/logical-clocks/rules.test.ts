@@ -6,12 +6,12 @@ import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#sh
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEAST } from '#shared/sim/engine/dice.ts'
-import type { Letter, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
+import type { InboxMessage, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
 import { compare, decides, entry, got, node, op, perform, place } from './laid.ts'
 
 /** When a node that plays well acts, what it chooses, and which choices the judge of decisions lets pass. */
 type Event = NodeEvent<LogicalClocks>
-const came = (letter: Letter<Message>): Event => ({ on: 'message', letter })
+const came = (message: InboxMessage<Message>): Event => ({ on: 'message', letter: message })
 const asked = (request: OpenRequest<Operation>): Event => ({ on: 'request', request })
 const rang = (name: string): Event => ({ on: 'alarm', name, dueMs: 100_000 })
 

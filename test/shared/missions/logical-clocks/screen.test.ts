@@ -89,7 +89,7 @@ describe('the page', () => {
 
 describe('a card', () => {
   test("has the maker's stamp, and says when it rests on something that is missing, or is there already", () => {
-    const told = (self: Self, one = C1): string | null => logicalClocks.tellLetter(self, op(1, 'C', one)).why
+    const told = (self: Self, one = C1): string | null => logicalClocks.describeMessage(self, op(1, 'C', one)).why
     expect([told(node()), told(node({ log: [B1] })), told(node({ log: [B1, C1] }))]).toEqual([
       'Stamped 7 [0 4 3]. It depends on something that you lack.',
       'Stamped 7 [0 4 3].',
@@ -98,7 +98,7 @@ describe('a card', () => {
   })
 
   test('of an acknowledgement is old once the operation is everywhere', () => {
-    const told = (self: Self): object => logicalClocks.tellLetter(self, got(1, 'B', 'A1'))
+    const told = (self: Self): object => logicalClocks.describeMessage(self, got(1, 'B', 'A1'))
     expect([told(node({ outbox: [{ name: 'A1', acks: [] }] })), told(node())]).toMatchObject([
       { text: 'B has A1', stale: false },
       { stale: true },

@@ -47,7 +47,7 @@ function proposer() {
     (paxos.actions[action.kind] as ActionSpec<Paxos, Action>).perform(self, action, out)
   const gets = (from: string, message: Message): number => {
     hear(self, from, message)
-    return self.inbox.push({ n: self.inbox.length + 1, from, message, atMs: 0, handled: false })
+    return self.inbox.push({ n: self.inbox.length + 1, from, body: message, atMs: 0, handled: false })
   }
   does({ kind: 'prepare', request: 1 })
   return { self, sent, does, gets }

@@ -150,7 +150,7 @@ describe('a coordinator', () => {
     self.inbox.push({
       n: 1,
       from: 'B',
-      message: { kind: 'store', op: 'B3', key: 'x', copy: copy(8, 'B3') },
+      body: { kind: 'store', op: 'B3', key: 'x', copy: copy(8, 'B3') },
       atMs: 1,
       handled: false,
     })

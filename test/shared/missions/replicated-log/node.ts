@@ -47,13 +47,13 @@ export function node(terms: readonly number[], term = terms.at(-1) ?? 0, nodes =
     sync: nothing,
   }
   function does(action: Action): void {
-    const letter = self.inbox.find(({ n }) => 'letter' in action && n === action.letter)
-    if (letter !== undefined) letter.handled = true
+    const message = self.inbox.find(({ n }) => 'letter' in action && n === action.letter)
+    if (message !== undefined) message.handled = true
     ;(replicatedLog.actions[action.kind] as ActionSpec<ReplicatedLog, Action>).perform(self, action, out)
   }
-  function hears(from: string, message: Message): number {
-    const n = self.inbox.push({ n: self.inbox.length + 1, from, message, atMs: self.clockMs, handled: false })
-    replicatedLog.arrive(self, from, message)
+  function hears(from: string, body: Message): number {
+    const n = self.inbox.push({ n: self.inbox.length + 1, from, body, atMs: self.clockMs, handled: false })
+    replicatedLog.arrive(self, from, body)
     return n
   }
   return {

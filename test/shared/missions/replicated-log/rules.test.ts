@@ -7,9 +7,9 @@ import type { Acted, Action, Append, Disk, Operation } from '#shared/missions/re
 import { append, mission, node } from './node.ts'
 
 describe('a follower', () => {
-  const answers = (letter: number): Action[] => [
-    { kind: 'take', letter, durable: true },
-    { kind: 'refuse', letter },
+  const answers = (message: number): Action[] => [
+    { kind: 'take', letter: message, durable: true },
+    { kind: 'refuse', letter: message },
   ]
   test.each<[string, number[], Append, Action['kind'], number[]]>([
     ['takes what follows its last entry', [1, 1], append(2, [2, 1], 2), 'take', [1, 1, 2, 2]],
@@ -18,12 +18,12 @@ describe('a follower', () => {
     ['says no to a leader of a past term', [1, 3], append(2, [1, 1], 1), 'refuse', [1, 3]],
     ['cuts from the first entry that differs', [1, 1, 2, 2], append(3, [1, 1], 2, 1), 'cut', [1, 1, 1]],
     ['keeps its end when a late letter comes', [1, 1, 1], append(1, [0, 0], 2), 'take', [1, 1, 1]],
-  ])('%s', (_what, terms, letter, kind, after) => {
+  ])('%s', (_what, terms, message, kind, after) => {
     const a = node(terms)
-    const n = a.hears('B', letter)
+    const n = a.hears('B', message)
     const allowed = a.allowed(...answers(n), { kind: 'cut', letter: n, durable: true })
     // Where there is nothing to cut, to cut is to take, and has no key.
-    expect(allowed.map(one => one.kind).filter(one => one !== 'cut' || terms.length > letter.prev.index)).toEqual([
+    expect(allowed.map(one => one.kind).filter(one => one !== 'cut' || terms.length > message.prev.index)).toEqual([
       kind,
     ])
     a.does(allowed[0]!)
@@ -49,8 +49,10 @@ describe('a follower', () => {
     [{ index: 9, term: 1 }, 'deny'],
   ])('whose log ends in entry 3 of term 2 answers a log that ends in %o: %s', (last, kind) => {
     const a = node([1, 2, 2])
-    const letter = a.hears('B', { kind: 'ask-vote', term: 4, last })
-    expect(a.allowed({ kind: 'grant', letter }, { kind: 'deny', letter })).toEqual([{ kind, letter }])
+    const message = a.hears('B', { kind: 'ask-vote', term: 4, last })
+    expect(a.allowed({ kind: 'grant', letter: message }, { kind: 'deny', letter: message })).toEqual([
+      { kind, letter: message },
+    ])
   })
 
   test('waits anew for a candidate that may win, and not for one whose log is behind', () => {
@@ -83,7 +85,7 @@ describe('a leader', () => {
     a.leads()
     a.does({ kind: 'catch-up', letter: a.hears('B', { kind: 'no', term: 3, prev: 3, back: 0 }) })
     a.does({ kind: 'catch-up', letter: a.hears('B', { kind: 'ok', term: 3, match: 2 }) })
-    expect(a.sent.map(([, letter]) => letter)).toEqual([append(3, [0, 0], 2, 1), append(3, [2, 1], 1, 2)])
+    expect(a.sent.map(([, message]) => message)).toEqual([append(3, [0, 0], 2, 1), append(3, [2, 1], 1, 2)])
     a.hears('B', { kind: 'no', term: 3, prev: 2, back: 2 })
     expect(callsForMore(a.self, a.self.inbox.at(-1)!)).toBe(false)
   })

@@ -26,9 +26,9 @@ describe('the desk', () => {
   })
 
   test('offers to cut for a late letter as for one that differs, and says what would be lost', () => {
-    for (const letter of [append(2, [1, 1], 1, 1), append(2, [2, 1], 1)]) {
+    for (const message of [append(2, [1, 1], 1, 1), append(2, [2, 1], 1)]) {
       const a = node([1, 1, 1, 1])
-      a.hears('B', letter)
+      a.hears('B', message)
       expect(a.desk().cards[0]?.choices.map(({ label, consequence }) => [label, consequence])).toEqual([
         ['Take', null],
         ['Say no', null],
@@ -156,9 +156,9 @@ describe('the reveal', () => {
 
   test('names the committed entry that a candidate lacked', () => {
     const a = node([1, 1, 1])
-    const letter = a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
+    const message = a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
     a.self.memory.commit = 2
-    expect(review(a.self, { kind: 'grant', letter }, truthOf(a.self, node([1]).self))).toMatchObject({
+    expect(review(a.self, { kind: 'grant', letter: message }, truthOf(a.self, node([1]).self))).toMatchObject({
       was: 'Your log was more up to date: 3 entries, last term 1. B lacked the committed entry 2.',
       fitted: false,
     })

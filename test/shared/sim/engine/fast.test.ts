@@ -175,7 +175,7 @@ test('hasFired is true exactly for the recorded due times', () => {
 })
 
 test('findInboxIndex agrees with a forward search', () => {
-  const inbox = [3, 4, 5, 9].map(n => ({ n, from: 'A', message: { kind: 'x' }, atMs: 0, handled: false }))
+  const inbox = [3, 4, 5, 9].map(n => ({ n, from: 'A', body: { kind: 'x' }, atMs: 0, handled: false }))
   for (let n = 0; n < 12; n++) expect(placeOf(inbox, n)).toBe(inbox.findIndex(one => one.n === n))
   expect(placeOf([], 1)).toBe(-1)
 })

@@ -92,7 +92,7 @@ describe('a student action', () => {
     act(1_000, 2, { kind: 'say', to: 'A', text: 'y' })
     act(2_000, 0, { kind: 'answer', letter: 'C>A note y #1' })
     expect(of('acted').at(-1)).toMatchObject({ message: 'C>A note y #1', action: { kind: 'answer', letter: 2 } })
-    expect(sim.self(0).inbox.map(letter => letter.handled)).toEqual([false, true])
+    expect(sim.self(0).inbox.map(message => message.handled)).toEqual([false, true])
   })
 
   test('is durable by default', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { faultRefusalWords } from '#shared/describe/refusals.ts'
-import { letterIdOf } from '#shared/sim/engine/inbox.ts'
+import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { Bench } from '../probe.ts'
 import { bench } from '../probe.ts'
 
@@ -138,9 +138,12 @@ describe('loss, duplication and latency', () => {
     one.sim.runUntil(2_000)
     const node = one.sim.world.nodes[0]
     if (node === undefined) throw new Error('the first node is gone')
-    expect(node.self.inbox.map(({ n }) => letterIdOf(node, n))).toEqual(['B>A note x #1', 'B>A note x #1 copy 1'])
-    one.act(3_000, 0, { kind: 'answer', letter: letterIdOf(node, 2) ?? '' })
-    expect(one.sim.self(0).inbox.map(letter => letter.handled)).toEqual([false, true])
+    expect(node.self.inbox.map(({ n }) => toGlobalMessageId(node, n))).toEqual([
+      'B>A note x #1',
+      'B>A note x #1 copy 1',
+    ])
+    one.act(3_000, 0, { kind: 'answer', letter: toGlobalMessageId(node, 2) ?? '' })
+    expect(one.sim.self(0).inbox.map(message => message.handled)).toEqual([false, true])
     // The fact has the message id that both copies share.
     expect(one.of('acted').at(-1)?.message).toBe('B>A note x #1')
   })

@@ -132,7 +132,7 @@ describe('a pause', () => {
     expect(kinds('A', 4_000)).toEqual(['resumed', 'delivered', 'acted', 'sent', 'delivered', 'timer', 'acted'])
     expect(of('resumed')).toMatchObject([{ pausedMs: 3_000, heldCount: 3 }])
     // On the node's own clock, all messages arrived at once.
-    expect(sim.self(0).inbox.map(letter => letter.atMs)).toEqual([14_000, 14_000])
+    expect(sim.self(0).inbox.map(message => message.atMs)).toEqual([14_000, 14_000])
   })
 
   test('delays a pending fsync until the node resumes', () => {

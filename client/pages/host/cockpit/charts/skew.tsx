@@ -8,7 +8,7 @@ const skewReachS = 5
 const skewNearShare = 0.09
 
 interface SkewGroup {
-  letters: string
+  label: string
   shares: number[]
 }
 
@@ -25,9 +25,9 @@ export function Skew({ nodes, offsetsMs }: { nodes: readonly string[]; offsetsMs
   for (const { node, share } of places) {
     const last = groups.at(-1)
     if (last !== undefined && share - (last.shares.at(-1) ?? 0) < skewNearShare) {
-      last.letters += node
+      last.label += node
       last.shares.push(share)
-    } else groups.push({ letters: node, shares: [share] })
+    } else groups.push({ label: node, shares: [share] })
   }
   return (
     <div class="chart-cell">
@@ -43,9 +43,9 @@ export function Skew({ nodes, offsetsMs }: { nodes: readonly string[]; offsetsMs
           nodes.map((node, at) => `${node} ${inSeconds(offsetsMs[at] ?? 0, 'tenths')}`).join(', '),
         )}
       >
-        {groups.map(({ letters, shares }) => (
-          <b key={letters} style={{ left: `${(((shares[0] ?? 0) + (shares.at(-1) ?? 0)) / 2) * 100}%` }}>
-            {letters}
+        {groups.map(({ label, shares }) => (
+          <b key={label} style={{ left: `${(((shares[0] ?? 0) + (shares.at(-1) ?? 0)) / 2) * 100}%` }}>
+            {label}
           </b>
         ))}
         {places.map(({ node, share }) => (

@@ -188,7 +188,7 @@ export function paintBroken(
 }
 
 /** Paints the node labels in the left margin, covering anything that overflows into it. */
-export function paintLetters(
+export function paintNodeLabels(
   context: CanvasRenderingContext2D,
   { chart, students, horizon, filter }: Picture,
   geometry: Geometry,

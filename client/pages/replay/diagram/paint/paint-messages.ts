@@ -7,7 +7,7 @@ import { isClear, isLineClear } from '../picture.ts'
 import type { Picture } from '../picture.ts'
 
 /** With more lines than this, glyphs are omitted. Above `ARROWHEADS_MAX`, lines are thin and have no arrowheads. */
-const lettersMax = 110
+const GLYPHS_MAX = 110
 const headsMax = 400
 /** Glyph size. The small size is used above `LARGE_GLYPHS_MAX` lines. */
 const glyphPx = 15
@@ -57,7 +57,7 @@ export function paintMessages(
   const strokes = new Map<string, { colour: string; width: number; dash: number[]; path: Path2D }>()
   const fills = new Map<string, Path2D>()
   const crosses = new Path2D()
-  const letters: { one: PlacedLine; ends: Ends; clear: boolean }[] = []
+  const labelledLines: { one: PlacedLine; ends: Ends; clear: boolean }[] = []
   for (const one of lines) {
     const { line } = one
     const ends = endsOf(one, geometry, logical)
@@ -81,7 +81,7 @@ export function paintMessages(
       fills.set(colour, fill)
       head(fill, ends)
     }
-    if (lines.length <= lettersMax && line.packet.waits === undefined) letters.push({ one, ends, clear })
+    if (lines.length <= GLYPHS_MAX && line.packet.waits === undefined) labelledLines.push({ one, ends, clear })
   }
   for (const { colour, width, dash, path } of strokes.values()) {
     context.strokeStyle = colour
@@ -97,10 +97,10 @@ export function paintMessages(
   context.strokeStyle = palette.fault
   context.lineWidth = 2
   context.stroke(crosses)
-  for (const each of letters) paintLetter(context, each, picture, palette)
+  for (const each of labelledLines) paintMessageGlyph(context, each, picture, palette)
 }
 
-function paintLetter(
+function paintMessageGlyph(
   context: CanvasRenderingContext2D,
   { one: { line }, ends, clear }: { one: PlacedLine; ends: Ends; clear: boolean },
   { lines }: Picture,

@@ -2,7 +2,7 @@ import { crackPath } from '../../../../stage/packet-paths.ts'
 import { isLit } from '../../../../model/diagram/lit.ts'
 import type { Palette } from '../../../../stage/palette.ts'
 import type { Geometry } from '../geometry.ts'
-import { paintBroken, paintFogBeyond, paintHorizon, paintLanes, paintLetters, paintTicks } from './paint-ground.ts'
+import { paintBroken, paintFogBeyond, paintHorizon, paintLanes, paintNodeLabels, paintTicks } from './paint-ground.ts'
 import { paintEvents, paintMessages } from './paint-messages.ts'
 import { horizonAt } from '../picture.ts'
 import type { Picture } from '../picture.ts'
@@ -39,7 +39,7 @@ export function paintDiagram(
   paintMatches(context, picture, geometry, palette)
   paintBreaches(context, picture, geometry, palette)
   context.restore()
-  paintLetters(context, picture, geometry, palette)
+  paintNodeLabels(context, picture, geometry, palette)
 }
 
 /** Paints a histogram of events per lane, for views with too many messages to draw. */

@@ -5,13 +5,13 @@ import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws a node on one side of the partition, with a client's request and the node's reply. */
-function desk(letter: 'A' | 'B', y: number, asked: string, answer: string, look: { hollow?: true } = {}): CardMark[] {
-  const side = letter === 'A' ? -1 : 1
+function desk(nodeId: 'A' | 'B', y: number, asked: string, answer: string, look: { hollow?: true } = {}): CardMark[] {
+  const side = nodeId === 'A' ? -1 : 1
   const x = 550 + side * 286
   return [
-    node([550 + side * 130, y], letter, { radius: 38 }),
+    node([550 + side * 130, y], nodeId, { radius: 38 }),
     slip([x, y - 25], 176, 'customer', asked),
-    slip([x, y + 25], 176, 'answer', answer, letter === 'A' ? { ...look, back: true } : look),
+    slip([x, y + 25], 176, 'answer', answer, nodeId === 'A' ? { ...look, back: true } : look),
   ]
 }
 

@@ -25,7 +25,7 @@ import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 const five = (x: number, y: number, step: number, radius: number): CardMark[] =>
-  ['A', 'B', 'C', 'D', 'E'].map((letter, index) => node([x + index * step, y], letter, { radius }))
+  ['A', 'B', 'C', 'D', 'E'].map((nodeId, index) => node([x + index * step, y], nodeId, { radius }))
 
 /** Draws the caption below a step of the ladder: its name, and a bar for its waiting time. */
 const step = (x: number, top: number, name: string, wait: number): CardMark[] => [

@@ -15,7 +15,7 @@ const list = (x: number, title: string, items: readonly string[]): CardMark[] =>
 ]
 
 /** Draws a node's reply: a cart and its version vector. */
-const version = (y: number, letter: string, cart: string, vector: readonly number[]): CardMark[] => [
+const version = (y: number, nodeId: string, cart: string, vector: readonly number[]): CardMark[] => [
   slip([480, y], 250, 'answer', cart, { back: true, height: 56 }),
   ...vector.flatMap((count, place) =>
     labelled([626 + place * 62, y - 28], 56, 56, 'empty', String(count), { sizePx: 28 }),
@@ -27,7 +27,7 @@ const version = (y: number, letter: string, cart: string, vector: readonly numbe
     ],
     { ink: 'strong' },
   ),
-  node([886, y], letter, { radius: 40 }),
+  node([886, y], nodeId, { radius: 40 }),
 ]
 
 export const pictures: Pictures<typeof english> = {

@@ -82,9 +82,9 @@ export const pictures: Pictures<typeof english> = {
   loop(say) {
     const [a, b, c] = [40, 130, 220]
     const edges = [200, 375, 550, 725, 900] as const
-    const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat', letter: string): CardMark[] => [
+    const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat', glyph: string): CardMark[] => [
       ...arrow(from, to, 2),
-      packet(between(from, to), family, letter, 27),
+      packet(between(from, to), family, glyph, 27),
     ]
     return [
       ...lane(a, 'A'),

@@ -8,11 +8,11 @@ const PLACE = 48
 const STEP = 55
 
 /** Draws a column of nodes, each with a row of slots. A slot holds a key or null. */
-const shelves = (x: number, letters: string, placesOf: (row: number) => readonly (number | null)[]): CardMark[] =>
-  letters.split('').flatMap((letter, row) => {
+const shelves = (x: number, nodeIds: string, placesOf: (row: number) => readonly (number | null)[]): CardMark[] =>
+  nodeIds.split('').flatMap((nodeId, row) => {
     const y = 104 + row * 84
     return [
-      node([x + 28, y], letter),
+      node([x + 28, y], nodeId),
       ...placesOf(row).flatMap((key, place) => {
         const at = [x + 70 + place * STEP, y - PLACE / 2] as const
         return key === null

@@ -18,8 +18,8 @@ const count = ([x, y]: Point, size: number, shown = ''): CardMark[] =>
 
 const COLUMNS = [510, 650, 790] as const
 
-const stamp = (y: number, letter: string, where: string, counts: readonly number[]): CardMark[] => [
-  node([LEFT + 38, y], letter, { radius: 38 }),
+const stamp = (y: number, nodeId: string, where: string, counts: readonly number[]): CardMark[] => [
+  node([LEFT + 38, y], nodeId, { radius: 38 }),
   heading([130, y], where, { anchor: 'start' }),
   slip([650, y], 480, 'order', '', { height: 100 }),
   ...COLUMNS.flatMap((x, place) => count([x, y], 76, String(counts[place]))),

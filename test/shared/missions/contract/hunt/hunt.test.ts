@@ -46,8 +46,8 @@ const planted: [string, Mission<Election>][] = [
         'note-ack': {
           ...election.actions['note-ack'],
           perform(self, action) {
-            const letter = self.inbox.find(one => one.n === action.letter)
-            if (letter !== undefined) self.memory.acks[letter.from] = self.clockMs
+            const message = self.inbox.find(one => one.n === action.letter)
+            if (message !== undefined) self.memory.acks[message.from] = self.clockMs
           },
         },
       },
