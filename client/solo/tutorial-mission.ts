@@ -213,7 +213,7 @@ export const tutorialMission: Mission<Hello> = {
   chaos: [],
   chaosLimits: {},
   workload: {
-    customers: () => 0,
+    clientCount: () => 0,
     gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
     stickyPercent: 50,

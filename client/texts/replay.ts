@@ -26,7 +26,7 @@ export const english = {
     clock: 'its clock',
     disk: 'on disk:',
     unread: 'Unread',
-    customers: 'Customers',
+    clients: 'Customers',
     waiting: 'waiting',
     believed: (node: string): string => `What ${node} believed of the others`,
     heard: (seconds: string): string => `heard ${seconds} s ago`,

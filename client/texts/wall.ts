@@ -27,7 +27,7 @@ export const english = {
   wrong: 'wrong',
   broke: 'a guarantee broke',
   lastTen: 'The last 10 customers:',
-  lastCustomers: 'The last customers, oldest first',
+  lastClients: 'The last customers, oldest first',
   nothingBroke: 'No guarantee broke.',
   untried: 'Nothing tried a guarantee.',
   more: (count: number): string => `and ${count} more`,

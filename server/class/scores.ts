@@ -29,7 +29,7 @@ const FACTS_PER_STEP = 200
 
 type Shown = Pick<WallCluster, 'play' | 'score' | 'figures' | 'broken'>
 type Outcome = NonNullable<WallCluster['play']>['last'][number]
-type Customer = { request: RequestId; replied: number | null; outcome: Outcome }
+type RecentRequest = { request: RequestId; replied: number | null; outcome: Outcome }
 
 /**
  * The public results of one cluster: its score, its recent client requests and its violations. They are computed
@@ -40,7 +40,7 @@ class Tally {
   readonly #score: ScoreState
   readonly #earned: EarnedWatch
   readonly #trials: TrialsWatch
-  readonly #customers: Customer[] = []
+  readonly #recentRequests: RecentRequest[] = []
   readonly #broken: (WallCluster['broken'][number] & { severity: Severity })[] = []
   #next = 0
 
@@ -72,16 +72,16 @@ class Tally {
       this.#note({ request: fact.request, replied: null, outcome: 'ran-out' })
     if (fact.kind !== 'breached') return
     // Of the replies that the violation cites, the latest one caused it.
-    const wrong = this.#customers.findLast(
+    const wrong = this.#recentRequests.findLast(
       ({ replied }) => replied !== null && (fact.before.includes(replied) || fact.because.includes(replied)),
     )
     if (wrong !== undefined) wrong.outcome = 'wrong'
     this.#broken.push({ claim: fact.claim, severity: fact.severity, atMs: fact.atMs, values: fact.values })
   }
 
-  #note(customer: Customer): void {
-    this.#customers.push(customer)
-    if (this.#customers.length > LAST_MAX) this.#customers.shift()
+  #note(recentRequest: RecentRequest): void {
+    this.#recentRequests.push(recentRequest)
+    if (this.#recentRequests.length > LAST_MAX) this.#recentRequests.shift()
   }
 
   score(): Score {
@@ -103,7 +103,7 @@ class Tally {
     return {
       play: {
         inTime: score.inTime,
-        last: this.#customers.map(({ outcome }) => (open || outcome !== 'wrong' ? outcome : 'answered')),
+        last: this.#recentRequests.map(({ outcome }) => (open || outcome !== 'wrong' ? outcome : 'answered')),
       },
       score: open ? score : null,
       broken: open ? worstFirst(this.#broken) : [],

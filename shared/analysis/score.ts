@@ -41,7 +41,7 @@ export interface ScoreState {
   /** The directed links that each active fault blocks, as `A>B`. */
   cuts: { [fault: string]: readonly string[] }
   /** By client. Each client has at most one outstanding request. */
-  waiting: { [customer: string]: Waiting }
+  waiting: { [client: string]: Waiting }
   served: number
   missed: number
   excused: number
@@ -152,16 +152,16 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 
 /** Starts tracking a request when the client sends it, even if the node receives it later. */
 function wait(
   state: ScoreState,
-  { request, customer, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
+  { request, customer: client, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
   node: NodeId,
   mission: Pick<Mission, 'needs'>,
 ): void {
-  const before = state.waiting[customer]
+  const before = state.waiting[client]
   if (before?.request === request) return
   // The client gave up after a redirect loop. Its next request is the only sign of that.
   if (before !== undefined) giveUp(state, before, atMs)
   const needs = mission.needs?.(operation) ?? 'majority'
-  state.waiting[customer] = {
+  state.waiting[client] = {
     request,
     node,
     startedMs: atMs,

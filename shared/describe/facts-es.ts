@@ -4,7 +4,7 @@ import type { FactCatalogue } from './facts.ts'
 import { capital, secondsText } from '../i18n/format.ts'
 import * as refusals from './refusals-es.ts'
 
-const to = (customer: string): string => customer.replace(/^el /, 'al ')
+const to = (client: string): string => client.replace(/^el /, 'al ')
 
 /** The generic Spanish text for facts. */
 const spanish: FactCatalogue = {
@@ -24,13 +24,13 @@ const spanish: FactCatalogue = {
     hurry: 'va más deprisa',
     double: 'sale por segunda vez',
   },
-  customer: customer => `el cliente ${customer + 1}`,
+  client: client => `el cliente ${client + 1}`,
   seconds: ms => secondsText(ms, 'tenths', ','),
-  asks: (customer, node, what) => `${capital(customer)} pide a ${node}: ${what}.`,
-  asksAgain: (customer, node, what) => `${capital(customer)}, enviado de otro, pide a ${node}: ${what}.`,
-  waits: (customer, node, what) => `${capital(customer)} pide a ${node}: ${what}. Tiene que esperar.`,
-  takesUp: (node, customer, what) => `${node} atiende lo que pidió ${customer}: ${what}.`,
-  unreached: (customer, node) => `${capital(customer)} no alcanza a ${node}.`,
+  asks: (client, node, what) => `${capital(client)} pide a ${node}: ${what}.`,
+  asksAgain: (client, node, what) => `${capital(client)}, enviado de otro, pide a ${node}: ${what}.`,
+  waits: (client, node, what) => `${capital(client)} pide a ${node}: ${what}. Tiene que esperar.`,
+  takesUp: (node, client, what) => `${node} atiende lo que pidió ${client}: ${what}.`,
+  unreached: (client, node) => `${capital(client)} no alcanza a ${node}.`,
   sends: (node, what, to) => `${node} envía ${what} a ${to}.`,
   reaches: (what, from, node) => `${what} de ${from} llega a ${node}.`,
   message: (from, to, fate) => `Un mensaje de ${from} a ${to} ${fate}.`,
@@ -40,10 +40,10 @@ const spanish: FactCatalogue = {
   refused: (node, reason) => `${node} intenta lo que no se puede hacer. ${reason}`,
   stored: node => `${node} lo tiene en el disco.`,
   timer: (node, name) => `Suena la alarma de ${node}: ${name}.`,
-  answers: (node, customer, after, what) => `${node} responde ${to(customer)} tras ${after}: ${what}.`,
-  redirects: (node, customer, other) => `${node} envía ${to(customer)} a ${other}.`,
-  givesUp: (customer, node) =>
-    node === null ? `${capital(customer)} se rinde.` : `${capital(customer)} se cansa de esperar a ${node}.`,
+  answers: (node, client, after, what) => `${node} responde ${to(client)} tras ${after}: ${what}.`,
+  redirects: (node, client, other) => `${node} envía ${to(client)} a ${other}.`,
+  givesUp: (client, node) =>
+    node === null ? `${capital(client)} se rinde.` : `${capital(client)} se cansa de esperar a ${node}.`,
   jumps: (node, back, by) => `El reloj de ${node} salta ${back ? 'atrás' : 'adelante'} ${by}.`,
   drifts: (node, msPerSecond) =>
     `Desde ahora el reloj de ${node} ${msPerSecond === 0 ? 'va bien' : `${msPerSecond < 0 ? 'pierde' : 'gana'} ${Math.abs(msPerSecond)} ms por segundo`}.`,

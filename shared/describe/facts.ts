@@ -1,5 +1,5 @@
 import { faults } from '../faults/index.ts'
-import { customerName } from '../invariants/common/words.ts'
+import { clientName } from '../invariants/common/words.ts'
 import { unreachable } from '../sim/model/assert.ts'
 import type { Words } from '../i18n/catalogue.ts'
 import type { Fact, FactOf, LossReason } from '../sim/model/facts.ts'
@@ -50,16 +50,15 @@ const english = {
   lost,
   held,
   caught,
-  customer: customerName,
+  client: clientName,
   seconds: (ms: number): string => secondsText(ms, 'tenths'),
-  asks: (customer: string, node: string, what: string): string => `${capital(customer)} asks ${node}: ${what}.`,
-  asksAgain: (customer: string, node: string, what: string): string =>
-    `${capital(customer)}, sent on, asks ${node}: ${what}.`,
-  waits: (customer: string, node: string, what: string): string =>
-    `${capital(customer)} asks ${node}: ${what}. It has to wait.`,
-  takesUp: (node: string, customer: string, what: string): string =>
-    `${node} takes up what ${customer} asked: ${what}.`,
-  unreached: (customer: string, node: string): string => `${capital(customer)} cannot reach ${node}.`,
+  asks: (client: string, node: string, what: string): string => `${capital(client)} asks ${node}: ${what}.`,
+  asksAgain: (client: string, node: string, what: string): string =>
+    `${capital(client)}, sent on, asks ${node}: ${what}.`,
+  waits: (client: string, node: string, what: string): string =>
+    `${capital(client)} asks ${node}: ${what}. It has to wait.`,
+  takesUp: (node: string, client: string, what: string): string => `${node} takes up what ${client} asked: ${what}.`,
+  unreached: (client: string, node: string): string => `${capital(client)} cannot reach ${node}.`,
   sends: (node: string, what: string, to: string): string => `${node} sends ${what} to ${to}.`,
   reaches: (what: string, from: string, node: string): string => `${what} from ${from} reaches ${node}.`,
   message: (from: string, to: string, fate: string): string => `A message from ${from} to ${to} ${fate}.`,
@@ -69,11 +68,11 @@ const english = {
   refused: (node: string, reason: string): string => `${node} tries what cannot be done. ${reason}`,
   stored: (node: string): string => `${node} has it on disk.`,
   timer: (node: string, name: string): string => `${node}'s timer goes off: ${name}.`,
-  answers: (node: string, customer: string, seconds: string, what: string): string =>
-    `${node} answers ${customer} after ${seconds}: ${what}.`,
-  redirects: (node: string, customer: string, to: string): string => `${node} sends ${customer} on to ${to}.`,
-  givesUp: (customer: string, node: string | null): string =>
-    node === null ? `${capital(customer)} gives up.` : `${capital(customer)} gives up waiting for ${node}.`,
+  answers: (node: string, client: string, seconds: string, what: string): string =>
+    `${node} answers ${client} after ${seconds}: ${what}.`,
+  redirects: (node: string, client: string, to: string): string => `${node} sends ${client} on to ${to}.`,
+  givesUp: (client: string, node: string | null): string =>
+    node === null ? `${capital(client)} gives up.` : `${capital(client)} gives up waiting for ${node}.`,
   jumps: (node: string, back: boolean, seconds: string): string =>
     `The clock of ${node} jumps ${back ? 'back' : 'ahead'} by ${seconds}.`,
   drifts: (node: string, msPerSecond: number): string =>
@@ -127,19 +126,22 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ??
     words.faultBegins(type)
   /** A request with a cause arrived earlier, while the node was paused or busy, and is only being handled now. */
-  const requested = ({ node, customer, because, hop, operation }: FactOf<'requested'>, mission: Mission): string =>
+  const requested = (
+    { node, customer: client, because, hop, operation }: FactOf<'requested'>,
+    mission: Mission,
+  ): string =>
     because.length > 0
-      ? words.takesUp(node, words.customer(customer), operationWords(mission, operation))
-      : (hop === 0 ? words.asks : words.asksAgain)(words.customer(customer), node, operationWords(mission, operation))
+      ? words.takesUp(node, words.client(client), operationWords(mission, operation))
+      : (hop === 0 ? words.asks : words.asksAgain)(words.client(client), node, operationWords(mission, operation))
 
   function general(fact: Fact, mission: Mission): string {
     switch (fact.kind) {
       case 'asked':
-        return words.waits(words.customer(fact.customer), fact.to, operationWords(mission, fact.operation))
+        return words.waits(words.client(fact.customer), fact.to, operationWords(mission, fact.operation))
       case 'requested':
         return requested(fact, mission)
       case 'unreached':
-        return words.unreached(words.customer(fact.customer), fact.to)
+        return words.unreached(words.client(fact.customer), fact.to)
       case 'sent':
         return words.sends(fact.node, messageName(mission, fact.body), fact.to)
       case 'delivered':
@@ -159,14 +161,14 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
       case 'replied':
         return words.answers(
           fact.node,
-          words.customer(fact.customer),
+          words.client(fact.customer),
           words.seconds(fact.tookMs),
           mission.tellReply(fact.reply),
         )
       case 'redirected':
-        return words.redirects(fact.node, words.customer(fact.customer), fact.to)
+        return words.redirects(fact.node, words.client(fact.customer), fact.to)
       case 'expired':
-        return words.givesUp(words.customer(fact.customer), fact.node)
+        return words.givesUp(words.client(fact.customer), fact.node)
       case 'held':
         return words.message(fact.from, fact.to, words.held[fact.why])
       case 'caught':

@@ -32,10 +32,10 @@ export interface EdnReading {
 
 /** Yields the lines of a round's history. Operations that are still open when the round ends complete with `:info`. */
 export function* ednLines(round: Round, reading: EdnReading): Generator<string, void, void> {
-  const customers = round.mission.workload.customers(round.header.settings.nodes, round.header.settings.level)
-  const clients = customers + (reading.setUp.length > 0 ? 1 : 0)
-  const processes = Array.from({ length: clients }, (_, client) => client)
-  const processOf = (customer: number): string => String(processes[customer])
+  const workloadClients = round.mission.workload.clientCount(round.header.settings.nodes, round.header.settings.level)
+  const clients = workloadClients + (reading.setUp.length > 0 ? 1 : 0)
+  const processes = Array.from({ length: clients }, (_, index) => index)
+  const processOf = (client: number): string => String(processes[client])
   let index = 0
   const line = (
     type: string,
@@ -53,8 +53,8 @@ export function* ednLines(round: Round, reading: EdnReading): Generator<string, 
   }
 
   for (const call of reading.setUp) {
-    yield line('invoke', processOf(customers), call, 0)
-    yield line('ok', processOf(customers), call, 0)
+    yield line('invoke', processOf(workloadClients), call, 0)
+    yield line('ok', processOf(workloadClients), call, 0)
   }
   const open: OpenCalls = {}
   for (const fact of round.facts) {

@@ -37,7 +37,7 @@ export function whileAsked(figure: Figure, { onlyKnown = false } = {}): Figure {
         fact.kind === 'expired' ||
         fact.kind === 'unreached'
       ) {
-        state.waiting = state.waiting.filter(({ customer }) => customer !== fact.customer)
+        state.waiting = state.waiting.filter(({ customer: client }) => client !== fact.customer)
         if (fact.kind === 'requested') state.waiting.push({ customer: fact.customer, node: fact.node })
       }
       if (onlyKnown && fact.kind === 'crashed') state.waiting = state.waiting.filter(({ node }) => node !== fact.node)

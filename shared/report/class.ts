@@ -29,7 +29,7 @@ export function classOf(reports: readonly Report[]): ClassFigures {
   const ledMs = sum(led.map(({ endMs }) => endMs))
   const noneMs = sum(led.map(({ figures }) => figures.leaderless?.ms ?? 0))
   return {
-    customers: together(known(reports.map(({ figures }) => figures.customers))),
+    clients: together(known(reports.map(({ figures }) => figures.clients))),
     earned: {
       right: sum(reports.map(({ figures }) => figures.earned.right)),
       wrong: sum(reports.map(({ figures }) => figures.earned.wrong)),

@@ -82,8 +82,8 @@ export function* reportSteps(
     factsOnly: fromCache,
     damage: replayed.damage,
     figures: {
-      customers:
-        settings.customers && mission.workload.customers(settings.nodes, settings.level) > 0
+      clients:
+        settings.customers && mission.workload.clientCount(settings.nodes, settings.level) > 0
           ? { ...asked.all, missed, excused, inTimeShare: inTimeShare(scored.served, missed) }
           : null,
       earned: earned.result(endMs),

@@ -40,16 +40,16 @@ export function qualityTogether(reports: readonly Report[]): { offered: number; 
 
 /** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
 export function figureGroups(reports: readonly Report[], words: ReportWords): LineGroup[] {
-  const { customers, earned, errors, upShare, runningShare, leaderless, behind, queue, missedBeats, skewMs } =
+  const { clients, earned, errors, upShare, runningShare, leaderless, behind, queue, missedBeats, skewMs } =
     classOf(reports)
   const quality = qualityTogether(reports)
   const { lines: names, why } = words
-  const asked = customers === null ? why.noCustomers : why.nobodyAnswered
+  const asked = clients === null ? why.noClients : why.nobodyAnswered
   const line = (
     key: keyof ReportWords['lines'],
     value: number | null,
     unit: Line['unit'] = 'count',
-    reason: string = why.noCustomers,
+    reason: string = why.noClients,
   ): Line => ({ key, label: names[key], value, unit, why: value === null ? reason : null })
   const group = (key: keyof ReportWords['groups'], lines: readonly Line[]): LineGroup => ({
     key,
@@ -63,24 +63,24 @@ export function figureGroups(reports: readonly Report[], words: ReportWords): Li
   return [
     group('customers', [
       line('earned', earned.total),
-      line('asked', customers?.asked ?? null),
-      line('answered', customers?.answered ?? null),
+      line('asked', clients?.asked ?? null),
+      line('answered', clients?.answered ?? null),
       line(
         'inTime',
-        inTimePercent(customers?.inTimeShare ?? null),
+        inTimePercent(clients?.inTimeShare ?? null),
         'percent',
-        customers === null ? why.noCustomers : why.nobodyDone,
+        clients === null ? why.noClients : why.nobodyDone,
       ),
-      line('excused', customers?.excused ?? null),
-      line('open', customers?.open ?? null),
-      line('p50', customers?.latencyMs['50'] ?? null, 'ms', asked),
-      line('p95', customers?.latencyMs['95'] ?? null, 'ms', asked),
-      line('p99', customers?.latencyMs['99'] ?? null, 'ms', asked),
-      line('p999', customers?.latencyMs['99.9'] ?? null, 'ms', asked),
+      line('excused', clients?.excused ?? null),
+      line('open', clients?.open ?? null),
+      line('p50', clients?.latencyMs['50'] ?? null, 'ms', asked),
+      line('p95', clients?.latencyMs['95'] ?? null, 'ms', asked),
+      line('p99', clients?.latencyMs['99'] ?? null, 'ms', asked),
+      line('p999', clients?.latencyMs['99.9'] ?? null, 'ms', asked),
     ]),
     group(
       'errors',
-      ERROR_CAUSES.map(cause => line(cause, customers === null ? null : errors[cause])),
+      ERROR_CAUSES.map(cause => line(cause, clients === null ? null : errors[cause])),
     ),
     group('nodes', [
       line('up', percentOf(upShare), 'percent'),
@@ -118,18 +118,18 @@ export function figureGroups(reports: readonly Report[], words: ReportWords): Li
 export function seatLines(seat: SeatReport, report: Report, words: ReportWords): Line[] {
   const { seats: names, why } = words
   const { quality, behind } = seat
-  const asked = report.figures.customers !== null
+  const asked = report.figures.clients !== null
   const line = (
     key: keyof ReportWords['seats'],
     value: number | null,
     unit: Line['unit'] = 'count',
-    reason: string = why.noCustomers,
+    reason: string = why.noClients,
   ): Line => ({ key, label: names[key], value, unit, why: value === null ? reason : null })
   const unit = report.figures.behind?.unit
   const copies = (one: Line): Line => (unit === undefined ? one : { ...one, label: words.counted(one.label, unit) })
   const unjudged = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
-  const ofCustomers = (value: number): number | null => (asked ? value : null)
-  const unanswered = asked ? why.answeredNobody : why.noCustomers
+  const ifHasClients = (value: number): number | null => (asked ? value : null)
+  const unanswered = asked ? why.answeredNobody : why.noClients
   return [
     line('decided', seat.decided),
     line('byRule', seat.byRule),
@@ -144,12 +144,12 @@ export function seatLines(seat: SeatReport, report: Report, words: ReportWords):
     ),
     line('received', seat.messages.received),
     line('handled', seat.messages.handled),
-    line('requests', ofCustomers(seat.requests.received)),
-    line('answered', ofCustomers(seat.requests.answered)),
-    line('turnedAway', ofCustomers(seat.requests.refused)),
-    line('sentOn', ofCustomers(seat.requests.sentOn)),
-    line('expired', ofCustomers(seat.requests.expired)),
-    line('unreachable', ofCustomers(seat.requests.unreachable)),
+    line('requests', ifHasClients(seat.requests.received)),
+    line('answered', ifHasClients(seat.requests.answered)),
+    line('turnedAway', ifHasClients(seat.requests.refused)),
+    line('sentOn', ifHasClients(seat.requests.sentOn)),
+    line('expired', ifHasClients(seat.requests.expired)),
+    line('unreachable', ifHasClients(seat.requests.unreachable)),
     line('p50', seat.latencyMs['50'], 'ms', unanswered),
     line('p95', seat.latencyMs['95'], 'ms', unanswered),
     line('p99', seat.latencyMs['99'], 'ms', unanswered),

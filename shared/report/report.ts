@@ -52,7 +52,7 @@ export interface Spread {
 }
 
 export interface ClusterFigures {
-  customers: RequestFigures | null
+  clients: RequestFigures | null
   /** The cluster's points and their breakdown. */
   earned: Earned
   errors: { readonly [C in ErrorCause]: number }

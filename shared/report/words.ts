@@ -42,7 +42,7 @@ export const reportWords = {
   },
   /** Reasons why a metric has no value. */
   why: {
-    noCustomers: 'no customers in this mission',
+    noClients: 'no customers in this mission',
     nobodyAnswered: 'nobody was answered',
     answeredNobody: 'this node answered nobody',
     nobodyDone: 'no request counted',

@@ -51,7 +51,7 @@ export function assemble(parts: Parts, world: World): Run {
     outs: [],
     dice: [],
     openings: ids.flatMap(() => ids.map(() => new Map())),
-    customerDice: [],
+    clientRngs: [],
   }
   ids.forEach((_, seat) => run.outs.push(outOf(run, seat)))
   throwDice(run)
@@ -101,8 +101,8 @@ export function throwDice(run: Run): void {
   ids.forEach((id, seat) => {
     run.dice[seat] = diceOf(world.seed, id)
   })
-  world.customers.forEach((_, customer) => {
-    run.customerDice[customer] = diceOf(world.seed, `customer ${customer}`)
+  world.clients.forEach((_, client) => {
+    run.clientRngs[client] = diceOf(world.seed, `customer ${client}`)
   })
   run.links = linkTable(world, run.faults, ids)
 }

@@ -188,23 +188,22 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     faults: [],
     parked: [],
     lanes: {},
-    customers: [],
+    clients: [],
     claims: {},
     broken: {},
     ended: false,
   }
   for (let seat = 0; seat < settings.nodes; seat++)
     push(world.queue, { atMs: 0, order: world.order++, event: { kind: 'start', seat } })
-  const customers = settings.customers ? mission.workload.customers(settings.nodes, settings.level) : 0
+  const clientCount = settings.customers ? mission.workload.clientCount(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
-  for (let customer = 0; customer < customers; customer++) {
+  for (let client = 0; client < clientCount; client++) {
     // Clients start their round-robin evenly spread over the nodes, so that every node soon gets a request.
-    const turn = firstSeat + Math.floor((customer * settings.nodes) / customers)
-    world.customers.push({ n: 0, lastFact: -1, knows: null, turn, open: null })
-    const byMs = mission.workload.firstByMs?.(customer) ?? mission.workload.gapMs(settings.level)[1]
-    const atMs =
-      position?.firstRequests?.[customer]?.atMs ?? drawBetween(seed, 'first request', customer, 0, 1_000, byMs)
-    push(world.queue, { atMs, order: world.order++, event: { kind: 'ask', customer } })
+    const turn = firstSeat + Math.floor((client * settings.nodes) / clientCount)
+    world.clients.push({ n: 0, lastFact: -1, knows: null, turn, open: null })
+    const byMs = mission.workload.firstByMs?.(client) ?? mission.workload.gapMs(settings.level)[1]
+    const atMs = position?.firstRequests?.[client]?.atMs ?? drawBetween(seed, 'first request', client, 0, 1_000, byMs)
+    push(world.queue, { atMs, order: world.order++, event: { kind: 'ask', client } })
   }
   return world
 }

@@ -161,13 +161,13 @@ function dispatch(run: Run, event: ScheduledEvent): void {
       return
     }
     case 'ask':
-      ask(run, event.customer)
+      ask(run, event.client)
       return
     case 'arrive':
-      arriveRequest(run, event.customer, event.n, event.seat)
+      arriveRequest(run, event.client, event.n, event.seat)
       return
     case 'expire':
-      expire(run, event.customer, event.n)
+      expire(run, event.client, event.n)
       return
     case 'faults':
       faultsDue(run)

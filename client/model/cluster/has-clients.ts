@@ -4,7 +4,7 @@ import type { NodeId, Roles } from '#shared/sim/model/types.ts'
 
 /** Returns whether a cluster of this size has clients at any help level. If not, pages omit all mention of them. */
 export const isAsked = (mission: Pick<Mission, 'workload'>, nodes: number): boolean =>
-  LEVELS.some(level => mission.workload.customers(nodes, level) > 0)
+  LEVELS.some(level => mission.workload.clientCount(nodes, level) > 0)
 
 /** Returns whether clients send requests to this node. Some roles never receive any. */
 export const isAskedAt = (mission: Pick<Mission, 'workload'>, nodes: number, id: NodeId, roles: Roles = {}): boolean =>

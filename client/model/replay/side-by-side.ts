@@ -48,13 +48,13 @@ export function* figuresBeside(round: Round, other: Round): Generator<void, Figu
     unit: Line['unit'],
     valueOf: (report: Report) => number | null | undefined,
   ): FigureRow => row(key, texts.figures[key], report => valueText({ value: valueOf(report) ?? null, unit }))
-  const few = reports.some(({ figures }) => (figures.customers?.answered ?? 0) < P99_ANSWERS_LEAST)
+  const few = reports.some(({ figures }) => (figures.clients?.answered ?? 0) < P99_ANSWERS_LEAST)
   return [
     line('broke', 'count', ({ breaches }) => breaches.length),
-    line('inTime', 'percent', ({ figures }) => inTimePercent(figures.customers?.inTimeShare ?? null)),
+    line('inTime', 'percent', ({ figures }) => inTimePercent(figures.clients?.inTimeShare ?? null)),
     few
-      ? line('slowest', 'ms', ({ figures }) => figures.customers?.tookMs.at(-1))
-      : line('p99', 'ms', ({ figures }) => figures.customers?.latencyMs['99']),
+      ? line('slowest', 'ms', ({ figures }) => figures.clients?.tookMs.at(-1))
+      : line('p99', 'ms', ({ figures }) => figures.clients?.latencyMs['99']),
     ...reports[0].missionMetrics.map(({ id, title }) =>
       row(id, title, ({ missionMetrics }) => {
         const figure = missionMetrics.find(one => one.id === id)

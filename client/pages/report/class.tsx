@@ -81,7 +81,7 @@ export function ClassView({
       .map(seat => ({ ...seat, report: one.report })),
   )
   if (first === undefined) return null
-  const together = classOf(reports).customers
+  const together = classOf(reports).clients
   return (
     <>
       <Heading
@@ -96,7 +96,7 @@ export function ClassView({
         </div>
       ))}
       <Glance reports={reports} />
-      {together !== null && <LatencyStrip customers={together} />}
+      {together !== null && <LatencyStrip clients={together} />}
       <section>
         <h2>{texts.byCluster}</h2>
         <table class="report-table report-class">

@@ -42,7 +42,7 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
       <Warnings report={report} />
       <Glance reports={[report]} par={par} />
       <HowEarned report={report} mission={mission} withPar={par !== null} />
-      {report.figures.customers !== null && <LatencyStrip customers={report.figures.customers} />}
+      {report.figures.clients !== null && <LatencyStrip clients={report.figures.clients} />}
       <section>
         <h2>{texts.mission}</h2>
         <MissionFigures figures={report.missionMetrics} />
@@ -118,7 +118,7 @@ function HowEarned({ report, mission, withPar }: { report: Report; mission: Miss
   const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.figures.earned
   const { figure } = mission.pay
   const paid =
-    figure === undefined ? texts.paid.customers(right) : texts.paid.figure(mission.figures[figure]?.title ?? '')
+    figure === undefined ? texts.paid.clients(right) : texts.paid.figure(mission.figures[figure]?.title ?? '')
   return (
     <p class="quiet">
       {texts.paid.how(paid, wrong, wrongCosts)} {degraded > 0 && common.degraded(degraded)}{' '}

@@ -7,7 +7,7 @@ import { texts } from '../../texts/report.ts'
 const ROOM = 0.07
 
 /** Plots each response's latency as a tick, with markers at the percentiles. */
-export function LatencyStrip({ customers: { tookMs, latencyMs } }: { customers: RequestFigures }) {
+export function LatencyStrip({ clients: { tookMs, latencyMs } }: { clients: RequestFigures }) {
   const mostMs = tookMs.at(-1) ?? 0
   if (mostMs === 0) return null
   const marks: { at: number; labels: string[]; ms: number }[] = []

@@ -158,7 +158,7 @@ export function Island({
         <p>{(score.few ? texts.slowest : texts.p99)(inSeconds(score.p99Ms, 'tenths'))}</p>
       )}
       {play !== null && !over && play.last.length > 0 && (
-        <p class="island-tickets" role="group" aria-label={texts.lastCustomers}>
+        <p class="island-tickets" role="group" aria-label={texts.lastClients}>
           {play.last.map(outcome => (
             <Ticket outcome={outcome} />
           ))}

@@ -24,7 +24,7 @@ export const texts: Words<typeof english> = {
     clock: 'su reloj',
     disk: 'en el disco:',
     unread: 'Sin leer',
-    customers: 'Clientes',
+    clients: 'Clientes',
     waiting: 'esperando',
     believed: node => `Qué creía ${node} de los demás`,
     heard: seconds => `oído hace ${seconds} s`,

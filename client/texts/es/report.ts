@@ -41,7 +41,7 @@ export const texts: Words<typeof english> = {
     `Unos bots que juegan bien en todos los puestos ganan ${median} con los mismos fallos, por suerte de ${low} a ${high}.`,
   par: (median, low, high) => `par ${median}, por suerte de ${low} a ${high}`,
   paid: {
-    customers: right => `${right} ${right === 1 ? 'cliente bien atendido' : 'clientes bien atendidos'}`,
+    clients: right => `${right} ${right === 1 ? 'cliente bien atendido' : 'clientes bien atendidos'}`,
     figure: title => `«${title}», en tanto por ciento`,
     how: (paid, wrong, costs) =>
       `Ganado: ${paid}${wrong === 0 ? '' : `, menos ${costs} por cada uno de ${wrong} ${wrong === 1 ? 'error grave' : 'errores graves'}`}.`,

@@ -26,7 +26,7 @@ export const texts: Words<typeof english> = {
   wrong: 'errónea',
   broke: 'se rompió una garantía',
   lastTen: 'Los últimos 10 clientes:',
-  lastCustomers: 'Los últimos clientes, del más antiguo al más reciente',
+  lastClients: 'Los últimos clientes, del más antiguo al más reciente',
   nothingBroke: 'No se rompió ninguna garantía.',
   untried: 'Nada puso a prueba ninguna garantía.',
   more: count => `y ${count} más`,

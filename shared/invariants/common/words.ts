@@ -31,4 +31,4 @@ export const few = (names: readonly string[]): string =>
  * Returns a client's display name. Clients are numbered from 0 in facts and from 1 in text. The name must match the
  * descriptions of facts, which appear next to the description of a violation.
  */
-export const customerName = (customer: number): string => `customer ${customer + 1}`
+export const clientName = (client: number): string => `customer ${client + 1}`

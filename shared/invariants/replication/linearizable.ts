@@ -31,7 +31,7 @@ import { endOf, seeCall } from './calls.ts'
 import type { CallFact, OpenCalls } from './calls.ts'
 import { readsTry } from './reads-try.ts'
 import type { OwnWords } from '../common/observed.ts'
-import { customerName } from '../common/words.ts'
+import { clientName } from '../common/words.ts'
 
 /** Plain JSON. If an object is no longer checked, `online.objects[...].stopReason` holds the reason. */
 export interface LinearizableState {
@@ -61,7 +61,7 @@ const FROM_START_MAX = 6
 /** The `shape` of a violation for which only the offending response can be reported. */
 const TOO_FAR = 'too-far'
 
-const words: Words = { client: customerName }
+const words: Words = { client: clientName }
 
 /**
  * Checks that every client operation takes effect atomically between its invocation and its response (Herlihy and Wing,

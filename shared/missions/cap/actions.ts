@@ -26,7 +26,7 @@ const amountOf = ({ operation }: Request): number =>
   'amount' in operation ? operation.amount : fail(`a ${operation.kind} has no amount`)
 
 /** What all keys on the ticket of one sort of customer have in common. */
-const forCustomer = (
+const forClient = (
   wish: Operation['kind'],
 ): Pick<ActionSpec<Cap, Extract<Action, { request: number }>>, 'fields' | 'offered' | 'refusal'> => ({
   fields: { request: request() },
@@ -52,7 +52,7 @@ const tellBalance =
 function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-sure' | 'say-so-far'> {
   return {
     pay: {
-      ...forCustomer('withdraw'),
+      ...forClient('withdraw'),
       key: 1,
       label: () => say.pay,
       consequence: (self, on) =>
@@ -83,7 +83,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       },
     },
     deposit: {
-      ...forCustomer('deposit'),
+      ...forClient('deposit'),
       key: 1,
       label: () => say.deposit,
       consequence: () => say.earns,
@@ -96,7 +96,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       },
     },
     'say-sure': {
-      ...forCustomer('balance'),
+      ...forClient('balance'),
       key: 1,
       label: () => say.sure,
       consequence: (self, on) =>
@@ -108,7 +108,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       perform: tellBalance(true),
     },
     'say-so-far': {
-      ...forCustomer('balance'),
+      ...forClient('balance'),
       key: 2,
       label: () => say.soFar,
       consequence: self => {
@@ -128,11 +128,11 @@ const showThread =
   }
 
 function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-all'> {
-  const reading = { ...forCustomer('read'), consequence: () => say.earns }
+  const reading = { ...forClient('read'), consequence: () => say.earns }
   const hasGap = (self: Self, on: On<Cap>): boolean => wants(on, 'read') && heldCount(self) > 0
   return {
     post: {
-      ...forCustomer('post'),
+      ...forClient('post'),
       key: 1,
       label: () => say.post,
       consequence: () => say.earns,
@@ -200,7 +200,7 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
       perform: lend(true),
     },
     'ask-all': {
-      ...forCustomer('balance'),
+      ...forClient('balance'),
       key: 4,
       label: () => say.askAll,
       consequence: () => say.forLists,

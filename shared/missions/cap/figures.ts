@@ -7,7 +7,7 @@ import { english } from './words/en.ts'
 
 interface Share {
   /** What each customer wants now. */
-  wishes: { [customer: string]: Operation['kind'] }
+  wishes: { [client: string]: Operation['kind'] }
   ended: number
   counted: number
 }

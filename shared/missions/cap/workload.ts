@@ -25,19 +25,19 @@ function atTheChat(author: number, n: number, dice: Dice, { read = null }: Carri
  * One visit in three asks for the balance. What was withdrawn is brought back, to another node: the account neither
  * runs dry nor grows, however long a round is, and its parts are never where they are needed.
  */
-function atTheBank(customer: number, n: number, dice: Dice, { cash = 0 }: Carried): Operation {
-  if (n % 3 === dice.between('balance', `${customer} ${Math.floor(n / 3)}`, 0, 2)) return { kind: 'balance' }
+function atTheBank(client: number, n: number, dice: Dice, { cash = 0 }: Carried): Operation {
+  if (n % 3 === dice.between('balance', `${client} ${Math.floor(n / 3)}`, 0, 2)) return { kind: 'balance' }
   return cash > 0
     ? { kind: 'deposit', amount: cash }
-    : { kind: 'withdraw', amount: 5 * dice.between('amount', `${customer} ${n}`, 2, 7) }
+    : { kind: 'withdraw', amount: 5 * dice.between('amount', `${client} ${n}`, 2, 7) }
 }
 
 export const workload: Workload<Cap> = {
-  customers: nodes => CHATTERS + nodes,
+  clientCount: nodes => CHATTERS + nodes,
   gapMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
   deadlineMs: 30_000,
-  operation: (customer, n, dice, carried) =>
-    (customer < CHATTERS ? atTheChat : atTheBank)(customer, n, dice, (carried ?? {}) as Carried),
+  operation: (client, n, dice, carried) =>
+    (client < CHATTERS ? atTheChat : atTheBank)(client, n, dice, (carried ?? {}) as Carried),
   carries(reply) {
     switch (reply.kind) {
       case 'paid':

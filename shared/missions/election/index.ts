@@ -66,10 +66,10 @@ const base: Omit<
   levels,
   misconceptions,
   workload: {
-    customers: nodes => Math.max(1, nodes - 2),
+    clientCount: nodes => Math.max(1, nodes - 2),
     gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
-    operation: (customer, n) => ({ kind: 'stamp', parcel: (customer + 1) * 1_000 + n }),
+    operation: (client, n) => ({ kind: 'stamp', parcel: (client + 1) * 1_000 + n }),
   },
   pay: { wrongCosts: 30 },
   claims,

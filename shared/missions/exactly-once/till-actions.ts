@@ -35,9 +35,9 @@ function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): 
 
 function answer(self: Self, n: number, kind: Reply['kind'], out: Out<ExactlyOnce>): void {
   const waits = requestOf(self, n)
-  const { customer, number } = waits.operation
+  const { customer: client, number } = waits.operation
   const { keys = [], booked = null } = self.memory.tries[n] ?? {}
-  const reply = { kind, customer, number, booked }
+  const reply = { kind, customer: client, number, booked }
   delete self.memory.tries[n]
   self.memory.told = withLatest(self.memory.told, { ...reply, keys })
   out.reply(waits, reply)

@@ -8,21 +8,21 @@ const ITEMS = Object.keys(PRICES) as Item[]
 /** So often a customer buys what they always buy: then two purchases look alike to the bank. */
 const HABIT_PERCENT = 40
 
-function itemOf(customer: number, number: number, dice: Dice): Item {
+function itemOf(client: number, number: number, dice: Dice): Item {
   const isHabit = dice.between('habit', String(number), 1, 100) <= HABIT_PERCENT
-  return ITEMS[isHabit ? customer % ITEMS.length : dice.between('item', String(number), 0, ITEMS.length - 1)] as Item
+  return ITEMS[isHabit ? client % ITEMS.length : dice.between('item', String(number), 0, ITEMS.length - 1)] as Item
 }
 
 /** Customers go from till to till. One who got no answer asks the next till for the same purchase. */
 export const workload: Workload<ExactlyOnce> = {
   // More than six would be too many for the one bank.
-  customers: (nodes, level) => (isByHand(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, 6)),
+  clientCount: (nodes, level) => (isByHand(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, 6)),
   gapMs: level => (isByHand(level) ? [14_000, 26_000] : [16_000, 28_000]),
   deadlineMs: DEADLINE_MS,
   seats: roles => nodesIn(roles, 'till'),
-  operation(customer, _n, dice, carried, _round, roles) {
+  operation(client, _n, dice, carried, _round, roles) {
     const number = Number(carried ?? 0) + 1
-    return { kind: 'pay', customer: customer + 1, number, item: itemOf(customer, number, dice), bank: bankIn(roles) }
+    return { kind: 'pay', customer: client + 1, number, item: itemOf(client, number, dice), bank: bankIn(roles) }
   },
   carries: ({ number }) => number,
 }

@@ -46,7 +46,7 @@ const base: Omit<
   misconceptions,
   // Nobody asks this cluster for anything: what it does is to watch itself.
   workload: {
-    customers: () => 0,
+    clientCount: () => 0,
     gapMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
     operation: () => ({ kind: 'none' }),

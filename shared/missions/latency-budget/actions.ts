@@ -49,7 +49,7 @@ function answer(self: Self, n: number, said: Reply['kind'], out: Out<LatencyBudg
 }
 
 /** What a node does for its own customers. */
-const forCustomers = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-both' | 'hedge' | 'fail-over'> => ({
+const forClients = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-both' | 'hedge' | 'fail-over'> => ({
   whole: {
     key: 1,
     fields: { request: request() },
@@ -189,4 +189,4 @@ const settings = (say: Say): Pick<Specs, 'set-hedge' | 'set-give-up' | 'set-line
 })
 
 /** The verbs of the mission; what they do is the same in every language. */
-export const actionsIn = (say: Say): Specs => ({ ...forCustomers(say), ...atTheDesk(say), ...settings(say) })
+export const actionsIn = (say: Say): Specs => ({ ...forClients(say), ...atTheDesk(say), ...settings(say) })

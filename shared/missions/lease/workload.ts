@@ -2,19 +2,19 @@ import type { Workload } from '../../sim/model/scenario.ts'
 import { nodeIn, nodesIn } from './state.ts'
 import type { Lease } from './types.ts'
 
-const CUSTOMERS_A_NODE = 9
+const CLIENTS_A_NODE = 9
 
 /**
  * Many customers who come seldom, so that as many come to a slow cluster as to a quick one. Each worker has its first
  * at once. They wait for over four leases: two others come first, one may sleep, and a write may be lost.
  */
 export const workload: Workload<Lease> = {
-  customers: nodes => CUSTOMERS_A_NODE * nodes,
+  clientCount: nodes => CLIENTS_A_NODE * nodes,
   gapMs: () => [280_000, 320_000],
-  firstByMs: customer => (customer % CUSTOMERS_A_NODE === 0 ? 5_000 : null),
+  firstByMs: client => (client % CLIENTS_A_NODE === 0 ? 5_000 : null),
   deadlineMs: 180_000,
   seats: roles => nodesIn('worker', roles),
-  operation: (_customer, _n, _dice, _carried, _round, roles) => ({
+  operation: (_client, _n, _dice, _carried, _round, roles) => ({
     kind: 'add',
     needs: [nodeIn('lock', roles), nodeIn('file', roles)],
   }),

@@ -9,14 +9,14 @@ import type { Gate, Paxos } from './types.ts'
  * they come at about the same time, and duel.
  */
 export const workload: Workload<Paxos> = {
-  customers: (nodes, level) => Math.min(nodes, isByHand(level) ? 3 : 4),
+  clientCount: (nodes, level) => Math.min(nodes, isByHand(level) ? 3 : 4),
   gapMs: level => (isByHand(level) ? [8_000, 18_000] : [10_000, 24_000]),
   deadlineMs: 60_000,
-  operation(customer, n, _dice, _carried, _round, _roles, crowd) {
-    const isEarly = customer === 0
+  operation(client, n, _dice, _carried, _round, _roles, crowd) {
+    const isEarly = client === 0
     const flight = isEarly ? n + 1 : n
     const early = crowd.between('wish', String(flight), 0, GATES.length - 1)
-    const apart = isEarly ? 0 : 1 + (customer % (GATES.length - 1))
+    const apart = isEarly ? 0 : 1 + (client % (GATES.length - 1))
     return { kind: 'gate', flight, wish: GATES[(early + apart) % GATES.length] as Gate }
   },
 }

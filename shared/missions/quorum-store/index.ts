@@ -69,17 +69,17 @@ const base: Omit<
   levels,
   misconceptions,
   workload: {
-    customers: (nodes, level) => Math.max(2, nodes - (isByHand(level) ? 2 : 1)),
+    clientCount: (nodes, level) => Math.max(2, nodes - (isByHand(level) ? 2 : 1)),
     gapMs: level => (isByHand(level) ? [10_000, 18_000] : [8_000, 14_000]),
     deadlineMs: 40_000,
-    operation(customer, n, dice, _carried, round) {
+    operation(client, n, dice, _carried, round) {
       // One key is asked for three times as often: operations must meet to go wrong.
-      const key = keysOf({ timings: round })[dice.between('key', `${customer} ${n}`, 0, 3) === 0 ? 1 : 0]
+      const key = keysOf({ timings: round })[dice.between('key', `${client} ${n}`, 0, 3) === 0 ? 1 : 0]
       const quorum = quorumOf({ timings: round })
       // No two writes of a round write the same value.
-      return dice.between('write', `${customer} ${n}`, 0, 1) === 0
+      return dice.between('write', `${client} ${n}`, 0, 1) === 0
         ? { kind: 'read', key, ...quorum }
-        : { kind: 'write', key, value: `${customer + 1}${String(n).padStart(2, '0')}`, ...quorum }
+        : { kind: 'write', key, value: `${client + 1}${String(n).padStart(2, '0')}`, ...quorum }
     },
   },
   history,

@@ -53,7 +53,7 @@ export function runAfter(log: Log, index: number): Log {
  * The index of an operation's entry; null for none. A customer asks for one thing at a time, so the search ends at its
  * latest entry.
  */
-export function indexOf(log: Log, { customer, number }: Operation): number | null {
-  const place = log.findLastIndex(({ command }) => command?.customer === customer && command.number <= number)
+export function indexOf(log: Log, { customer: client, number }: Operation): number | null {
+  const place = log.findLastIndex(({ command }) => command?.customer === client && command.number <= number)
   return log[place]?.command?.number === number ? place + 1 : null
 }

@@ -103,7 +103,7 @@ export interface ReplicatedLog {
     committedAtMs: ClockMs
     /** The state machine: the value of each key, and the answer to each customer's latest operation. */
     values: { [key: string]: number }
-    answers: { [customer: string]: Reply }
+    answers: { [client: string]: Reply }
     /** The entries that it last cut off its log: the first index, how many, and when. */
     lost: { index: number; count: number; atMs: ClockMs } | null
     /** The entries that it last cut off though it held them for committed. With good play there never are any. */

@@ -6,13 +6,13 @@ const READ_PERCENT = 40
 
 /** Every operation is an entry, and every entry a decision of every node: so there are as many at any size. */
 export const workload: Workload<ReplicatedLog> = {
-  customers: (_nodes, level) => (isByHand(level) ? 2 : 3),
+  clientCount: (_nodes, level) => (isByHand(level) ? 2 : 3),
   gapMs: () => [22_000, 34_000],
   deadlineMs: 40_000,
-  operation(customer, number, dice) {
+  operation(client, number, dice) {
     const draw = (purpose: string, least: number, most: number): number =>
       dice.between(purpose, String(number), least, most)
-    const named = { customer: customer + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
+    const named = { customer: client + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
     return draw('read', 1, 100) <= READ_PERCENT
       ? { kind: 'read', ...named }
       : { kind: 'write', ...named, value: draw('value', 1, 99) }

@@ -3,7 +3,7 @@ import type { ActionSpec, Rule, Mission } from '../../sim/model/scenario.ts'
 import type { NodeEvent, NodeId, OpenRequest, Self as AnySelf } from '../../sim/model/types.ts'
 import { answer } from './actions/desk.ts'
 import { requestOf } from '../usual/in-hand.ts'
-import { byHeat, lineOf, noteCustomer, takers } from './load.ts'
+import { byHeat, lineOf, noteClient, takers } from './load.ts'
 import { shouldGive } from './rules.ts'
 import { heldOf, rangeOf, timeOf } from './state.ts'
 import type { Operation, Range, Shard, Sharding } from './types.ts'
@@ -39,19 +39,19 @@ interface Copying extends Omit<Sharding, 'disk' | 'message' | 'action'> {
   action: Own
 }
 type Self = AnySelf<Copying>
-type Customer = OpenRequest<Operation>
+type Client = OpenRequest<Operation>
 type Perform<K extends Own['kind']> = ActionSpec<Copying, Own & { kind: K }>['perform']
 
 /** The copy from which a read can be answered here. */
-const replicaFor = ({ disk }: Self, { operation }: Customer): Shard | undefined =>
+const replicaFor = ({ disk }: Self, { operation }: Client): Shard | undefined =>
   operation.kind === 'read' ? disk.replicas[rangeOf(operation)]?.shard : undefined
-const shardFor = (self: Self, customer: Customer): Shard | undefined =>
-  heldOf(self, rangeOf(customer.operation)) ?? replicaFor(self, customer)
-const waiting = (self: Self): Customer[] => self.requests.filter(one => shardFor(self, one) !== undefined)
+const shardFor = (self: Self, client: Client): Shard | undefined =>
+  heldOf(self, rangeOf(client.operation)) ?? replicaFor(self, client)
+const waiting = (self: Self): Client[] => self.requests.filter(one => shardFor(self, one) !== undefined)
 const uncopied = (self: Self): Range | undefined => byHeat(self).find(range => self.disk.followers[range] === undefined)
 
 /** The peer that can take a read off the owner. */
-function followerFor({ disk }: Self, { operation }: Customer): NodeId | null {
+function followerFor({ disk }: Self, { operation }: Client): NodeId | null {
   const follower = disk.followers[rangeOf(operation)]
   return operation.kind === 'read' && follower !== undefined && follower.confirmed !== null ? follower.peer : null
 }
@@ -99,18 +99,18 @@ const verbs: { [K in Own['kind']]: Perform<K> } = {
       follower.confirmed = Math.max(follower.confirmed ?? 0, message.version)
   },
   serve(self, { request }, out) {
-    const customer = requestOf(self, request)
-    const shard = shardFor(self, customer) ?? fail('no such range here')
-    const follower = customer.operation.kind === 'write' ? self.disk.followers[shard.range] : undefined
+    const client = requestOf(self, request)
+    const shard = shardFor(self, client) ?? fail('no such range here')
+    const follower = client.operation.kind === 'write' ? self.disk.followers[shard.range] : undefined
     if (follower !== undefined) follower.version++
-    answer(self, customer, shard, out)
+    answer(self, client, shard, out)
     if (follower !== undefined) sendReplica(self, shard.range, out)
   },
   divert(self, { request }, out) {
-    const customer = requestOf(self, request)
-    const to = followerFor(self, customer) ?? fail('no copy to read from')
-    noteCustomer(self, rangeOf(customer.operation), to)
-    out.redirect(customer, to)
+    const client = requestOf(self, request)
+    const to = followerFor(self, client) ?? fail('no copy to read from')
+    noteClient(self, rangeOf(client.operation), to)
+    out.redirect(client, to)
   },
 }
 

@@ -69,7 +69,7 @@ interface Recovery {
   /** Since when nothing is broken; null while something is. */
   calmMs: SimMs | null
   /** The range for which each customer waits, if that range has not answered since then. */
-  waiting: { [customer: number]: Range }
+  waiting: { [client: number]: Range }
   /** How long each range kept somebody waiting before its first answer, counted until `countedMs`. */
   waitedMs: number[]
   countedMs: SimMs

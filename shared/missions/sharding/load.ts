@@ -19,7 +19,7 @@ const lately = ({ memory, clockMs }: Node): Node['memory']['seen'] =>
   memory.seen.filter(({ atMs }) => clockMs - atMs < WINDOW_MS)
 
 /** Counts a customer who was served here, or sent on to a peer. */
-export function noteCustomer(self: Node, range: Range, to: NodeId | null): void {
+export function noteClient(self: Node, range: Range, to: NodeId | null): void {
   self.memory.seen = [...lately(self), { range, atMs: self.clockMs, to }]
 }
 

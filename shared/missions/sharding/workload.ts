@@ -11,10 +11,10 @@ const KEY_ENDS = [4, 7]
 
 /** More customers than the busiest desk of the first split can serve, and fewer than all desks together. */
 export const workload: Workload<Sharding> = {
-  customers: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
+  clientCount: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
   gapMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
   deadlineMs: 20_000,
-  operation(customer, n, dice, _carried, _round, _roles, crowd) {
+  operation(client, n, dice, _carried, _round, _roles, crowd) {
     const about = String(n)
     const last = RANGES.length - 1
     const range =
@@ -24,7 +24,7 @@ export const workload: Workload<Sharding> = {
     const key = `${range}${KEY_ENDS[dice.between('key', about, 0, KEY_ENDS.length - 1)]}`
     // No two writes of a round write the same value.
     return dice.between('write', about, 0, 2) === 0
-      ? { kind: 'write', key, value: 100 * n + customer + 1 }
+      ? { kind: 'write', key, value: 100 * n + client + 1 }
       : { kind: 'read', key }
   },
 }

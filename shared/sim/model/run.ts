@@ -99,6 +99,6 @@ export interface Run {
   /** The interface through which each seat's actions send, reply and sync. */
   readonly outs: Out<Shape>[]
   readonly dice: Dice[]
-  readonly customerDice: Dice[]
+  readonly clientRngs: Dice[]
   readonly openings: Openings
 }

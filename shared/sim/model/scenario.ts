@@ -171,11 +171,11 @@ export interface MessageSpec<M> {
 /** The simulated clients of a mission. All durations are in ms. */
 export interface Workload<S extends Shape> {
   /** Returns the number of clients at the round's help level. Students who do more by hand can serve fewer. */
-  customers(nodes: number, level: Level): number
+  clientCount(nodes: number, level: Level): number
   /** Returns the range of the think time between the end of one request and the start of the next. */
   gapMs(level: Level): readonly [least: number, most: number]
   /** Returns the latest time of a client's first request, at least 1,000. Absent or null: the longest think time. */
-  firstByMs?(customer: number): number | null
+  firstByMs?(client: number): number | null
   deadlineMs: number
   /** Returns the nodes that clients contact, given the roles. Default: all nodes in turn. */
   seats?(roles: Roles): readonly NodeId[]
@@ -189,7 +189,7 @@ export interface Workload<S extends Shape> {
    * same draws.
    */
   operation(
-    customer: number,
+    client: number,
     n: number,
     dice: Dice,
     carried: Json | null,

@@ -32,7 +32,7 @@ export interface World {
   parked: Parked[]
   /** The state of each rate-limited directed link, keyed by `from>to` seat numbers. */
   lanes: { [link: string]: Lane }
-  customers: Customer[]
+  clients: SimulatedClient[]
   /** The state of each invariant, by id. */
   claims: { [claim: string]: Json }
   /** The keys of the reported violations, by invariant id. */
@@ -105,7 +105,7 @@ export type Outgoing =
 export type Held =
   | { kind: 'deliver'; flight: Flight }
   | { kind: 'act'; action: RecordedAction }
-  | { kind: 'request'; customer: number; n: number }
+  | { kind: 'request'; client: number; n: number }
   | { kind: 'synced'; boot: number }
   | { kind: 'start'; restarted: boolean }
 
@@ -166,9 +166,9 @@ export type ScheduledEvent =
   | { kind: 'deliver'; flight: Flight }
   | { kind: 'start'; seat: number }
   | { kind: 'synced'; seat: number; boot: number }
-  | { kind: 'ask'; customer: number }
-  | { kind: 'arrive'; customer: number; n: number; seat: number }
-  | { kind: 'expire'; customer: number; n: number }
+  | { kind: 'ask'; client: number }
+  | { kind: 'arrive'; client: number; n: number; seat: number }
+  | { kind: 'expire'; client: number; n: number }
   /** Faults are due to end or toggle. */
   | { kind: 'faults' }
   /** A slow node finishes the next item of its backlog. */
@@ -193,7 +193,7 @@ export interface ActiveFault {
 }
 
 /** The state of a simulated client. `pending` is its outstanding request. */
-export interface Customer {
+export interface SimulatedClient {
   /** The number of requests so far. */
   n: number
   /** The last fact of its session, which happens before its next request, or -1 if there is none. */

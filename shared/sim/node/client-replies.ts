@@ -1,33 +1,33 @@
 import { HOPS_MAX } from '../model/limits.ts'
 import { schedule, nodeAt, since, emitAt, emit } from '../engine/context.ts'
 import type { Dice } from '../model/scenario.ts'
-import type { Customer, Outgoing } from '../model/world.ts'
+import type { SimulatedClient, Outgoing } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
 import type { RequestId, NodeId } from '../model/types.ts'
 
 const DEFAULT_REDIRECT_MS = 500
 
-export const requestIdOf = (customer: number, n: number): RequestId => `c${customer}/${n}`
+export const requestIdOf = (client: number, n: number): RequestId => `c${client}/${n}`
 
-const customerOf = (request: RequestId): number => Number(request.slice(1, request.indexOf('/')))
+const clientOf = (request: RequestId): number => Number(request.slice(1, request.indexOf('/')))
 
 /** Returns the client's outstanding request if it has this id, or null if the client no longer waits for it. */
-export function openOf(run: Run, request: RequestId): Customer['open'] {
-  const customer = customerOf(request)
-  const { open } = run.world.customers[customer] as Customer
-  return open !== null && requestIdOf(customer, open.n) === request ? open : null
+export function openOf(run: Run, request: RequestId): SimulatedClient['open'] {
+  const client = clientOf(request)
+  const { open } = run.world.clients[client] as SimulatedClient
+  return open !== null && requestIdOf(client, open.n) === request ? open : null
 }
 
-export const diceAt = (run: Run, customer: number): Dice => run.customerDice[customer] as Dice
+export const diceAt = (run: Run, client: number): Dice => run.clientRngs[client] as Dice
 
 /** Closes the client's request and schedules its next one after a random think time. */
-export function rest(run: Run, customer: number): void {
-  const state = run.world.customers[customer] as Customer
+export function rest(run: Run, client: number): void {
+  const state = run.world.clients[client] as SimulatedClient
   state.open = null
   const [least, most] = run.mission.workload.gapMs(run.world.settings.level)
-  schedule(run, run.world.nowMs + diceAt(run, customer).between('rest', String(state.n), least, most), {
+  schedule(run, run.world.nowMs + diceAt(run, client).between('rest', String(state.n), least, most), {
     kind: 'ask',
-    customer,
+    client,
   })
 }
 
@@ -35,15 +35,15 @@ export function rest(run: Run, customer: number): void {
 export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 'send' }>): void {
   const open = openOf(run, out.request)
   if (open === null) return
-  const customer = customerOf(out.request)
-  const state = run.world.customers[customer] as Customer
+  const client = clientOf(out.request)
+  const state = run.world.clients[client] as SimulatedClient
   const node = nodeAt(run, seat)
   const head = {
     n: 0,
     atMs: 0,
     node: node.self.id,
     request: out.request,
-    customer,
+    customer: client,
     local: out.local,
     before: since(node),
     because: [],
@@ -58,7 +58,7 @@ export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 's
     state.knows = seat
     const carried = run.mission.workload.carries?.(out.reply) ?? null
     if (carried !== null) state.carried = carried
-    rest(run, customer)
+    rest(run, client)
     return
   }
   state.lastFact = emitAt(run, node, { ...head, kind: 'redirected', to: run.ids[out.to] as NodeId })
@@ -74,17 +74,17 @@ export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 's
       kind: 'unreached',
       node: null,
       request: out.request,
-      customer,
+      customer: client,
       to: run.ids[out.to] as NodeId,
       before: [state.lastFact],
       because: [],
     })
     state.knows = null
-    rest(run, customer)
+    rest(run, client)
   } else
     schedule(run, run.world.nowMs + (run.mission.workload.redirectMs ?? DEFAULT_REDIRECT_MS), {
       kind: 'arrive',
-      customer,
+      client,
       n: open.n,
       seat: out.to,
     })

@@ -13,7 +13,7 @@ import type { Run } from '../model/run.ts'
 import { tell } from './node.ts'
 import { waits, putOff } from './backlog.ts'
 import type { NodeId } from '../model/types.ts'
-import type { Customer } from '../model/world.ts'
+import type { SimulatedClient } from '../model/world.ts'
 import { positionOf } from '../model/shown/position.ts'
 
 /** Returns the seats that clients contact, in round-robin order. */
@@ -25,9 +25,9 @@ function askedSeats({ ids, mission, cluster, seatOf }: Run): readonly number[] {
 }
 
 /** Starts a client's next request, at the node that last answered or at the next in turn. */
-export function ask(run: Run, customer: number): void {
-  const state = run.world.customers[customer] as Customer
-  const dice = diceAt(run, customer)
+export function ask(run: Run, client: number): void {
+  const state = run.world.clients[client] as SimulatedClient
+  const dice = diceAt(run, client)
   const n = ++state.n
   const asked = askedSeats(run)
   const { stickyPercent = 0 } = run.mission.workload
@@ -35,7 +35,7 @@ export function ask(run: Run, customer: number): void {
   // The round-robin position depends only on the random draws, so it advances identically in a fork.
   const turn = isFaithful ? state.turn : state.turn++
   const next = asked[turn % asked.length] ?? 0
-  const staged = n === 1 ? positionOf(run.mission, run.world.settings.position)?.firstRequests?.[customer] : undefined
+  const staged = n === 1 ? positionOf(run.mission, run.world.settings.position)?.firstRequests?.[client] : undefined
   const usual = isFaithful && state.knows !== null ? state.knows : next
   const seat = staged === undefined ? usual : (run.seatOf.get(staged.node) ?? usual)
   const now = run.world.nowMs
@@ -46,7 +46,7 @@ export function ask(run: Run, customer: number): void {
     operation:
       staged?.operation ??
       workload.operation(
-        customer,
+        client,
         n,
         dice,
         state.carried ?? null,
@@ -62,13 +62,13 @@ export function ask(run: Run, customer: number): void {
     seat: null,
     local: null,
   }
-  schedule(run, now + workload.deadlineMs, { kind: 'expire', customer, n })
-  arriveRequest(run, customer, n, seat)
+  schedule(run, now + workload.deadlineMs, { kind: 'expire', client, n })
+  arriveRequest(run, client, n, seat)
 }
 
 /** Delivers a request to a node. If the node is down or full, the client gives up and tries another node next time. */
-export function arriveRequest(run: Run, customer: number, n: number, seat: number, waited = false): void {
-  const state = run.world.customers[customer] as Customer
+export function arriveRequest(run: Run, client: number, n: number, seat: number, waited = false): void {
+  const state = run.world.clients[client] as SimulatedClient
   const open = state.open
   if (open === null || open.n !== n) return
   const node = nodeAt(run, seat)
@@ -84,14 +84,14 @@ export function arriveRequest(run: Run, customer: number, n: number, seat: numbe
       atMs: 0,
       kind: 'unreached',
       node: null,
-      request: requestIdOf(customer, n),
-      customer,
+      request: requestIdOf(client, n),
+      customer: client,
       to: run.ids[seat] as NodeId,
       before,
       because,
     })
     state.knows = null
-    rest(run, customer)
+    rest(run, client)
     return
   }
   if (!waited && waits(node)) {
@@ -103,8 +103,8 @@ export function arriveRequest(run: Run, customer: number, n: number, seat: numbe
         atMs: 0,
         kind: 'asked',
         node: null,
-        request: requestIdOf(customer, n),
-        customer,
+        request: requestIdOf(client, n),
+        customer: client,
         to: node.self.id,
         operation: open.operation,
         deadlineAtMs: open.deadlineMs,
@@ -113,7 +113,7 @@ export function arriveRequest(run: Run, customer: number, n: number, seat: numbe
       })
       state.lastFact = open.asked
     }
-    putOff(run, seat, node, { kind: 'request', customer, n })
+    putOff(run, seat, node, { kind: 'request', client, n })
     return
   }
   const local = ++node.requests
@@ -122,14 +122,14 @@ export function arriveRequest(run: Run, customer: number, n: number, seat: numbe
   open.local = local
   const request = { n: local, operation: open.operation, atMs, deadlineAtMs: atMs + open.deadlineMs - run.world.nowMs }
   node.self.requests.push(request)
-  node.requestIds[local] = requestIdOf(customer, n)
+  node.requestIds[local] = requestIdOf(client, n)
   open.fact = emitAt(run, node, {
     n: 0,
     atMs: 0,
     kind: 'requested',
     node: node.self.id,
-    request: requestIdOf(customer, n),
-    customer,
+    request: requestIdOf(client, n),
+    customer: client,
     local,
     hop: open.hop,
     operation: open.operation,
@@ -141,8 +141,8 @@ export function arriveRequest(run: Run, customer: number, n: number, seat: numbe
 }
 
 /** Times out a request. A paused node notices only when it resumes, and a crashed node never does. */
-export function expire(run: Run, customer: number, n: number): void {
-  const state = run.world.customers[customer] as Customer
+export function expire(run: Run, client: number, n: number): void {
+  const state = run.world.clients[client] as SimulatedClient
   const open = state.open
   if (open === null || open.n !== n) return
   const node = open.seat === null ? null : nodeAt(run, open.seat)
@@ -154,8 +154,8 @@ export function expire(run: Run, customer: number, n: number): void {
       atMs: 0,
       kind: 'expired',
       node: node.self.id,
-      request: requestIdOf(customer, n),
-      customer,
+      request: requestIdOf(client, n),
+      customer: client,
       local: open.local,
       before: since(node),
       because: [],
@@ -169,15 +169,15 @@ export function expire(run: Run, customer: number, n: number): void {
       atMs: 0,
       kind: 'expired',
       node: null,
-      request: requestIdOf(customer, n),
-      customer,
+      request: requestIdOf(client, n),
+      customer: client,
       local: null,
       before,
       because: [],
     })
   }
   state.knows = null
-  rest(run, customer)
+  rest(run, client)
 }
 
 /** Removes a pending request from a node. */

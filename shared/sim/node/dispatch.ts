@@ -30,7 +30,7 @@ function handle(run: Run, seat: number, one: Held): void {
     case 'act':
       return click(run, seat, one.action)
     case 'request':
-      return arriveRequest(run, one.customer, one.n, seat, true)
+      return arriveRequest(run, one.client, one.n, seat, true)
     case 'synced':
       return one.boot === nodeAt(run, seat).boots ? synced(run, seat) : undefined
     case 'start':

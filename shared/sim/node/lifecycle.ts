@@ -34,10 +34,10 @@ export function crash(run: Run, seat: number, because: FactNo, lostWrite: boolea
   node.self.requests = []
   node.origins = []
   node.requestIds = {}
-  for (const customer of run.world.customers) {
-    if (customer.open?.seat === seat) {
-      customer.open.seat = null
-      customer.open.local = null
+  for (const client of run.world.clients) {
+    if (client.open?.seat === seat) {
+      client.open.seat = null
+      client.open.local = null
     }
   }
   emitAt(run, node, {

@@ -21,7 +21,7 @@ function choose(run: Run, seat: number, values: { readonly [name: string]: numbe
   const before = nodeAt(run, seat).self.timings
   if (Object.entries(values).every(([name, value]) => before[name] === value)) return
   // Before the first client request, there is no history that a new epoch would have to separate.
-  const epoch = (before['epoch'] ?? 1) + (world.customers.some(({ n }) => n > 0) ? 1 : 0)
+  const epoch = (before['epoch'] ?? 1) + (world.clients.some(({ n }) => n > 0) ? 1 : 0)
   const timings = { ...before, ...values, epoch }
   const by = run.ids[seat] as string
   const decision = nodeAt(run, seat).lastFact

@@ -57,7 +57,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     const page = await opened('instructor')
     const line = (label: string): Promise<string> =>
       page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
-    expect(await line('Requests asked')).toBe(String(heron.figures.customers?.asked))
+    expect(await line('Requests asked')).toBe(String(heron.figures.clients?.asked))
     // Par appears beside the score, and the score's breakdown below.
     const { right, wrong, total } = heron.figures.earned
     expect(await page.locator('.report-glance').innerText()).toMatch(
@@ -65,13 +65,13 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     )
     await page.getByText(`Earned: ${right} customers served right, less 30 for each of ${wrong}`).waitFor()
     expect(await line('99 of 100 within')).toBe(
-      valueText({ value: heron.figures.customers?.latencyMs['99'] ?? null, unit: 'ms' }),
+      valueText({ value: heron.figures.clients?.latencyMs['99'] ?? null, unit: 'ms' }),
     )
     expect(await page.locator('.report-table tr', { hasText: 'Without a leader' }).innerText()).toContain('met')
-    expect(await page.locator('.report-strip i').count()).toBe(heron.figures.customers?.answered)
+    expect(await page.locator('.report-strip i').count()).toBe(heron.figures.clients?.answered)
     expect(
       await page.getByRole('img', { name: 'How soon customers were answered.' }).getAttribute('aria-label'),
-    ).toContain(`p50: ${valueText({ value: heron.figures.customers?.latencyMs['50'] ?? null, unit: 'ms' })}`)
+    ).toContain(`p50: ${valueText({ value: heron.figures.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
     const [breach] = heron.breaches
     const link = page.getByRole('link', { name: `Watch it: ${breach?.claim}` })
     expect(await page.locator('.breach p').innerText()).toBe(breach?.sentence)
@@ -144,7 +144,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     const cells = await page.locator('.report-class tfoot td').allInnerTexts()
     expect(cells.slice(1, 5)).toEqual(
       (['50', '95', '99', '99.9'] as const).map(percent =>
-        valueText({ value: together.customers?.latencyMs[percent] ?? null, unit: 'ms' }),
+        valueText({ value: together.clients?.latencyMs[percent] ?? null, unit: 'ms' }),
       ),
     )
     expect(await names(page)).toEqual(Object.values(NAMES))

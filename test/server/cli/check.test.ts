@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { checkHelp } from '#server/cli/commands/check.ts'
 import { judge, reportLines } from '#server/cli/commands/check/report.ts'
-import { customersOf, refusedMission } from '#server/cli/commands/check/source.ts'
+import { buildClientHistory, refusedMission } from '#server/cli/commands/check/source.ts'
 import { escaped } from '#shared/consistency/draw/text.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
@@ -459,7 +459,7 @@ describe('a recording', () => {
     expect(refusedMission(shop, options)).toBeNull()
     expect(refusedMission(shop, { ...options, model: 'kv' })).toMatch(/use an object of the model cas-register, not kv/)
     const verdicts = [1, 2, 3, 4].map(seed => {
-      const source = customersOf(
+      const source = buildClientHistory(
         { facts: wildRound(shop, seed).facts, divergedAtFact: null, damage: 'Line 9 is damaged.' },
         shop,
         options,
@@ -472,7 +472,7 @@ describe('a recording', () => {
     })
     // The nodes of this mission never communicate, so their registers diverge.
     expect(verdicts.map(({ verdict }) => verdict)).toContain('violated')
-    expect(customersOf({ facts: [], divergedAtFact: 1_299, damage: null }, shop, options)).toMatchObject({
+    expect(buildClientHistory({ facts: [], divergedAtFact: 1_299, damage: null }, shop, options)).toMatchObject({
       ok: false,
       error: expect.stringContaining('at fact 1,299'),
     })

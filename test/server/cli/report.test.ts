@@ -36,7 +36,7 @@ describe('netsplit report', () => {
     const { figures, seats, breaches } = own()
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
-    expect(out).toMatch(new RegExp(`Requests asked +${figures.customers?.asked}\n`))
+    expect(out).toMatch(new RegExp(`Requests asked +${figures.clients?.asked}\n`))
     expect(out).toMatch(/Time without a leader +181\.8 s\n/)
     expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')

@@ -18,7 +18,7 @@ const kept = (atMs: number, node: string) =>
   at(atMs, 'asked', {
     to: node,
     request: 'c0/1',
-    customer: 0,
+    client: 0,
     operation: { kind: 'x' },
     deadlineAtMs: atMs + deadlineMs,
   })
@@ -26,15 +26,15 @@ const asked = (atMs: number, node: string, request = 'c0/1', hop = 0) =>
   at(atMs, 'requested', {
     node,
     request,
-    customer: 0,
+    client: 0,
     local: 1,
     hop,
     operation: { kind: 'x' },
     deadlineAtMs: atMs + deadlineMs,
   })
 const replied = (atMs: number, tookMs: number, request = 'c0/1') =>
-  at(atMs, 'replied', { node: 'A', request, customer: 0, local: 1, reply: { kind: 'x' }, tookMs })
-const expired = (atMs: number, request = 'c0/1') => at(atMs, 'expired', { request, customer: 0, local: null })
+  at(atMs, 'replied', { node: 'A', request, client: 0, local: 1, reply: { kind: 'x' }, tookMs })
+const expired = (atMs: number, request = 'c0/1') => at(atMs, 'expired', { request, client: 0, local: null })
 const cut = (atMs: number, side: string[], fault = 'f') =>
   at(atMs, 'fault-started', {
     fault,
@@ -165,9 +165,9 @@ describe('availability', () => {
   })
   test('excuses a rejection by a crashed node, but not by a full one', () => {
     expect(
-      score(at(500, 'crashed', { node: 'A' }), at(600, 'unreached', { request: 'c0/1', customer: 0, to: 'A' })),
+      score(at(500, 'crashed', { node: 'A' }), at(600, 'unreached', { request: 'c0/1', client: 0, to: 'A' })),
     ).toMatchObject({ excused: 1 })
-    expect(score(at(600, 'unreached', { request: 'c0/1', customer: 0, to: 'A' }))).toMatchObject({ missed: 1 })
+    expect(score(at(600, 'unreached', { request: 'c0/1', client: 0, to: 'A' }))).toMatchObject({ missed: 1 })
   })
 })
 

@@ -84,8 +84,8 @@ function kept(keeping: Keeping, values: number | null): Mission {
       )
   }
   const low = (value: number): number => (values === null ? value : value % values)
-  const operation: Mission['workload']['operation'] = (customer, n, dice) => {
-    const wish = shop.workload.operation(customer, n, dice, null, {}, {}, dice) as unknown as Wish
+  const operation: Mission['workload']['operation'] = (client, n, dice) => {
+    const wish = shop.workload.operation(client, n, dice, null, {}, {}, dice) as unknown as Wish
     const told: Wish =
       wish.kind === 'put'
         ? { ...wish, value: low(wish.value) }
@@ -99,7 +99,7 @@ function kept(keeping: Keeping, values: number | null): Mission {
     rules: rules as never,
     claims: { linearizable: linearizable(spec) as never },
     actions: { ...actions, serve: { ...serve, perform: careful }, skip: { ...serve, perform: skip } } as never,
-    workload: { ...shop.workload, customers: () => 3, operation },
+    workload: { ...shop.workload, clientCount: () => 3, operation },
     chaosLimits: {
       pause: { durationMs: [500, 6_000] },
       'slow-node': { durationMs: [2_000, 10_000], params: { workMs: [100, 1_500] } },

@@ -32,8 +32,8 @@ describe('Elle export', () => {
   test('exports a read of the initial value as nil', () => {
     const mission = shopWith({
       init: 5,
-      operation: (customer, n) =>
-        n % 2 === 1 ? { kind: 'look', key: 'x' } : { kind: 'swap', key: 'x', from: 5, to: customer * 1_000 + n + 10 },
+      operation: (client, n) =>
+        n % 2 === 1 ? { kind: 'look', key: 'x' } : { kind: 'swap', key: 'x', from: 5, to: client * 1_000 + n + 10 },
     })
     const round = wildRound(mission, 2)
     expect(round.facts.some(fact => fact.kind === 'replied' && (fact.reply as { value?: number }).value === 5)).toBe(

@@ -27,12 +27,12 @@ const add = (kind: string, more: object): void => {
   } as unknown as Fact)
 }
 const asks = (request: string, operation: object, hop = 0): void =>
-  add('requested', { request, customer: Number(request[1]), local: 1, hop, operation, deadlineAtMs: 9_999 })
+  add('requested', { request, client: Number(request[1]), local: 1, hop, operation, deadlineAtMs: 9_999 })
 /** Adds a request that the node only processes later. */
 const waits = (request: string, operation: object): void =>
-  add('asked', { request, customer: Number(request[1]), to: 'A', node: null, operation, deadlineAtMs: 9_999 })
+  add('asked', { request, client: Number(request[1]), to: 'A', node: null, operation, deadlineAtMs: 9_999 })
 const answers = (request: string, reply: object): void =>
-  add('replied', { request, customer: Number(request[1]), local: 1, reply, tookMs: 1 })
+  add('replied', { request, client: Number(request[1]), local: 1, reply, tookMs: 1 })
 /** Returns the operations of the facts that `make` adds. */
 function operationsOf(make: () => void): readonly Operation[] {
   facts = []
@@ -90,7 +90,7 @@ describe('historyOf', () => {
       'given up at its deadline',
       () => {
         asks('c0/1', look)
-        add('expired', { request: 'c0/1', customer: 0, local: 1 })
+        add('expired', { request: 'c0/1', client: 0, local: 1 })
       },
       { status: 'info', ret: null },
     ],
@@ -98,8 +98,8 @@ describe('historyOf', () => {
       'sent on to a node that could not be reached',
       () => {
         asks('c0/1', look)
-        add('redirected', { request: 'c0/1', customer: 0, to: 'B' })
-        add('unreached', { request: 'c0/1', customer: 0, to: 'B', node: null })
+        add('redirected', { request: 'c0/1', client: 0, to: 'B' })
+        add('unreached', { request: 'c0/1', client: 0, to: 'B', node: null })
       },
       { status: 'info', ret: null },
     ],
@@ -108,7 +108,7 @@ describe('historyOf', () => {
       'asked while the node stood still, and never taken up',
       () => {
         waits('c0/1', look)
-        add('expired', { request: 'c0/1', customer: 0, local: null, node: null })
+        add('expired', { request: 'c0/1', client: 0, local: null, node: null })
       },
       { status: 'fail', ret: 1 },
     ],
@@ -116,7 +116,7 @@ describe('historyOf', () => {
       'asked while the node stood still, and found no room there',
       () => {
         waits('c0/1', look)
-        add('unreached', { request: 'c0/1', customer: 0, to: 'A', node: null })
+        add('unreached', { request: 'c0/1', client: 0, to: 'A', node: null })
       },
       { status: 'fail', ret: 1 },
     ],
@@ -125,7 +125,7 @@ describe('historyOf', () => {
       () => {
         waits('c0/1', look)
         asks('c0/1', look)
-        add('expired', { request: 'c0/1', customer: 0, local: null, node: null })
+        add('expired', { request: 'c0/1', client: 0, local: null, node: null })
       },
       { status: 'info', ret: null },
     ],
@@ -155,8 +155,8 @@ describe('historyOf', () => {
   test('omits a request that reached no node', () => {
     expect(
       operationsOf(() => {
-        add('unreached', { request: 'c0/1', customer: 0, to: 'B', node: null })
-        add('expired', { request: 'c1/1', customer: 1, local: null, node: null })
+        add('unreached', { request: 'c0/1', client: 0, to: 'B', node: null })
+        add('expired', { request: 'c1/1', client: 1, local: null, node: null })
       }),
     ).toEqual([])
   })

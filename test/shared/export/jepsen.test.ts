@@ -39,18 +39,18 @@ const dataOf = (value: Edn): Edn =>
  * Parses the operations of an export with this many clients, skipping the extra client that writes the initial state.
  * Maps each process number back to its client.
  */
-function readBack(from: string, customers: number): Back[] {
+function readBack(from: string, clients: number): Back[] {
   const operations: Back[] = []
   const running = new Map<Edn, Back>()
   for (const [at, line] of from.trimEnd().split('\n').entries()) {
     const op = readEdn(line) as Map<string, Edn>
     const process = op.get(':process') ?? null
-    if (typeof process !== 'number' || process % (customers + 1) === customers) continue
+    if (typeof process !== 'number' || process % (clients + 1) === clients) continue
     const [key = null, value = null] = op.get(':value') as Edn[]
     const type = typeOf(op)
     if (type === 'invoke') {
       const begun: Back = {
-        client: process % (customers + 1),
+        client: process % (clients + 1),
         f: (op.get(':f') as Keyword).name,
         key,
         arg: dataOf(value),
@@ -91,7 +91,7 @@ describe('Jepsen export satisfies jepsen.history and Knossos', () => {
     for (const seed of seeds.slice(0, 10)) {
       const round = wildRound(election, seed, 60_000, 5)
       const of = textOf(jepsen.write(round, all))
-      expect(historyComplaints(of, election.workload.customers(5, 'L2')), `seed ${seed}`).toEqual([])
+      expect(historyComplaints(of, election.workload.clientCount(5, 'L2')), `seed ${seed}`).toEqual([])
       expect(of).toContain(':f :stamp, :value {:parcel ')
     }
   })

@@ -74,10 +74,10 @@ const requested = (
   n: number,
 ): (typeof self.requests)[number] | undefined => self.requests.find(one => one.n === n)
 
-const usualWish: Workload<Shop>['operation'] = (customer, n, dice) => {
+const usualWish: Workload<Shop>['operation'] = (client, n, dice) => {
   const key = dice.between('key', String(n), 0, 1) === 0 ? 'x' : 'y'
   const draw = dice.between('what', String(n), 1, 10)
-  const value = customer * 1_000 + n
+  const value = client * 1_000 + n
   if (draw <= 5) return { kind: 'look', key }
   return draw <= 8
     ? { kind: 'put', key, value }
@@ -135,7 +135,7 @@ const own: Pick<
   levels: { L0: [], L1: ['serve'], L2: ['serve'], L3: ['serve'] },
   misconceptions: {},
   workload: {
-    customers: () => 3,
+    clientCount: () => 3,
     gapMs: () => [200, 900],
     deadlineMs: 3_000,
     redirectMs: 50,
@@ -179,7 +179,7 @@ export const shop = {
 
 /** Returns a variant of the shop with other operations, another model, or another initial value of each register. */
 export function shopWith(change: {
-  operation?: (customer: number, n: number) => Wish
+  operation?: (client: number, n: number) => Wish
   init?: number
   model?: string
 }): Mission {

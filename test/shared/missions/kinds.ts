@@ -4,7 +4,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
 type Kind = Fact['kind']
-const OF_CUSTOMERS: readonly Kind[] = ['asked', 'requested', 'unreached', 'replied', 'redirected', 'expired']
+const OF_CLIENTS: readonly Kind[] = ['asked', 'requested', 'unreached', 'replied', 'redirected', 'expired']
 
 /**
  * Of some kinds of facts those that can happen in a mission: where nobody asks nothing is answered, and where nothing
@@ -19,6 +19,6 @@ export function possible(mission: Mission, kinds: readonly Kind[]): Kind[] {
     chaos: 'none',
   })
   const keeps = createWorld(mission, 1, settings).nodes.some(({ self }) => Object.keys(self.disk).length > 0)
-  const asks = mission.workload.customers(mission.nodes.usual, 'L2') > 0
-  return kinds.filter(kind => (asks || !OF_CUSTOMERS.includes(kind)) && (keeps || kind !== 'stored'))
+  const asks = mission.workload.clientCount(mission.nodes.usual, 'L2') > 0
+  return kinds.filter(kind => (asks || !OF_CLIENTS.includes(kind)) && (keeps || kind !== 'stored'))
 }

@@ -36,7 +36,7 @@ const refusalsIn = ({ facts, recording: { header } }: Pick<Replayed, 'facts' | '
 const election = scenarios['election'] as Mission
 const electionThen: Mission = {
   ...election,
-  workload: { ...election.workload, customers: nodes => nodes >> 1, stickyPercent: 50 },
+  workload: { ...election.workload, clientCount: nodes => nodes >> 1, stickyPercent: 50 },
   state(...given) {
     const { disk, memory } = election.state(...given)
     return { disk, memory: { ...memory, firstTimeoutMs: null } }

@@ -44,7 +44,7 @@ describe('reportCsv', () => {
     }
     const [clusterHead = [], cluster = []] = parts[0] ?? []
     expect(cluster[clusterHead.indexOf('99 of 100 within (p99) [ms]')]).toBe(
-      String(report.figures.customers?.latencyMs['99']),
+      String(report.figures.clients?.latencyMs['99']),
     )
     expect(cluster[clusterHead.indexOf('Time without a leader [ms]')]).toBe(String(report.figures.leaderless?.ms))
     expect(parts[2]?.[1]?.slice(0, 6)).toEqual([

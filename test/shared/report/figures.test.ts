@@ -50,7 +50,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
     const { missed, excused } = figures.score
     expect(missed + excused).toBe(refused + timeout + unreachable)
-    expect(figures.customers).toEqual(
+    expect(figures.clients).toEqual(
       asked === 0
         ? null
         : {

@@ -146,15 +146,13 @@ describe('aggregateMetrics', () => {
 
   test('pools percentiles, adds counts and weights means by time', () => {
     const together = classOf(reports)
-    const tookMs = reports.flatMap(({ figures }) => figures.customers?.tookMs ?? [])
+    const tookMs = reports.flatMap(({ figures }) => figures.clients?.tookMs ?? [])
     for (const percent of [50, 95, 99, 99.9] as const)
-      expect(together.customers?.latencyMs[`${percent}`]).toBe(percentile(tookMs, percent))
+      expect(together.clients?.latencyMs[`${percent}`]).toBe(percentile(tookMs, percent))
     const means =
-      reports.map(({ figures }) => figures.customers?.latencyMs['95'] ?? 0).reduce((sum, one) => sum + one, 0) / 3
-    expect(together.customers?.latencyMs['95']).not.toBe(means)
-    expect(together.customers?.asked).toBe(
-      reports.reduce((sum, { figures }) => sum + (figures.customers?.asked ?? 0), 0),
-    )
+      reports.map(({ figures }) => figures.clients?.latencyMs['95'] ?? 0).reduce((sum, one) => sum + one, 0) / 3
+    expect(together.clients?.latencyMs['95']).not.toBe(means)
+    expect(together.clients?.asked).toBe(reports.reduce((sum, { figures }) => sum + (figures.clients?.asked ?? 0), 0))
     const ms = reports.reduce((sum, { figures }) => sum + (figures.leaderless?.ms ?? 0), 0)
     expect(together.leaderless).toEqual({ ms, share: ms / 660_000 })
     expect(together.upShare).toBeCloseTo(

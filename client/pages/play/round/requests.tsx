@@ -51,14 +51,14 @@ export function Requests({
       </section>
     )
   return (
-    <section class="side side-right" aria-label={texts.customersAsk}>
+    <section class="side side-right" aria-label={texts.requestsTitle}>
       <h2 class="side-head">
-        {texts.customersAsk}
+        {texts.requestsTitle}
         {desk.tickets.length > 0 && <span>{texts.wait(desk.tickets.length)}</span>}
       </h2>
       <div class="side-list">
         {desk.tickets.length === 0 && (
-          <p class="side-empty">{game.student.crash.value === null ? texts.noCustomer : texts.customersDown}</p>
+          <p class="side-empty">{game.student.crash.value === null ? texts.noClient : texts.clientsDown}</p>
         )}
         {desk.tickets.map(({ request, command, hold, early, hot, choices }) => (
           <RequestTicket

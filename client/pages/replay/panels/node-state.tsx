@@ -83,7 +83,7 @@ function Known({ mission, self }: { mission: Mission; self: Self }) {
           </dd>
         </div>
         <div>
-          <dt>{texts.node.customers}</dt>
+          <dt>{texts.node.clients}</dt>
           <dd>
             <b>{self.requests.length}</b>
             {self.requests.length > 0 && <small>{texts.node.waiting}</small>}

@@ -31,7 +31,7 @@ export async function sourceOf(file: string, options: ReadOptions): Promise<Sour
   const mission = missionOf(read.recording.header)
   const refused = refusedMission(mission, options)
   return refused === null
-    ? customersOf(replay(read.recording, read.damage), mission, options)
+    ? buildClientHistory(replay(read.recording, read.damage), mission, options)
     : { ok: false, line: null, error: refused }
 }
 
@@ -48,7 +48,7 @@ export function refusedMission({ id, history: spec }: Mission, options: ReadOpti
 }
 
 /** Builds the history of a round's client operations. The mission must have passed `validateMission`. */
-export function customersOf(
+export function buildClientHistory(
   round: Pick<Replayed, 'facts' | 'divergedAtFact' | 'damage'>,
   { id, history: spec }: Mission,
   options: ReadOptions,

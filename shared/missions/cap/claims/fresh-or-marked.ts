@@ -10,13 +10,16 @@ import type { Answered } from './answered.ts'
 interface State {
   answered: Answered
   /** The last question for the balance of each customer, with what had been answered by then. */
-  questions: { [customer: string]: { request: RequestId; fact: FactNo; atMs: SimMs; answered: Answered } }
+  questions: { [client: string]: { request: RequestId; fact: FactNo; atMs: SimMs; answered: Answered } }
 }
 
 /** At a node that is paused a question began when it was asked, not when it was taken up. */
-function noteQuestion(state: State, { customer, request, operation, n, atMs }: FactOf<'asked' | 'requested'>): void {
-  if (operation.kind === 'balance' && state.questions[customer]?.request !== request)
-    state.questions[customer] = { request, fact: n, atMs, answered: { ...state.answered } }
+function noteQuestion(
+  state: State,
+  { customer: client, request, operation, n, atMs }: FactOf<'asked' | 'requested'>,
+): void {
+  if (operation.kind === 'balance' && state.questions[client]?.request !== request)
+    state.questions[client] = { request, fact: n, atMs, answered: { ...state.answered } }
 }
 
 /** Whether an answer is a balance without a mark. */

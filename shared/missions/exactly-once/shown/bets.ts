@@ -8,7 +8,7 @@ import type { Fate } from './truth.ts'
 
 /** In the order of the answers. */
 const FATES: readonly Fate[] = ['nowhere', 'inLine', 'booked']
-const purchaseIn = ([customer = 0, number = 0]: readonly number[]): string => purchaseOf({ customer, number })
+const purchaseIn = ([client = 0, number = 0]: readonly number[]): string => purchaseOf({ customer: client, number })
 /** The place of a count among the answers none, one or two, more. */
 const placeOf = (count: number): number => (count === 0 ? 0 : count <= 2 ? 1 : 2)
 
@@ -43,11 +43,11 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
   },
   customers: {
     values: self => (isBank(self) ? [] : null),
-    question: () => bets.customers,
+    question: () => bets.clients,
     answers: bets.howMany,
     settle({ nodes }) {
       const count = nodes.flatMap(({ self, state }) => (state === 'crashed' ? [] : self.requests)).length
-      return { right: placeOf(count), was: was.customers(count) }
+      return { right: placeOf(count), was: was.clients(count) }
     },
   },
 })

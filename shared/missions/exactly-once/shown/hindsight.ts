@@ -132,7 +132,7 @@ export const hindsightIn = (words: HindsightWords): Hindsight<ExactlyOnce> => ({
     if (key !== undefined)
       return { was: (isBank(peer) ? words.was.hadBooked : words.was.waitedFor)(key), differs: true }
     return {
-      was: isBank(peer) ? words.was.messages(peer.memory.line.length) : words.was.customers(peer.requests.length),
+      was: isBank(peer) ? words.was.messages(peer.memory.line.length) : words.was.clients(peer.requests.length),
       differs: false,
     }
   },

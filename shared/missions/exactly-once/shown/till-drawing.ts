@@ -103,7 +103,7 @@ function knownBooked(self: Self, purchase: string, tries: Tries, say: Say): Know
 /** The second “booked” often comes when the customer has left. */
 function knownAlone(self: Self, say: Say): Known {
   const last = self.memory.told.at(-1)
-  return (last && knownDouble(self, purchaseOf(last), last, say)) ?? [say.noCustomer, ['unsent']]
+  return (last && knownDouble(self, purchaseOf(last), last, say)) ?? [say.noClient, ['unsent']]
 }
 
 function knownOf(self: Self, request: OpenRequest<Operation> | null, say: Say): Known {

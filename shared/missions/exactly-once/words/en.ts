@@ -53,7 +53,7 @@ const screen = {
 
 /** The drawing of a till. */
 const till = {
-  noCustomer: 'No customer. Nothing is on its way.',
+  noClient: 'No customer. Nothing is on its way.',
   unsent: (purchase: string): string => `You have sent nothing for ${purchase}.`,
   sent: (purchase: string): string => `Your charge for ${purchase} has left.`,
   silence: (time: string): string => `You charged ${time} ago and heard nothing. Three stories fit.`,

@@ -46,7 +46,7 @@ export const spanish: OnceWords = {
   lesson,
   screen,
   till: {
-    noCustomer: 'No hay clientes. Nada está en camino.',
+    noClient: 'No hay clientes. Nada está en camino.',
     unsent: purchase => `No has enviado nada por ${purchase}.`,
     sent: purchase => `Tu cobro por ${purchase} ha salido.`,
     silence: time => `Cobraste hace ${time} y no oyes nada. Caben tres historias.`,

@@ -5,13 +5,13 @@ import type { Operation } from '../types.ts'
 
 interface State {
   /** The last request of each customer, unless its node has been paused or slow since it came. */
-  asked: { [customer: string]: { fact: FactNo; request: string; node: NodeId; page: number } }
+  asked: { [client: string]: { fact: FactNo; request: string; node: NodeId; page: number } }
   /** The nodes that each active fault makes slow. */
   slow: { [fault: string]: readonly NodeId[] }
 }
 
 function excuse(state: State, nodes: readonly NodeId[]): void {
-  for (const [customer, { node }] of Object.entries(state.asked)) if (nodes.includes(node)) delete state.asked[customer]
+  for (const [client, { node }] of Object.entries(state.asked)) if (nodes.includes(node)) delete state.asked[client]
 }
 
 /**
@@ -25,9 +25,9 @@ export const boundedWait: Claim<State> = {
   prevention: 'Give every wait an end. Before the customer leaves, answer with what you have.',
   init: () => ({ asked: {}, slow: {} }),
   folds: {
-    requested(state, { customer, n, request, node, operation }) {
+    requested(state, { customer: client, n, request, node, operation }) {
       if (Object.values(state.slow).some(nodes => nodes.includes(node))) return
-      state.asked[customer] = { fact: n, request, node, page: (operation as Operation).page }
+      state.asked[client] = { fact: n, request, node, page: (operation as Operation).page }
     },
     paused: (state, { node }) => excuse(state, [node]),
     'fault-started'(state, { fault, type, nodes }) {

@@ -7,7 +7,7 @@ import type { Message, Part, Reply } from '../types.ts'
 
 interface State {
   /** The last request of each customer, with the fact by which each of its parts first came. */
-  asked: { [customer: string]: { fact: FactNo; node: NodeId; local: number; came: { [P in Part]?: FactNo } } }
+  asked: { [client: string]: { fact: FactNo; node: NodeId; local: number; came: { [P in Part]?: FactNo } } }
 }
 
 /** A page that is called whole has all its parts: each has reached the node, for this very request. */
@@ -18,8 +18,8 @@ export const wholeMeansWhole: Claim<State> = {
   prevention: 'If a part is missing, wait for it, or answer without it and say so.',
   init: () => ({ asked: {} }),
   folds: {
-    requested(state, { customer, n, node, local }) {
-      state.asked[customer] = { fact: n, node, local, came: {} }
+    requested(state, { customer: client, n, node, local }) {
+      state.asked[client] = { fact: n, node, local, came: {} }
     },
     delivered(state, fact) {
       const { kind, request, part } = fact.body as Message

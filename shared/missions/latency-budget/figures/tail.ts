@@ -43,7 +43,7 @@ export type Tail = { now: Spread | null; before: Spread | null; tried: Tried[] }
 
 export interface TailState {
   /** By customer. A page that was asked for under other settings is not among them. */
-  open: { [customer: string]: { request: RequestId; node: NodeId; local: number; dueMs: SimMs; missed: Part[] } }
+  open: { [client: string]: { request: RequestId; node: NodeId; local: number; dueMs: SimMs; missed: Part[] } }
   waited: Waited[]
   before: Spread | null
   policy: Policy

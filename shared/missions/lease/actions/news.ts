@@ -87,7 +87,7 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
       ...onCard('worker', ['stored'], {
         fits: (self, stored) =>
           isOwn(self, stored) ? heldBy(self).job?.count === stored.body.count : isUnsureOf(self, stored.body),
-        consequence: () => say.toCustomers,
+        consequence: () => say.toClients,
         perform(self, stored, out) {
           noteAnswer(self, stored)
           if (!isOwn(self, stored)) {

@@ -33,8 +33,8 @@ const screen = {
     forFile: 'You wait for the answer of the file.',
     working: 'You work. Watch your lease.',
     done: 'Work done.',
-    waiting: (customers: number): string =>
-      customers === 0 ? 'No customer waits.' : customers === 1 ? 'A customer waits.' : `${customers} customers wait.`,
+    waiting: (clients: number): string =>
+      clients === 0 ? 'No customer waits.' : clients === 1 ? 'A customer waits.' : `${clients} customers wait.`,
     runs: 'By your clock the lease still runs.',
     isOver: 'By your clock the lease is over.',
     ranOut: (node: string): string => `The lease of ${node} is over.`,
@@ -134,12 +134,12 @@ const keys = {
   fileSays: (count: number): string => `the file says ${count}`,
   changes: (from: number, to: number): string => `from ${from} to ${to}`,
   begin: 'Begin work',
-  takes: (customers: number, time: string): string => `adds ${customers}, takes ${time}`,
+  takes: (clients: number, time: string): string => `adds ${clients}, takes ${time}`,
   finish: 'Finish the work',
   write: (count: number): string => `Write ${count}`,
   toFile: (file: string, token: number): string => `to ${file}, token ${token}`,
   answer: 'Say: done',
-  toCustomers: 'to your customers',
+  toClients: 'to your customers',
   release: 'Give it back',
   drops: (count: number | null, lock: string): string =>
     count === null ? `frees the lock at ${lock}` : `drops the ${count}`,

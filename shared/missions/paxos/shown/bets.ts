@@ -30,14 +30,14 @@ export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: 
   },
   customers: {
     values: () => [],
-    question: () => bets.customers,
+    question: () => bets.clients,
     answers: bets.noYes,
     settle(truth, { id }) {
       const nodes = nodesWhere(
         truth,
         ({ self, state }) => state !== 'crashed' && self.id !== id && self.requests.length > 0,
       )
-      return yesIf(nodes.length > 0, was.customersAt(nodes))
+      return yesIf(nodes.length > 0, was.clientsAt(nodes))
     },
   },
 })

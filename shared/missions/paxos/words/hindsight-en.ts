@@ -54,7 +54,7 @@ export const hindsight = {
     howMany: ['None', 'A minority', 'A majority'],
     higher: (flight: number, promised: number): string =>
       `Your promise for flight ${flight} is ${promised}. Has anybody promised more?`,
-    customers: 'Does a customer wait at another node now?',
+    clients: 'Does a customer wait at another node now?',
     noYes: ['No', 'Yes'],
   },
   did,
@@ -67,7 +67,7 @@ export const hindsight = {
     promised: (number: number): string => (number === 0 ? 'You had promised nothing.' : `Your promise was ${number}.`),
     onlyLower: 'Say no only to a lower number.',
     lower: 'A lower number gets a no.',
-    customersAt: (nodes: readonly string[]): string => `${who(nodes)} had a customer.`,
+    clientsAt: (nodes: readonly string[]): string => `${who(nodes)} had a customer.`,
     tryTakes: 'A try needs two trips there and back, with no higher number between them.',
     peer: ({ flight, accepted }: Slot): string =>
       `Flight ${flight}: ${accepted === null ? 'no gate' : named(accepted)}.`,

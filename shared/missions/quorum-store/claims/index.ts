@@ -7,7 +7,7 @@ import {
 } from '../../../invariants/index.ts'
 import type { SessionStep } from '../../../invariants/replication/session-step.ts'
 import type { Shows } from '../../../invariants/common/observed.ts'
-import { customerName } from '../../../invariants/common/words.ts'
+import { clientName } from '../../../invariants/common/words.ts'
 import type { Claim } from '../../../sim/model/claim.ts'
 import type { HistorySpec } from '../../../sim/model/scenario.ts'
 import type { QuorumStore, Reply } from '../types.ts'
@@ -41,7 +41,7 @@ const steps: Shows<SessionStep> = {
     return reply.kind === 'failed'
       ? null
       : {
-          session: customerName(fact.customer),
+          session: clientName(fact.customer),
           key: reply.key,
           kind: reply.kind === 'stored' ? 'wrote' : 'read',
           version: reply.version,

@@ -6,7 +6,7 @@ import { capital, inSeconds } from '../../../i18n/format.ts'
 
 const version = (said: Json | undefined): string =>
   Array.isArray(said) ? (said.length === 0 ? 'ninguna' : said.join('-')) : String(said)
-const customer = (said: Json | undefined): string => String(said).replace(/^customer /, 'el cliente ')
+const client = (said: Json | undefined): string => String(said).replace(/^customer /, 'el cliente ')
 
 /** A session that went back: what it did first, and what it did then. */
 const wentBack =
@@ -14,8 +14,8 @@ const wentBack =
   (v: { readonly [name: string]: Json }): string =>
     capital(
       'reader' in v
-        ? `${customer(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} y luego escribió ${v['written']}. ${capital(customer(v['reader']))} leyó esa escritura, y después la versión ${version(v['version'])} de ${v['key']}, anterior, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`
-        : `${customer(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} a los ${inSeconds(Number(v['newestMs']), 'exact', ',')} s y luego ${then} la versión ${version(v['version'])}, ${JSON.stringify(v['version']) === JSON.stringify(v['newest']) ? 'la misma' : 'anterior'}, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`,
+        ? `${client(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} y luego escribió ${v['written']}. ${capital(client(v['reader']))} leyó esa escritura, y después la versión ${version(v['version'])} de ${v['key']}, anterior, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`
+        : `${client(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} a los ${inSeconds(Number(v['newestMs']), 'exact', ',')} s y luego ${then} la versión ${version(v['version'])}, ${JSON.stringify(v['version']) === JSON.stringify(v['newest']) ? 'la misma' : 'anterior'}, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`,
     )
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */

@@ -56,11 +56,11 @@ const chaosOfE: readonly PlanStep[] = [
 ]
 
 /** Customers come when there is a leader who can serve them: nobody is lost by waiting at the start. */
-const customersOf = (node: NodeId): NonNullable<Position<ReplicatedLog>['firstRequests']> =>
-  [1, 2, 3].map(customer => ({
-    atMs: AWAY_MS + customer * 5_000,
+const clientsOf = (node: NodeId): NonNullable<Position<ReplicatedLog>['firstRequests']> =>
+  [1, 2, 3].map(client => ({
+    atMs: AWAY_MS + client * 5_000,
     node,
-    operation: { kind: 'write', customer, number: 1, key: 'x', value: 10 * customer },
+    operation: { kind: 'write', customer: client, number: 1, key: 'x', value: 10 * client },
   }))
 
 /**
@@ -151,7 +151,7 @@ export const figure8In = ({ figure8: say, picture }: PositionWords): Position<Re
   minutes: 5,
   seats: ['A', 'E', 'B', 'C'],
   state,
-  firstRequests: customersOf('E'),
+  firstRequests: clientsOf('E'),
   chaos,
   milestones: {
     'new-term-on-majority': {
@@ -170,7 +170,7 @@ export function figure8eIn(words: PositionWords): Position<ReplicatedLog> {
     ...told,
     minutes: 3,
     seats: ['A', 'B', 'C', 'D'],
-    firstRequests: customersOf('A'),
+    firstRequests: clientsOf('A'),
     chaos: chaosOfE,
     milestones: {
       'own-term-on-majority': {

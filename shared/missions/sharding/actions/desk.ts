@@ -2,7 +2,7 @@ import { integer, request } from '../../../sim/model/fields.ts'
 import type { Out } from '../../../sim/model/scenario.ts'
 import type { OpenRequest } from '../../../sim/model/types.ts'
 import { fail } from '../../../sim/model/assert.ts'
-import { lineOf, noteCustomer } from '../load.ts'
+import { lineOf, noteClient } from '../load.ts'
 import { CROWDED_FROM_USUAL, nextHop, rangeOf, servedFrom, timeOf } from '../state.ts'
 import type { Node, Operation, Shard, Sharding } from '../types.ts'
 import type { ShardingWords } from '../words/en.ts'
@@ -16,23 +16,23 @@ const CROWDED_FROM_MAX = 8
 /** Answers a customer from a shard. That takes the desk's time. */
 export function answer(
   self: Node,
-  customer: OpenRequest<Operation>,
+  client: OpenRequest<Operation>,
   { range, epoch, values }: Shard,
   out: Pick<Out<Sharding>, 'sync' | 'reply'>,
 ): void {
-  const { operation } = customer
+  const { operation } = client
   const { key } = operation
   const { memory, clockMs } = self
   if (operation.kind === 'write') values[key] = operation.value
   // A read waits for the disk too: a crash may have left what it reads written but not synced.
   out.sync()
   out.reply(
-    customer,
+    client,
     operation.kind === 'write'
       ? { kind: 'stored', key, epoch }
       : { kind: 'value', key, epoch, value: values[key] ?? 0 },
   )
-  noteCustomer(self, range, null)
+  noteClient(self, range, null)
   const waiting = lineOf(self).length
   memory.deskFreeAtMs = clockMs + timeOf(self, 'deskMs')
   if (waiting === 0) memory.crowdedAtMs = null
@@ -76,10 +76,10 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
       refusal: (self, action) =>
         hopOf(self, requestOf(self, action.request)) === null ? { code: 'no-other-owner' } : null,
       perform(self, action, out) {
-        const customer = requestOf(self, action.request)
-        const to = hopOf(self, customer) ?? fail('no other owner')
-        noteCustomer(self, rangeOf(customer.operation), to)
-        out.redirect(customer, to)
+        const client = requestOf(self, action.request)
+        const to = hopOf(self, client) ?? fail('no other owner')
+        noteClient(self, rangeOf(client.operation), to)
+        out.redirect(client, to)
       },
     },
     'serve-on': {

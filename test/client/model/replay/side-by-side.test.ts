@@ -68,10 +68,10 @@ describe('comparing two clusters', () => {
     const [ours, theirs] = [heron, other].map(round => reportOf(round.replayed, election)) as [Report, Report]
     expect(rowOf('broke')).toEqual([String(ours.breaches.length), String(theirs.breaches.length)])
     // There are too few responses for a p99, so the slowest is shown instead.
-    expect(ours.figures.customers!.answered).toBeLessThan(100)
+    expect(ours.figures.clients!.answered).toBeLessThan(100)
     expect(rowOf('p99')).toBeUndefined()
     expect(rowOf('slowest')).toEqual(
-      [ours, theirs].map(({ figures }) => valueText({ value: figures.customers!.tookMs.at(-1)!, unit: 'ms' })),
+      [ours, theirs].map(({ figures }) => valueText({ value: figures.clients!.tookMs.at(-1)!, unit: 'ms' })),
     )
     expect(rowOf('inTime')).toEqual([ours, theirs].map(({ figures }) => `${figures.score.inTime}%`))
     expect(rowOf('quality')?.[0]).toBe('100%')

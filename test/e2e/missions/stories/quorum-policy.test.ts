@@ -8,7 +8,7 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
   const at = site('quorum-policy')
   const minutes = 10
   /** Longest wait for the next client request, which is what changes the write latency. */
-  const CUSTOMER_MS = 60_000
+  const CLIENT_MS = 60_000
 
   test('quorum-store: changing W by keyboard updates the node and the metrics', async () => {
     const {
@@ -17,7 +17,7 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
     } = await beginMission(at, 'quorum-store', 'L3', undefined, minutes)
     if (ada === undefined || bo === undefined) throw new Error('two students')
     expect([await ada.locator('.key').count(), await ada.locator('.open-slider').count()]).toEqual([0, 2])
-    await expect.poll(() => now(ada, 'A write takes').textContent(), { timeout: CUSTOMER_MS }).toMatch(/ s$/)
+    await expect.poll(() => now(ada, 'A write takes').textContent(), { timeout: CLIENT_MS }).toMatch(/ s$/)
     const writes = ada.getByRole('slider', { name: 'W, copies to write' })
     expect([await writes.inputValue(), await writes.getAttribute('max')]).toEqual(['3', '5'])
     await ada.keyboard.press('2')
@@ -36,7 +36,7 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
     // Compare all metrics, since a single one may round to the same value for the rest of the round.
     const figures = (): Promise<string> => ada.locator('.policy-figures').innerText()
     const was = await figures()
-    await expect.poll(figures, { timeout: CUSTOMER_MS }).not.toBe(was)
+    await expect.poll(figures, { timeout: CLIENT_MS }).not.toBe(was)
     await expect.poll(() => now(bo, 'A write takes').count()).toBe(1)
     await expect
       .poll(() =>

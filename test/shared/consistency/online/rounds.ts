@@ -6,7 +6,7 @@ import { randomOf, toys } from '../random.ts'
 
 /** The workload of a round: clients with one request at a time each, of which many expire. Times are in ms. */
 export interface Round {
-  customers: number
+  clients: number
   keys: number
   durationMs: number
   lostPercent: number
@@ -16,7 +16,7 @@ export interface Round {
 
 /** A five-minute round with slow human nodes, in which a third of the requests get no response. */
 export const classRound: Round = {
-  customers: 10,
+  clients: 10,
   keys: 2,
   durationMs: 300_000,
   lostPercent: 33,
@@ -32,7 +32,7 @@ export const classRound: Round = {
 export function roundOf(
   type: string,
   seed: number,
-  { customers, keys, durationMs, lostPercent, answerMs: [least, most], deadlineMs }: Round,
+  { clients, keys, durationMs, lostPercent, answerMs: [least, most], deadlineMs }: Round,
   wrong = 0,
 ): Event[] {
   const random = randomOf(seed)
@@ -94,7 +94,7 @@ export function roundOf(
         begin(client, endMs + random(4_000))
       })
     })
-  for (let client = 0; client < customers; client++) begin(client, random(5_000))
+  for (let client = 0; client < clients; client++) begin(client, random(5_000))
   while (queue.length > 0) {
     const first = queue.reduce(
       (best, one, i) =>

@@ -101,8 +101,8 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
       })
       look()
     } else if (fact.kind === 'replied') {
-      const { customer, number } = (fact.reply as Reply).operation
-      const replicas = stored.filter(({ operation }) => operation.customer === customer && operation.number === number)
+      const { customer: client, number } = (fact.reply as Reply).operation
+      const replicas = stored.filter(({ operation }) => operation.customer === client && operation.number === number)
       quorum &&= enough(new Set(replicas.map(one => one.node)).size)
     }
   }

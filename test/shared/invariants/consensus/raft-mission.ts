@@ -12,7 +12,7 @@ import type { Told } from '../stage.ts'
 
 const { linearizable: _linearizable, ...raftInvariants } = claims
 
-const requestName = ({ customer, number }: Operation): string => `request ${number} of client ${customer}`
+const requestName = ({ customer: client, number }: Operation): string => `request ${number} of client ${client}`
 
 /**
  * The mission `replicated-log`, set up to test the shared Raft invariants. It reports violations in the invariants' own

@@ -11,10 +11,10 @@ const steps = noted<SessionStep>('session')
 const session = (
   atMs: number,
   at: string,
-  customer: string,
+  client: string,
   kind: SessionStep['kind'],
   version: readonly (number | string)[],
-): Step => ({ atMs, at, note: { shows: 'session', session: `customer ${customer}`, key: 'the cart', kind, version } })
+): Step => ({ atMs, at, note: { shows: 'session', session: `customer ${client}`, key: 'the cart', kind, version } })
 
 /** The writes of c0 at A reach B late. c1 reads the older version there, as its first read. */
 const writesAndReads = [

@@ -43,7 +43,7 @@ describe('every linearizability witness is minimal and reproduces its violation'
       steps: 50_000,
       kept: 2,
     })
-    const events = roundOf('register', 1, { ...classRound, customers: 3, keys: 1, lostPercent: 0 }, 15)
+    const events = roundOf('register', 1, { ...classRound, clients: 3, keys: 1, lostPercent: 0 }, 15)
     expect(aloneOf(claim, events).complaints).not.toEqual([])
   })
 })

@@ -42,13 +42,13 @@ const mission = { ...probe, claims: { linearizable: claim } } as unknown as Miss
 /** Returns helpers that feed requests and their outcomes to the invariant. */
 function requests(court: Court) {
   const empty = { before: [], because: [] }
-  const of = (customer: number, n: number) => ({ request: `c${customer}/${n}`, customer, local: n, ...empty })
-  const asks = (atMs: number, customer: number, n: number, operation: Store['operation'], hop = 0): number =>
-    court.lay(atMs, { ...of(customer, n), kind: 'requested', node: 'A', hop, operation, deadlineAtMs: atMs + 5_000 })
-  const waits = (atMs: number, customer: number, n: number, operation: Store['operation']): number =>
+  const of = (client: number, n: number) => ({ request: `c${client}/${n}`, customer: client, local: n, ...empty })
+  const asks = (atMs: number, client: number, n: number, operation: Store['operation'], hop = 0): number =>
+    court.lay(atMs, { ...of(client, n), kind: 'requested', node: 'A', hop, operation, deadlineAtMs: atMs + 5_000 })
+  const waits = (atMs: number, client: number, n: number, operation: Store['operation']): number =>
     court.lay(atMs, {
-      request: `c${customer}/${n}`,
-      customer,
+      request: `c${client}/${n}`,
+      customer: client,
       ...empty,
       kind: 'asked',
       node: null,
@@ -58,16 +58,16 @@ function requests(court: Court) {
     })
   return {
     waits,
-    puts: (atMs: number, customer: number, n: number, value: number, hop = 0) =>
-      asks(atMs, customer, n, { kind: 'put', key: 'x', value }, hop),
-    gets: (atMs: number, customer: number, n: number, hop = 0, key = 'x') =>
-      asks(atMs, customer, n, { kind: 'get', key }, hop),
-    told: (atMs: number, customer: number, n: number, reply: Store['reply']) =>
-      court.lay(atMs, { ...of(customer, n), kind: 'replied', node: 'A', reply, tookMs: 0 }),
-    expires: (atMs: number, customer: number, n: number) =>
-      court.lay(atMs, { ...of(customer, n), kind: 'expired', node: null }),
-    unreached: (atMs: number, customer: number, n: number) =>
-      court.lay(atMs, { ...of(customer, n), kind: 'unreached', node: null, to: 'B' }),
+    puts: (atMs: number, client: number, n: number, value: number, hop = 0) =>
+      asks(atMs, client, n, { kind: 'put', key: 'x', value }, hop),
+    gets: (atMs: number, client: number, n: number, hop = 0, key = 'x') =>
+      asks(atMs, client, n, { kind: 'get', key }, hop),
+    told: (atMs: number, client: number, n: number, reply: Store['reply']) =>
+      court.lay(atMs, { ...of(client, n), kind: 'replied', node: 'A', reply, tookMs: 0 }),
+    expires: (atMs: number, client: number, n: number) =>
+      court.lay(atMs, { ...of(client, n), kind: 'expired', node: null }),
+    unreached: (atMs: number, client: number, n: number) =>
+      court.lay(atMs, { ...of(client, n), kind: 'unreached', node: null, to: 'B' }),
   }
 }
 const court = (): Court => courtOf(mission, 'linearizable', 3)
@@ -224,7 +224,7 @@ describe('linearizable', () => {
     } as unknown as Mission
     const one = courtOf(small, 'linearizable', 3)
     const { puts, gets, told } = requests(one)
-    for (let customer = 0; customer < 3; customer++) puts(1_000, customer, 1, customer + 1)
+    for (let client = 0; client < 3; client++) puts(1_000, client, 1, client + 1)
     gets(2_000, 3, 1)
     told(3_000, 3, 1, value(99))
     expect(one.verdicts).toEqual([])
@@ -369,11 +369,11 @@ function copies(primary: boolean): Partial<Mission> {
     levels: { L0: [], L1: [], L2: [], L3: ['serve'] },
     workload: {
       ...base.workload,
-      customers: () => 4,
+      clientCount: () => 4,
       gapMs: () => [500, 2_000],
       stickyPercent: 0,
-      operation: (customer, n, dice) =>
-        ({ kind: 'ask', put: dice.between('put', String(n), 0, 1) * (100 * n + customer) }) as unknown as {
+      operation: (client, n, dice) =>
+        ({ kind: 'ask', put: dice.between('put', String(n), 0, 1) * (100 * n + client) }) as unknown as {
           kind: string
         },
     },

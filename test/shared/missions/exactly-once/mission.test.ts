@@ -24,11 +24,11 @@ const mission = scenarios['exactly-once']!
 const ROUND_MS = 300_000
 
 /** A is the bank, B and C are tills; every message takes 2 s. Customers rest for 1 s. */
-function shop({ byHand = false, scenario = mission, beliefs = {}, customers = 1 } = {}) {
+function shop({ byHand = false, scenario = mission, beliefs = {}, customers: clients = 1 } = {}) {
   const facts: Fact[] = []
   const lone: Mission = {
     ...scenario,
-    workload: { ...scenario.workload, customers: () => customers, gapMs: () => [1_000, 1_000] },
+    workload: { ...scenario.workload, clientCount: () => clients, gapMs: () => [1_000, 1_000] },
   }
   const settings = settingsFor(lone, 1, 3, ROUND_MS, 'L1', [byHand ? 'student' : 'bot', 'bot', 'bot'], beliefs)
   const sim = start({ mission: lone, faults, sink: fact => facts.push(fact) }, 1, {

@@ -27,7 +27,7 @@ function office(students: readonly string[]) {
   const facts: Fact[] = []
   const scenario: Mission = {
     ...mission,
-    workload: { ...mission.workload, customers: () => 6, gapMs: () => [1_000, 1_000], firstByMs: () => null },
+    workload: { ...mission.workload, clientCount: () => 6, gapMs: () => [1_000, 1_000], firstByMs: () => null },
   }
   const playedBy = IDS.map(id => (students.includes(id) ? ('student' as const) : ('bot' as const)))
   const settings = {

@@ -10,7 +10,7 @@ import { start } from '#shared/sim/simulation.ts'
 
 const mission = scenarios['logical-clocks']!
 /** With more customers than L1 has, so that several keys wait at once. */
-const scenario = { ...mission, workload: { ...mission.workload, customers: () => 4 } }
+const scenario = { ...mission, workload: { ...mission.workload, clientCount: () => 4 } }
 const nothing = { letter: null, request: null, taken: null, last: null }
 
 test.each([0, 4_000])(

@@ -91,7 +91,7 @@ describe('a leader', () => {
   })
 
   test('finds a request in its log by its name, whatever it asks for', () => {
-    const read = (customer: number, number: number): Operation => ({ kind: 'read', key: 'x', customer, number })
+    const read = (client: number, number: number): Operation => ({ kind: 'read', key: 'x', customer: client, number })
     const log = [read(1, 1), null, read(1, 3), read(2, 1)].map((command, at) => ({ written: at + 1, term: 1, command }))
     expect([read(1, 1), read(1, 2), read(1, 3), read(1, 4), read(3, 1)].map(one => indexOf(log, one))).toEqual([
       1,

@@ -173,7 +173,7 @@ export const pictures: Pictures<typeof english> = {
 
   backpressure(say) {
     const y = 262
-    const customer = (x: number, secondsLeft: number): CardMark[] => [
+    const client = (x: number, secondsLeft: number): CardMark[] => [
       box([x - 16, y - 30 - secondsLeft * 7], 32, secondsLeft * 7, 'quiet'),
       slip([x, y], 72, 'customer', `${secondsLeft} s`),
     ]
@@ -181,9 +181,9 @@ export const pictures: Pictures<typeof english> = {
       heading([LEFT, 40], say.left, { anchor: 'start' }),
       node([LEFT + 46, y - 6], 'A', { radius: 38 }),
       note([LEFT + 46, y + 50], say.each),
-      ...[2, 5, 8, 12, 15, 19, 22, 26].flatMap((secondsLeft, place) => customer(176 + place * 80, secondsLeft)),
+      ...[2, 5, 8, 12, 15, 19, 22, 26].flatMap((secondsLeft, place) => client(176 + place * 80, secondsLeft)),
       ...arrow([846, y], [782, y]),
-      ...customer(890, 30),
+      ...client(890, 30),
       note([890, y + 50], say.arrives),
     ]
   },

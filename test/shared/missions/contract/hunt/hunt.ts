@@ -107,7 +107,7 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
   const crowded: Mission =
     mission.leading === undefined
       ? mission
-      : { ...mission, workload: { ...mission.workload, customers: nodes => 2 * nodes, gapMs: () => [500, 2_000] } }
+      : { ...mission, workload: { ...mission.workload, clientCount: nodes => 2 * nodes, gapMs: () => [500, 2_000] } }
   const chance = chanceOf(seed, 'hunt')
   const breaches: FactOf<'breached'>[] = []
   const leaders = watchLeaders(mission)
