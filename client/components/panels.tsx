@@ -72,17 +72,17 @@ export function Meter({ label, value, title }: MeterProps) {
 
 export interface LampProps {
   state: Standing['state']
-  claim: string
+  invariant: string
   /** The status as text, for readers who do not know the icon. */
   note: string
 }
 
 /** Shows an invariant's status. The icon is lit only if the invariant was exercised and held. */
-export function Lamp({ state, claim, note }: LampProps) {
+export function Lamp({ state, invariant, note }: LampProps) {
   return (
     <div class={`lamp lamp-${state}`}>
       <LampGlyph state={state} />
-      <span class="mono">{claim}</span>
+      <span class="mono">{invariant}</span>
       <span>{note}</span>
     </div>
   )

@@ -95,7 +95,7 @@ export function RequestTicket({ command, secondsLeft, secondsTotal, hold, hot, o
 }
 
 export interface BreachItemProps {
-  claim: string
+  invariant: string
   severity: string
   time: string
   sentence: string
@@ -105,11 +105,11 @@ export interface BreachItemProps {
 }
 
 /** A violation in the feed: time, description and a link to its witness. */
-export function BreachItem({ claim, severity, time, sentence, witnessWords, onWitness }: BreachItemProps) {
+export function BreachItem({ invariant, severity, time, sentence, witnessWords, onWitness }: BreachItemProps) {
   return (
     <article class="breach">
       <header>
-        <b class="mono">{claim}</b> <span>{severity}</span>
+        <b class="mono">{invariant}</b> <span>{severity}</span>
         <time>{time}</time>
       </header>
       <p>{sentence}</p>

@@ -208,7 +208,7 @@ export const tutorialMission: Mission<Hello> = {
   levels: { L0: [], L1: [], L2: [], L3: [] },
   misconceptions: {},
   pay: { wrongCosts: 0 },
-  claims: {},
+  invariants: {},
   figures: {},
   chaos: [],
   chaosLimits: {},

@@ -241,7 +241,7 @@ export const english = {
     empty: 'No claim is broken.',
     untried: 'Nothing has tried a claim yet.',
     witness: (count: number): string => `Show the witness, ${count} ${count === 1 ? 'fact' : 'facts'}`,
-    witnessTitle: (claim: string): string => `Why ${claim} broke`,
+    witnessTitle: (invariant: string): string => `Why ${invariant} broke`,
     walk: 'The facts, in their order. Up and down arrows walk.',
     prevention: 'What would have prevented it',
     letGo: 'This page has let go of this fact. The replay has it.',
@@ -280,11 +280,11 @@ export const english = {
   evidence: {
     value: (value: string, cluster: string): string => `${value} in ${cluster}`,
     more: (count: number): string => `${count} more`,
-    held: (claim: string): string => `${claim} held in every cluster.`,
-    heldIn: (claim: string, held: number, all: number): string =>
-      `${claim} held in ${held} of ${all} clusters. In the others nothing tried it.`,
-    untried: (claim: string): string => `Nothing tried ${claim}.`,
-    broke: (claim: string, where: string): string => `${claim} broke ${where}.`,
+    held: (invariant: string): string => `${invariant} held in every cluster.`,
+    heldIn: (invariant: string, held: number, all: number): string =>
+      `${invariant} held in ${held} of ${all} clusters. In the others nothing tried it.`,
+    untried: (invariant: string): string => `Nothing tried ${invariant}.`,
+    broke: (invariant: string, where: string): string => `${invariant} broke ${where}.`,
     brokeIn: (count: number, cluster: string): string => `${count === 1 ? 'once' : `${count} times`} in ${cluster}`,
   },
 }

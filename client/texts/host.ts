@@ -173,7 +173,7 @@ export const english = {
     putAway: 'Put the plan away',
     halt: 'Halt',
     faultsOf: (cluster: string): string => `Faults of ${cluster}`,
-    broke: (claim: string, clock: string): string => `${claim} broke at ${clock}`,
+    broke: (invariant: string, clock: string): string => `${invariant} broke at ${clock}`,
     /** The conditions that a planned step can wait for. */
     waits: {
       leader: (seconds: string): string =>
@@ -184,7 +184,7 @@ export const english = {
       after: (seconds: string, fault: string): string =>
         seconds === '0' ? `when ${fault} is over` : `${seconds} s after the end of ${fault}`,
       reached: (milestone: string): string => `when ${milestone} is reached`,
-      breach: (claim: string | null): string => `when ${claim ?? 'a claim'} breaks`,
+      breach: (invariant: string | null): string => `when ${invariant ?? 'a claim'} breaks`,
     },
     monkeyTitle: (seed: number): string => `Monkey ${seed}`,
     savedTitle: (title: string, round: number, cluster: string): string => `${title}, round ${round}, ${cluster}`,

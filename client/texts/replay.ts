@@ -49,14 +49,14 @@ export const english = {
     asked: (clock: string, question: string): string => `Asked at ${clock}: ${question}`,
     overview: (breaches: number): string =>
       `The whole round: how much happened, faults, and ${breaches === 1 ? 'one breach' : `${breaches} breaches`}`,
-    broke: (claim: string, clock: string): string => `${claim} broke at ${clock}`,
+    broke: (invariant: string, clock: string): string => `${invariant} broke at ${clock}`,
   },
   walk: {
     tryRule: 'Try this rule',
     label: 'Broken claims',
     head: (breaches: number): string => (breaches === 1 ? 'One claim broke' : `${breaches} times a claim broke`),
     key: 'B for the next',
-    how: (claim: string): [string, string, string] => ['How', claim, 'broke'],
+    how: (invariant: string): [string, string, string] => ['How', invariant, 'broke'],
     facts: (facts: number): string => `${facts} ${facts === 1 ? 'fact shows' : 'facts show'} it`,
     step: (step: number, of: number): string => `step ${step} of ${of}`,
     before: 'Step before',
@@ -123,18 +123,20 @@ export const english = {
     stop: 'Stop',
     goOn: 'Go on',
     progress: (share: number): string => `${Math.round(share * 100)}% of the curve is played`,
-    curve: (claim: string | null): string =>
-      claim === null ? 'Futures that break any claim, by fork time' : `Futures that break ${claim}, by fork time`,
+    curve: (invariant: string | null): string =>
+      invariant === null
+        ? 'Futures that break any claim, by fork time'
+        : `Futures that break ${invariant}, by fork time`,
     breaking: 'Futures that break',
-    ofClaim: (claim: string | null, percent: number | null): string =>
-      `${claim ?? 'any claim'}${percent === null ? '' : `: ${Math.round(percent)}%`}`,
+    ofInvariant: (invariant: string | null, percent: number | null): string =>
+      `${invariant ?? 'any claim'}${percent === null ? '' : `: ${Math.round(percent)}%`}`,
     curveLabel: (from: number, to: number): string =>
       `Share of a hundred futures that break it, by fork time: from ${Math.round(from)} to ${Math.round(to)} of 100`,
     noReturn: 'point of no return',
     futures: 'A hundred futures',
     breakHold: (broken: number, hold: number): string => `${broken} break, ${hold} hold`,
-    differs: (claim: string, other: number, asPlayed: number): string =>
-      `${claim} breaks in ${Math.round(other)} of 100, as played in ${Math.round(asPlayed)}.`,
+    differs: (invariant: string, other: number, asPlayed: number): string =>
+      `${invariant} breaks in ${Math.round(other)} of 100, as played in ${Math.round(asPlayed)}.`,
     partsAt: (clock: string): string => `They part at ${clock}`,
     failed: (why: string): string => `The futures cannot be played: ${why}.`,
     cache: (made: string, here: string): string =>

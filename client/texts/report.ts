@@ -26,7 +26,7 @@ export const english = {
   cluster: 'The cluster',
   watch: 'Watch the replay',
   watchIt: 'Watch it',
-  watchBreach: (claim: string, clock: string): string => `Watch it: ${claim} at ${clock}`,
+  watchBreach: (invariant: string, clock: string): string => `Watch it: ${invariant} at ${clock}`,
   untrusted: 'The recording is damaged or does not replay to the same facts. Do not rely on these figures.',
   damaged: (damage: string): string => `The recording is damaged. What precedes the damage is reported. ${damage}`,
   factsOnly: (made: string, here: string): string =>

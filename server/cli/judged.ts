@@ -39,7 +39,7 @@ export function notesOf(done: Replayed): string[] {
 export interface BreachReport {
   fact: number
   atMs: number
-  claim: string
+  invariant: string
   severity: string
   sentence: string
   prevention: string
@@ -52,10 +52,10 @@ export function reportBreach(breach: FactOf<'breached'>, facts: readonly Fact[],
   return {
     fact: breach.n,
     atMs: breach.atMs,
-    claim: breach.claim,
+    invariant: breach.claim,
     severity: breach.severity,
     sentence: breachSentence(breach, mission),
-    prevention: mission.claims[breach.claim]?.prevention ?? '',
+    prevention: mission.invariants[breach.claim]?.prevention ?? '',
     witness: breach.because.flatMap(n => {
       const fact = facts[n]
       return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, words: factWords(fact, mission) }]
@@ -67,7 +67,7 @@ export function reportBreach(breach: FactOf<'breached'>, facts: readonly Fact[],
 export function breachLines(breaches: readonly BreachReport[]): string[] {
   return breaches.flatMap((breach, at) => [
     ...(at === 0 ? [] : ['']),
-    `${clockText(breach.atMs)}  ${breach.claim} (${breach.severity})`,
+    `${clockText(breach.atMs)}  ${breach.invariant} (${breach.severity})`,
     ...indented([
       breach.sentence,
       ...table(breach.witness.map(one => [clockText(one.atMs), `fact ${one.fact}`, one.words])),

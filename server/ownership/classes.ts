@@ -145,7 +145,7 @@ export class Classes {
     try {
       if (this.#isFull) {
         // Requests are routed by lease, so a dormant class must be acquired too.
-        if (this.#lease !== null) await this.claim(classId)
+        if (this.#lease !== null) await this.acquire(classId)
         this.#dormant.add(classId)
         return
       }
@@ -192,7 +192,7 @@ export class Classes {
   }
 
   /** Takes ownership of a class that has no session on this server, and returns the new epoch. */
-  claim(classId: string): Promise<{ readonly ownerEpoch: number }> {
+  acquire(classId: string): Promise<{ readonly ownerEpoch: number }> {
     return this.#store.claim(classId, this.#lease?.serverId)
   }
 
@@ -254,7 +254,7 @@ export class Classes {
     if (row?.open === true && !(await this.#isOver(classId, row.createdAtMs, recordOf(row)))) return
     // A request may have started to restore the class during the awaits above.
     if (this.#waking.has(classId) || !this.#dormant.delete(classId) || row?.open !== true) return
-    await this.#store.closeClass(classId, (await this.claim(classId)).ownerEpoch, this.clock.nowMs())
+    await this.#store.closeClass(classId, (await this.acquire(classId)).ownerEpoch, this.clock.nowMs())
   }
 
   async #close(session: ClassSession): Promise<void> {

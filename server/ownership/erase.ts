@@ -24,7 +24,7 @@ export async function eraseClass({ classes, store }: Ports, classId: string): Pr
   await session?.dispose()
   try {
     await classes.inTurn(classId, async () =>
-      deleteNow(store, classId, (await classes.claim(classId)).ownerEpoch, classes.clock.nowMs()),
+      deleteNow(store, classId, (await classes.acquire(classId)).ownerEpoch, classes.clock.nowMs()),
     )
     return null
   } finally {
@@ -47,7 +47,7 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
     // After this, the session writes nothing, so the writes below are the last.
     await session?.dispose()
     await classes.inTurn(classId, async () => {
-      const { ownerEpoch } = await classes.claim(classId)
+      const { ownerEpoch } = await classes.acquire(classId)
       await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
       // Deletes in batches, because running rounds share the disk. `rewrite` deletes any work that arrives meanwhile.
       let hasWork = true

@@ -152,7 +152,7 @@ export class Roll {
     return this.#classes.inTurn(code, async () => {
       const tried = reckon(await this.#recordOf(code))
       if (!tried.ok) return tried
-      const { ownerEpoch } = await this.#classes.claim(code)
+      const { ownerEpoch } = await this.#classes.acquire(code)
       const change = reckon(await this.#recordOf(code))
       if (!change.ok) return change
       await this.#store.updateBody(code, ownerEpoch, change.record, this.#classes.clock.nowMs())

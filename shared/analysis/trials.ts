@@ -22,7 +22,7 @@ export interface TrialsWatch {
   /** Call with every fact, in order. */
   take(fact: Fact): void
   /** Returns an invariant's outcome at `nowMs`, which defaults to the time of the last fact. */
-  standing(claim: string, nowMs?: SimMs): Standing
+  standing(invariant: string, nowMs?: SimMs): Standing
   /** Returns true if any invariant other than a liveness property was exercised. Otherwise no safety score is shown. */
   isSafetyTried(): boolean
 }
@@ -48,7 +48,7 @@ export function watchTrials(mission: Mission, round: RoundStart): TrialsWatch {
     breach: () => undefined,
     checkAt: () => undefined,
   }
-  for (const [id, { trials, severity }] of Object.entries(mission.claims)) {
+  for (const [id, { trials, severity }] of Object.entries(mission.invariants)) {
     const state = trials.init(cluster)
     watched.set(id, { trials, state, isSafety: severity !== 'liveness', broken: 0 })
     for (const [kind, fold] of Object.entries(trials.folds) as [string, NonNullable<Folds<Tried>[Fact['kind']]>][]) {
@@ -75,8 +75,8 @@ export function watchTrials(mission: Mission, round: RoundStart): TrialsWatch {
       const one = fact.kind === 'breached' ? watched.get(fact.claim) : undefined
       if (one !== undefined) one.broken++
     },
-    standing(claim, nowMs = factMs) {
-      const one = watched.get(claim)
+    standing(invariant, nowMs = factMs) {
+      const one = watched.get(invariant)
       return one === undefined ? { state: 'untried' } : standing(one, nowMs)
     },
     isSafetyTried: () =>

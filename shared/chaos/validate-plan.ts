@@ -265,12 +265,12 @@ function wrongCondition(
         : must([...path, 'milestone'], { code: 'own-milestone', position: owner }, when.milestone)
     }
     case 'breach': {
-      const claims = (mission === undefined ? Object.values(scenarios) : [mission]).flatMap(one =>
-        Object.keys(one.claims),
+      const invariants = (mission === undefined ? Object.values(scenarios) : [mission]).flatMap(one =>
+        Object.keys(one.invariants),
       )
-      return when.claim === null || claims.includes(when.claim)
+      return when.claim === null || invariants.includes(when.claim)
         ? null
-        : must([...path, 'claim'], { code: 'one-of-or-null', options: claims }, when.claim)
+        : must([...path, 'claim'], { code: 'one-of-or-null', options: invariants }, when.claim)
     }
   }
 }

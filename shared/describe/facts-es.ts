@@ -59,7 +59,7 @@ const spanish: FactCatalogue = {
   faultRefused: reason => `Se rechazó un fallo. ${reason}`,
   plays: (node, bot) => `Desde ahora juega ${node} ${bot ? 'un bot' : 'un estudiante'}.`,
   level: (node, level) => `Desde ahora ${node} juega con ayuda ${level}.`,
-  broke: claim => `La garantía ${claim} se rompió.`,
+  broke: invariant => `La garantía ${invariant} se rompió.`,
   ends: 'La ronda acaba.',
   secondCopy: 'Es una segunda copia.',
 }

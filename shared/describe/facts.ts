@@ -90,7 +90,7 @@ const english = {
   faultRefused: (reason: string): string => `A fault was refused. ${reason}`,
   plays: (node: string, bot: boolean): string => `A ${bot ? 'bot' : 'student'} plays ${node} from now on.`,
   level: (node: string, level: string): string => `${node} plays at help level ${level} from now on.`,
-  broke: (claim: string): string => `The claim ${claim} broke.`,
+  broke: (invariant: string): string => `The claim ${invariant} broke.`,
   ends: 'The round ends.',
   secondCopy: 'It is a second copy.',
 }
@@ -121,7 +121,7 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
   const breachSentence: Telling['breachSentence'] = (fact, mission) =>
-    mission.claims[fact.claim]?.sentence(fact.values) ?? words.broke(fact.claim)
+    mission.invariants[fact.claim]?.sentence(fact.values) ?? words.broke(fact.claim)
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ??
     words.faultBegins(type)

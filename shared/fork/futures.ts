@@ -27,20 +27,20 @@ export function futuresOf(origin: Origin, plan: ForkPlan): (n: number) => string
 export interface Shares {
   of: number
   any: number
-  claims: { readonly [claim: string]: number }
+  byInvariant: { readonly [invariant: string]: number }
 }
 
-export const NO_SHARES: Shares = { of: 0, any: 0, claims: {} }
+export const NO_SHARES: Shares = { of: 0, any: 0, byInvariant: {} }
 
 /** Returns the counts with one more future added. `violated` lists the relevant invariants that it violated. */
-export function counted({ of, any, claims }: Shares, broken: readonly string[]): Shares {
+export function counted({ of, any, byInvariant }: Shares, broken: readonly string[]): Shares {
   return {
     of: of + 1,
     any: any + (broken.length > 0 ? 1 : 0),
-    claims: Object.fromEntries(
-      [...new Set([...Object.keys(claims), ...broken])].map(claim => [
-        claim,
-        (claims[claim] ?? 0) + (broken.includes(claim) ? 1 : 0),
+    byInvariant: Object.fromEntries(
+      [...new Set([...Object.keys(byInvariant), ...broken])].map(invariant => [
+        invariant,
+        (byInvariant[invariant] ?? 0) + (broken.includes(invariant) ? 1 : 0),
       ]),
     ),
   }

@@ -133,7 +133,8 @@ const SLICE_MS = 1_000
 /** Returns the number of inputs before `atMs`. Inputs at exactly the fork time are not part of the shared history. */
 const pastOf = (inputs: readonly Input[], atMs: SimMs): number => inputs.findLastIndex(input => input.atMs < atMs) + 1
 /** Returns the ids of the violated invariants. */
-const brokenIn = ({ broken }: World): string[] => Object.keys(broken).filter(claim => (broken[claim]?.length ?? 0) > 0)
+const brokenIn = ({ broken }: World): string[] =>
+  Object.keys(broken).filter(invariant => (broken[invariant]?.length ?? 0) > 0)
 
 /** Resumes from the checkpoint, submits the inputs before index `until`, and advances to `atMs`. */
 function simAt({ mission, inputs, checkpoint }: Origin, until: InputNo, atMs: SimMs): Simulation {

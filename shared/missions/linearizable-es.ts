@@ -1,5 +1,5 @@
 import { inSeconds } from '../i18n/format.ts'
-import type { ClaimWords } from '../sim/model/claim.ts'
+import type { InvariantText } from '../sim/model/claim.ts'
 import type { Json } from '../sim/model/types.ts'
 
 interface Did {
@@ -21,7 +21,7 @@ const did = ({ client, f, arg, result, status, atMs: [call, ret] }: Did): string
 }
 
 /** The claim `linearizable` in Spanish, for missions whose objects are registers. */
-export const linearizableInSpanish: ClaimWords = {
+export const linearizableInSpanish: InvariantText = {
   words: 'Cada operación parece suceder en un solo momento, entre su petición y su respuesta.',
   prevention: 'Responde solo cuando quien lea después no pueda ver algo más antiguo.',
   sentence: v =>

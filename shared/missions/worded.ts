@@ -1,4 +1,4 @@
-import type { ClaimWords } from '../sim/model/claim.ts'
+import type { InvariantText } from '../sim/model/claim.ts'
 import type { Timed } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Shape } from '../sim/model/types.ts'
@@ -6,19 +6,19 @@ import type { Shape } from '../sim/model/types.ts'
 /** Words that every mission's catalogue has for its rules, claims and figures. */
 export interface CommonWords {
   rules: { readonly [id: string]: Timed }
-  claims: { readonly [id: string]: ClaimWords }
+  invariants: { readonly [id: string]: InvariantText }
   figures: { readonly [id: string]: string }
   /** Misconceptions, as somebody who holds them would say them. */
   ideas: { readonly [id: string]: string }
 }
 
-type Worded = 'rules' | 'claims' | 'figures' | 'misconceptions'
+type Worded = 'rules' | 'invariants' | 'figures' | 'misconceptions'
 
 /**
  * Rules, claims, figures and misconceptions of a mission, in the words of a language. What they do stays what it is.
  */
 export function wordedIn<S extends Shape>(
-  { rules, claims, figures, misconceptions }: Pick<Mission<S>, Worded>,
+  { rules, invariants, figures, misconceptions }: Pick<Mission<S>, Worded>,
   words: CommonWords,
 ): Pick<Mission<S>, Worded> {
   const each = <T extends object>(
@@ -28,8 +28,8 @@ export function wordedIn<S extends Shape>(
     Object.fromEntries(Object.entries(parts).map(([id, part]) => [id, { ...part, ...add(id, part) }]))
   return {
     rules: each(rules, (id, part) => ({ sentence: words.rules[id] ?? part.sentence })),
-    claims: each(claims, (id, part) => {
-      const said = words.claims[id] ?? part
+    invariants: each(invariants, (id, part) => {
+      const said = words.invariants[id] ?? part
       return { words: said.words, prevention: said.prevention, sentence: values => said.sentence(values) }
     }),
     figures: each(figures, (id, part) => ({ title: words.figures[id] ?? part.title })),

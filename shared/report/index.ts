@@ -94,15 +94,15 @@ export function* reportSteps(
       skewMs: clocks.skewMs,
     },
     missionMetrics,
-    promises: Object.keys(mission.claims).map(claim => ({ claim, ...trials.standing(claim, endMs) })),
+    promises: Object.keys(mission.invariants).map(invariant => ({ invariant, ...trials.standing(invariant, endMs) })),
     breaches: worstFirst(replayed.breaches).map((breach): BreachTold => ({
       fact: breach.n,
       atMs: breach.atMs,
-      claim: breach.claim,
+      invariant: breach.claim,
       severity: breach.severity,
       witness: breach.because,
       sentence: words.breachSentence(breach, mission),
-      prevention: mission.claims[breach.claim]?.prevention ?? '',
+      prevention: mission.invariants[breach.claim]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
       const did = doings[node]

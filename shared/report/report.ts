@@ -36,7 +36,7 @@ export interface Report {
   figures: ClusterFigures
   missionMetrics: readonly MissionFigure[]
   /** The outcome of each invariant. */
-  promises: readonly ({ claim: string } & Standing)[]
+  promises: readonly ({ invariant: string } & Standing)[]
   /** Most severe first. */
   breaches: readonly BreachTold[]
   seats: readonly SeatReport[]
@@ -106,7 +106,7 @@ export interface MissionFigure {
 export interface BreachTold {
   fact: FactNo
   atMs: SimMs
-  claim: string
+  invariant: string
   severity: Severity
   sentence: string
   prevention: string

@@ -94,7 +94,7 @@ export const reportWords: ReportWords = {
     seed: 'Semilla',
     length: 'Duración',
     time: 'Tiempo',
-    claim: 'Promesa',
+    invariant: 'Promesa',
     severity: 'Gravedad',
     what: 'Qué pasó',
     prevention: 'Una regla que lo habría evitado',

@@ -95,7 +95,7 @@ export const reportWords = {
     seed: 'Seed',
     length: 'Length',
     time: 'Time',
-    claim: 'Claim',
+    invariant: 'Claim',
     severity: 'Severity',
     what: 'What happened',
     prevention: 'A rule that would have prevented it',

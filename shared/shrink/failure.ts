@@ -65,7 +65,7 @@ function play(
   ranTo(settings.durationMs)
 }
 
-function claimShown(mission: Mission, round: Round, claim: string): Shown | null {
+function findViolation(mission: Mission, round: Round, invariant: string): Shown | null {
   let atMs = -1
   let facts = 0
   let shown: Shown | null = null
@@ -74,7 +74,7 @@ function claimShown(mission: Mission, round: Round, claim: string): Shown | null
     round,
     fact => {
       if (atMs < 0 || fact.atMs === atMs) facts++
-      if (atMs < 0 && fact.kind === 'breached' && fact.claim === claim) atMs = fact.atMs
+      if (atMs < 0 && fact.kind === 'breached' && fact.claim === invariant) atMs = fact.atMs
     },
     (_nowMs, inputs) => {
       if (atMs >= 0) shown = { atMs, inputs, facts }
@@ -125,7 +125,7 @@ const believingNothing = (round: Round): Round => ({ ...round, settings: { ...ro
  * the simulation.
  */
 export function shownIn(mission: Mission, round: Round, failure: Failure): Shown | null {
-  return failure.kind === 'claim' ? claimShown(mission, round, failure.id) : figureShown(mission, round, failure.id)
+  return failure.kind === 'claim' ? findViolation(mission, round, failure.id) : figureShown(mission, round, failure.id)
 }
 
 /** Returns the round truncated at the point where the failure appeared. */

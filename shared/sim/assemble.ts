@@ -1,6 +1,6 @@
 import { emit, schedule } from './engine/context.ts'
 import { diceOf } from './engine/dice.ts'
-import type { Claim, Judge } from './model/claim.ts'
+import type { Invariant, Judge } from './model/claim.ts'
 import type { Fact } from './model/facts.ts'
 import type { FaultRegistry } from './model/fault.ts'
 import type { Mission } from './model/scenario.ts'
@@ -32,7 +32,7 @@ function castIn({ nodes }: World): { roles?: Roles } {
 /** Builds a run from a world. Everything that it adds is derived from the world and holds no state of its own. */
 export function assemble(parts: Parts, world: World): Run {
   const ids = world.nodes.map(node => node.self.id)
-  const claims = new Map<string, Seated>()
+  const invariants = new Map<string, Seated>()
   const folds = new Map<string, Folding[]>()
   const run: Run = {
     world,
@@ -43,7 +43,7 @@ export function assemble(parts: Parts, world: World): Run {
     sink: parts.sink ?? (() => {}),
     isDigested: parts.undigested !== true,
     folds,
-    claims,
+    invariants,
     links: null,
     cluster: { ...clusterOf(parts.mission, world), ...castIn(world) },
     alarmAtMs: ids.map(() => Infinity),
@@ -55,12 +55,12 @@ export function assemble(parts: Parts, world: World): Run {
   }
   ids.forEach((_, seat) => run.outs.push(outOf(run, seat)))
   throwDice(run)
-  for (const [id, claim] of Object.entries(parts.mission.claims)) {
-    const judge = judgeOf(run, id, claim)
-    claims.set(id, { id, claim, judge })
+  for (const [id, invariant] of Object.entries(parts.mission.invariants)) {
+    const judge = judgeOf(run, id, invariant)
+    invariants.set(id, { id, invariant, judge })
     // Folds mutate this object in place, so a clone of the world includes the invariant's current state.
-    const state = (world.claims[id] ??= claim.init(run.cluster, judge) as never)
-    for (const [kind, fold] of Object.entries(claim.folds))
+    const state = (world.invariants[id] ??= invariant.init(run.cluster, judge) as never)
+    for (const [kind, fold] of Object.entries(invariant.folds))
       folds.set(kind, [...(folds.get(kind) ?? []), { fold: fold as Folding['fold'], state, judge }])
   }
   ids.forEach((_, seat) => refreshAlarms(run, seat))
@@ -68,7 +68,7 @@ export function assemble(parts: Parts, world: World): Run {
 }
 
 /** Creates the interface through which an invariant reports violations, once per key, and schedules checks. */
-function judgeOf(run: Run, id: string, claim: Claim): Judge {
+function judgeOf(run: Run, id: string, invariant: Invariant): Judge {
   const { world } = run
   return {
     get nowMs() {
@@ -85,13 +85,13 @@ function judgeOf(run: Run, id: string, claim: Claim): Judge {
         node: null,
         claim: id,
         key,
-        severity: claim.severity,
+        severity: invariant.severity,
         values,
         before: [],
         because: witness,
       })
     },
-    checkAt: (atMs, key) => schedule(run, Math.max(atMs, world.nowMs), { kind: 'check', claim: id, key }),
+    checkAt: (atMs, key) => schedule(run, Math.max(atMs, world.nowMs), { kind: 'check', invariant: id, key }),
   }
 }
 

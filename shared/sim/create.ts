@@ -189,7 +189,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     parked: [],
     lanes: {},
     clients: [],
-    claims: {},
+    invariants: {},
     broken: {},
     ended: false,
   }

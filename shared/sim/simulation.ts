@@ -182,8 +182,8 @@ function dispatch(run: Run, event: ScheduledEvent): void {
       overdue(run, event.message, event.copy)
       return
     case 'check': {
-      const seated = run.claims.get(event.claim)
-      seated?.claim.due?.(run.world.claims[event.claim] as never, event.key, seated.judge, run.cluster)
+      const seated = run.invariants.get(event.invariant)
+      seated?.invariant.due?.(run.world.invariants[event.invariant] as never, event.key, seated.judge, run.cluster)
       return
     }
     default:

@@ -37,7 +37,7 @@ const FACTS_KEPT = 4_096
 export const PANELS_EVERY_MS = 100
 
 export interface Lamp {
-  claim: string
+  invariant: string
   words: string
   standing: Standing
 }
@@ -188,11 +188,11 @@ export function cockpit(mission: Mission, level: Level): Cockpit {
       return worstFirst(all)
         .slice(0, most)
         .map((breach): FeedItem => {
-          const claim = mission.claims[breach.claim]
+          const invariant = mission.invariants[breach.invariant]
           return {
             ...breach,
-            sentence: claim?.sentence(breach.values) ?? breach.claim,
-            prevention: claim?.prevention ?? '',
+            sentence: invariant?.sentence(breach.values) ?? breach.invariant,
+            prevention: invariant?.prevention ?? '',
           }
         })
     },
@@ -274,10 +274,10 @@ function foldCluster(start: CockpitCluster, mission: Mission, level: Level, wall
       return found?.n === n ? found : null
     },
     lamps: nowMs =>
-      Object.entries(mission.claims).map(([claim, { words }]) => ({
-        claim,
+      Object.entries(mission.invariants).map(([invariant, { words }]) => ({
+        invariant,
         words,
-        standing: trials.standing(claim, nowMs),
+        standing: trials.standing(invariant, nowMs),
       })),
     figures: nowMs =>
       figures.map(({ id, figure, state }) => ({

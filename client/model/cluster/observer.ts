@@ -14,7 +14,7 @@ import { flights } from './messages-in-flight.ts'
 export interface BreachSeen {
   n: FactNo
   atMs: SimMs
-  claim: string
+  invariant: string
   key: string
   severity: Severity
   values: { readonly [name: string]: Json }
@@ -265,7 +265,7 @@ function seenOf(fact: FactOf<'breached'>): BreachSeen {
   return {
     n: fact.n,
     atMs: fact.atMs,
-    claim: fact.claim,
+    invariant: fact.claim,
     key: fact.key,
     severity: fact.severity,
     values: fact.values,

@@ -30,7 +30,7 @@ export function evidence(
   const lamps = clusters.flatMap(one =>
     one
       .lamps(nowMs(one))
-      .filter(({ claim }) => claim === facts)
+      .filter(({ invariant }) => invariant === facts)
       .map(({ standing }) => ({ name: one.name, standing })),
   )
   if (lamps.length === 0) return null

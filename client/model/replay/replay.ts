@@ -21,7 +21,7 @@ import { texts as cockpitTexts } from '../../texts/cockpit.ts'
 export interface BreachWalk {
   n: FactNo
   atMs: SimMs
-  claim: string
+  invariant: string
   severity: Severity
   sentence: string
   prevention: string
@@ -87,10 +87,10 @@ function walkOf(breach: FactOf<'breached'>, facts: readonly Fact[], mission: Mis
   return {
     n: breach.n,
     atMs: breach.atMs,
-    claim: breach.claim,
+    invariant: breach.claim,
     severity: breach.severity,
     sentence: breachSentence(breach, mission),
-    prevention: mission.claims[breach.claim]?.prevention ?? '',
+    prevention: mission.invariants[breach.claim]?.prevention ?? '',
     steps: breach.because.flatMap(n => {
       const fact = facts[n]
       return fact === undefined ? [] : [{ fact, words: factWords(fact, mission, breach) }]

@@ -19,7 +19,7 @@ export function namesOf(round: Round, other: Round): readonly [string, string] {
 
 /** Returns the first violation of each invariant, in time order. */
 export function firstBreaches({ breaches }: Pick<Round, 'breaches'>): BreachWalk[] {
-  return breaches.filter(({ claim }, at) => breaches.findIndex(one => one.claim === claim) === at)
+  return breaches.filter(({ invariant }, at) => breaches.findIndex(one => one.invariant === invariant) === at)
 }
 
 /** One metric's formatted values in two rounds; null where a round has none. */

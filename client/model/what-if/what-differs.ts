@@ -11,8 +11,8 @@ import type { Alternative } from './alternatives.ts'
 import { firstDifference } from './fork-view.ts'
 import { percentOf } from './what-if.ts'
 
-export interface ClaimDiffers {
-  claim: string
+export interface InvariantDifference {
+  invariant: string
   /** The percentage of futures that violate it, as played and (`other`) in the alternative. */
   asPlayed: number
   other: number
@@ -22,9 +22,13 @@ export interface ClaimDiffers {
 const LUCK_PERCENT = 10
 
 /** Returns the invariants whose violation rate differs, largest difference first. */
-export function claimsDiffer(asPlayed: Shares, other: Shares): ClaimDiffers[] {
-  return [...new Set([...Object.keys(asPlayed.claims), ...Object.keys(other.claims)])]
-    .map(claim => ({ claim, asPlayed: percentOf(asPlayed, claim) ?? 0, other: percentOf(other, claim) ?? 0 }))
+export function invariantDifferences(asPlayed: Shares, other: Shares): InvariantDifference[] {
+  return [...new Set([...Object.keys(asPlayed.byInvariant), ...Object.keys(other.byInvariant)])]
+    .map(invariant => ({
+      invariant,
+      asPlayed: percentOf(asPlayed, invariant) ?? 0,
+      other: percentOf(other, invariant) ?? 0,
+    }))
     .filter(one => Math.abs(one.other - one.asPlayed) >= LUCK_PERCENT)
     .toSorted((a, b) => Math.abs(b.other - b.asPlayed) - Math.abs(a.other - a.asPlayed))
 }

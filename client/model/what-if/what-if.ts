@@ -36,13 +36,13 @@ interface Left {
 /**
  * Returns the percentage of futures that violate an invariant (any, if it is null), or null if there are no futures.
  */
-export function percentOf({ of, any, claims }: Shares, claim: string | null): number | null {
-  return of === 0 ? null : (100 * (claim === null ? any : (claims[claim] ?? 0))) / of
+export function percentOf({ of, any, byInvariant }: Shares, invariant: string | null): number | null {
+  return of === 0 ? null : (100 * (invariant === null ? any : (byInvariant[invariant] ?? 0))) / of
 }
 
 /** Returns the invariants that any of these futures violate. */
-export function claimsIn(all: readonly Shares[]): ReadonlySet<string> {
-  return new Set(all.flatMap(({ claims }) => Object.keys(claims)))
+export function violatedInvariants(all: readonly Shares[]): ReadonlySet<string> {
+  return new Set(all.flatMap(({ byInvariant }) => Object.keys(byInvariant)))
 }
 
 const numbers = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, at) => from + at + 1)
@@ -178,10 +178,10 @@ export class WhatIf {
   }
 
   /** Returns the time from which a violation was almost inevitable, or null if there is none or the curve has gaps. */
-  noReturnMs(claim: string | null): SimMs | null {
+  noReturnMs(invariant: string | null): SimMs | null {
     if (this.#curve.value.length < this.#times) return null
     return pointOfNoReturn(
-      this.#curve.value.map(({ atMs, shares }) => ({ atMs, percent: percentOf(shares, claim) ?? 0 })),
+      this.#curve.value.map(({ atMs, shares }) => ({ atMs, percent: percentOf(shares, invariant) ?? 0 })),
     )
   }
 

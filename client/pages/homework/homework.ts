@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { claimOf, readSolution, roundCodeOf } from '#shared/lesson/homework/code/solution.ts'
+import { reportedResultOf, readSolution, roundCodeOf } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { movesIn } from '#shared/lesson/homework/play.ts'
 import { askOwnPass } from '../../link/api/homework.ts'
@@ -65,7 +65,7 @@ export function makeHomework(opened: Opened): Homework {
   }
 
   function keepTry(solo: Solo): string {
-    const claimed = claimOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
+    const claimed = reportedResultOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
     const made = roundCodeOf(task, { moves: movesIn(task.mission, solo.soFar()), claimed })
     const others = tries.peek().filter(one => one.code !== made)
     const [poorest] = others

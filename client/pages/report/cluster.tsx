@@ -52,8 +52,8 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
           {texts.breaches} <span class="quiet">{report.breaches.length === 0 ? '' : report.breaches.length}</span>
         </h2>
         <div class="report-lamps">
-          {report.promises.map(({ claim, ...standing }) => (
-            <Lamp key={claim} state={standing.state} claim={claim} note={standingText(standing, endMs)} />
+          {report.promises.map(({ invariant, ...standing }) => (
+            <Lamp key={invariant} state={standing.state} invariant={invariant} note={standingText(standing, endMs)} />
           ))}
         </div>
         <Breaches
@@ -186,13 +186,13 @@ export function Breaches({
       {breaches.slice(0, most).map((one, at) => (
         <div key={one.fact} class="report-breach">
           <BreachItem
-            claim={one.claim}
+            invariant={one.invariant}
             severity={reportWords.severities[one.severity]}
             time={clockText(one.atMs)}
             sentence={one.sentence}
           />
           <p class="quiet">
-            {breaches.findIndex(({ claim }) => claim === one.claim) === at && (
+            {breaches.findIndex(({ invariant }) => invariant === one.invariant) === at && (
               <>
                 {texts.prevention} {one.prevention}{' '}
               </>
@@ -203,7 +203,7 @@ export function Breaches({
                 href={pathTo(`/replay/${id}#breach=${one.fact}`)}
                 target="_blank"
                 rel="noreferrer"
-                aria-label={texts.watchBreach(one.claim, clockText(one.atMs))}
+                aria-label={texts.watchBreach(one.invariant, clockText(one.atMs))}
               >
                 {texts.watchIt}
               </a>

@@ -56,7 +56,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
   }
   const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text()], 'application/jsonl')
   const broke = worstFirst(solo.breaches)
-  const claims = [...new Set(broke.map(({ claim }) => claim))]
+  const violatedInvariants = [...new Set(broke.map(({ claim: invariant }) => invariant))]
   return (
     <div class="play solo-over">
       <header class="topbar">
@@ -93,16 +93,19 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
             <div class="solo-after">
               <section>
                 <h2>{texts.broke}</h2>
-                {claims.length === 0 && <p>{solo.score().safety === null ? texts.untried : texts.nothingBroke}</p>}
+                {violatedInvariants.length === 0 && (
+                  <p>{solo.score().safety === null ? texts.untried : texts.nothingBroke}</p>
+                )}
                 <ul class="solo-broke">
-                  {claims.map(claim => {
-                    const all = broke.filter(one => one.claim === claim)
+                  {violatedInvariants.map(invariant => {
+                    const all = broke.filter(one => one.claim === invariant)
                     const one = all[0]
                     return one === undefined ? null : (
-                      <li key={claim}>
-                        <b>{mission.claims[claim]?.words}</b> <span class="quiet">{texts.times(all.length)}</span>
+                      <li key={invariant}>
+                        <b>{mission.invariants[invariant]?.words}</b>{' '}
+                        <span class="quiet">{texts.times(all.length)}</span>
                         <p>{breachSentence(one, mission)}</p>
-                        <p class="quiet">{mission.claims[claim]?.prevention}</p>
+                        <p class="quiet">{mission.invariants[invariant]?.prevention}</p>
                       </li>
                     )
                   })}

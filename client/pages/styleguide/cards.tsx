@@ -88,7 +88,7 @@ export function Cards() {
           onStop={nothing}
         />
         <BreachItem
-          claim="no-stale-serve"
+          invariant="no-stale-serve"
           severity="severe"
           time="Heron 02:36.2"
           sentence="A, cut off since 02:14, answered blue to get color."

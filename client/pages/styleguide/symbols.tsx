@@ -60,10 +60,10 @@ export function Symbols() {
           ]}
         />
         <h3>Lamps</h3>
-        <Lamp state="kept" claim="one-vote" note="kept 5 times" />
-        <Lamp state="untried" claim="steps-down" note="not tried" />
-        <Lamp state="broken" claim="no-stale-serve" note="broken once" />
-        <Lamp state="due" claim="leader-returns" note="due in 0:30" />
+        <Lamp state="kept" invariant="one-vote" note="kept 5 times" />
+        <Lamp state="untried" invariant="steps-down" note="not tried" />
+        <Lamp state="broken" invariant="no-stale-serve" note="broken once" />
+        <Lamp state="due" invariant="leader-returns" note="due in 0:30" />
       </div>
     </section>
   )

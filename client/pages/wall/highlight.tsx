@@ -25,7 +25,7 @@ export function highlightWords(
       const { breach } = highlight
       return {
         title: say.broke,
-        promise: mission.claims[breach.claim]?.words ?? breach.claim,
+        promise: mission.invariants[breach.claim]?.words ?? breach.claim,
         question: say.askBreach,
         answer: breachSentence(breach, mission),
       }

@@ -42,7 +42,7 @@ export function wrongIn(
   const breaches = broken.map((breach, at) => ({
     kind: 'is-breach' as const,
     text: mission === undefined ? breach.claim : breachSentence(breach, mission),
-    again: broken.findIndex(({ claim }) => claim === breach.claim) < at,
+    again: broken.findIndex(({ claim: invariant }) => invariant === breach.claim) < at,
   }))
   const missed = Object.entries(mission?.figures ?? {}).flatMap(([id, figure]): Said[] => {
     const value = figures?.[id] ?? null

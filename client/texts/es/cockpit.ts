@@ -246,7 +246,7 @@ export const texts: Words<typeof english> = {
     empty: 'No se ha roto ninguna garantía.',
     untried: 'Nada ha puesto a prueba ninguna garantía.',
     witness: count => `Mostrar el testigo, ${plural(count, 'hecho', 'hechos')}`,
-    witnessTitle: claim => `Por qué se rompió ${claim}`,
+    witnessTitle: invariant => `Por qué se rompió ${invariant}`,
     walk: 'Los hechos, en su orden. Recórrelos con las flechas arriba y abajo.',
     prevention: 'Qué lo habría evitado',
     letGo: 'Esta página ya no guarda este hecho. La repetición lo tiene.',
@@ -283,11 +283,11 @@ export const texts: Words<typeof english> = {
   evidence: {
     value: (value, cluster) => `${value} en ${cluster}`,
     more: count => `${count} más`,
-    held: claim => `${claim} se cumplió en todos los grupos.`,
-    heldIn: (claim, held, all) =>
-      `${claim} se cumplió en ${held} de ${all} grupos. En los demás nada la puso a prueba.`,
-    untried: claim => `Nada puso a prueba ${claim}.`,
-    broke: (claim, where) => `${claim} se rompió ${where}.`,
+    held: invariant => `${invariant} se cumplió en todos los grupos.`,
+    heldIn: (invariant, held, all) =>
+      `${invariant} se cumplió en ${held} de ${all} grupos. En los demás nada la puso a prueba.`,
+    untried: invariant => `Nada puso a prueba ${invariant}.`,
+    broke: (invariant, where) => `${invariant} se rompió ${where}.`,
     brokeIn: (count, cluster) => `${count === 1 ? 'una vez' : `${count} veces`} en ${cluster}`,
   },
 }

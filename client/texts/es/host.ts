@@ -169,7 +169,7 @@ export const texts: Words<typeof english> = {
     putAway: 'Apartar el plan',
     halt: 'Parar todo',
     faultsOf: cluster => `Fallos de ${cluster}`,
-    broke: (claim, clock) => `${claim} se rompió en ${clock}`,
+    broke: (invariant, clock) => `${invariant} se rompió en ${clock}`,
     waits: {
       leader: seconds => (seconds === '0' ? 'cuando alguien mande' : `cuando alguien lleve ${seconds} s al mando`),
       noLeader: seconds => (seconds === '0' ? 'cuando nadie mande' : `cuando nadie haya mandado en ${seconds} s`),
@@ -177,7 +177,7 @@ export const texts: Words<typeof english> = {
       after: (seconds, fault) =>
         seconds === '0' ? `cuando acabe ${fault}` : `${seconds} s después del fin de ${fault}`,
       reached: milestone => `al llegar a ${milestone}`,
-      breach: claim => `cuando se rompa ${claim ?? 'una garantía'}`,
+      breach: invariant => `cuando se rompa ${invariant ?? 'una garantía'}`,
     },
     monkeyTitle: seed => `Mono ${seed}`,
     savedTitle: (title, round, cluster) => `${title}, ronda ${round}, ${cluster}`,

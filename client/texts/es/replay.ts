@@ -46,14 +46,14 @@ export const texts: Words<typeof english> = {
     asked: (clock, question) => `Preguntado en ${clock}: ${question}`,
     overview: breaches =>
       `Toda la ronda: cuánto pasó, fallos y ${breaches === 1 ? 'una ruptura' : `${breaches} rupturas`}`,
-    broke: (claim, clock) => `${claim} se rompió en ${clock}`,
+    broke: (invariant, clock) => `${invariant} se rompió en ${clock}`,
   },
   walk: {
     tryRule: 'Probar esta regla',
     label: 'Garantías rotas',
     head: breaches => (breaches === 1 ? 'Se rompió una garantía' : `${breaches} veces se rompió una garantía`),
     key: 'B: la siguiente',
-    how: claim => ['La garantía', claim, 'se rompió así'],
+    how: invariant => ['La garantía', invariant, 'se rompió así'],
     facts: facts => `lo ${facts === 1 ? 'muestra 1 hecho' : `muestran ${facts} hechos`}`,
     step: (step, of) => `paso ${step} de ${of}`,
     before: 'Paso anterior',
@@ -115,19 +115,20 @@ export const texts: Words<typeof english> = {
     stop: 'Parar',
     goOn: 'Seguir',
     progress: share => `${Math.round(share * 100)} % de la curva está jugado`,
-    curve: claim =>
-      claim === null
+    curve: invariant =>
+      invariant === null
         ? 'Futuros que rompen algo, según la bifurcación'
-        : `Futuros que rompen ${claim}, según la bifurcación`,
+        : `Futuros que rompen ${invariant}, según la bifurcación`,
     breaking: 'Futuros que rompen',
-    ofClaim: (claim, percent) => `${claim ?? 'alguna garantía'}${percent === null ? '' : `: ${Math.round(percent)} %`}`,
+    ofInvariant: (invariant, percent) =>
+      `${invariant ?? 'alguna garantía'}${percent === null ? '' : `: ${Math.round(percent)} %`}`,
     curveLabel: (from, to) =>
       `Parte de cien futuros que lo rompen, según el momento de la bifurcación: de ${Math.round(from)} a ${Math.round(to)} de 100`,
     noReturn: 'punto sin retorno',
     futures: 'Cien futuros',
     breakHold: (broken, hold) => `${broken} rompen, ${hold} aguantan`,
-    differs: (claim, other, asPlayed) =>
-      `${claim} se rompe en ${Math.round(other)} de 100, como se jugó en ${Math.round(asPlayed)}.`,
+    differs: (invariant, other, asPlayed) =>
+      `${invariant} se rompe en ${Math.round(other)} de 100, como se jugó en ${Math.round(asPlayed)}.`,
     partsAt: clock => `Se separan en ${clock}`,
     failed: why => `Los futuros no se pueden jugar: ${why}.`,
     cache: (made, here) =>

@@ -25,7 +25,7 @@ export const texts: Words<typeof english> = {
   cluster: 'El grupo',
   watch: 'Ver la repetición',
   watchIt: 'Ver cómo pasó',
-  watchBreach: (claim, clock) => `Ver cómo pasó: ${claim} en ${clock}`,
+  watchBreach: (invariant, clock) => `Ver cómo pasó: ${invariant} en ${clock}`,
   untrusted: 'La grabación está dañada o al repetirla no da los mismos hechos. No te fíes de estas cifras.',
   damaged: damage => `La grabación está dañada. Se informa de lo que hay antes del daño. ${damage}`,
   factsOnly: (made, here) =>

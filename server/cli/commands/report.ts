@@ -132,7 +132,7 @@ function textLines(report: Report, mission: Mission): string[] {
     '',
     report.breaches.length === 0 ? 'No claim broke.' : `${count(report.breaches.length, 'breach', 'breaches')}:`,
     ...report.breaches.flatMap(breach => [
-      `${clockText(breach.atMs)}  ${breach.claim} (${breach.severity})`,
+      `${clockText(breach.atMs)}  ${breach.invariant} (${breach.severity})`,
       ...indented([breach.sentence, `Prevented by: ${breach.prevention}`]),
     ]),
   ]

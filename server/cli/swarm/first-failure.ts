@@ -71,9 +71,9 @@ export async function keepFirst(
   }
 }
 
-function sentenceOf({ mission, claims }: Totals, { failure }: FirstFailure): string {
+function sentenceOf({ mission, invariants }: Totals, { failure }: FirstFailure): string {
   if (failure.kind === 'claim') {
-    const breach = claims.get(failure.id)?.first?.breach
+    const breach = invariants.get(failure.id)?.first?.breach
     assert(breach !== undefined, `a claim ${failure.id} that broke has a first breach`)
     return breachSentence(breach, mission)
   }

@@ -53,7 +53,7 @@ export class Progress {
 /** Formats a progress line, e.g. `eager: 3,200 of 10,000 seeds, 163 a second, quorum-to-lead 12, 42 s left`. */
 export function progressLine(totals: Totals, seeds: number, elapsedMs: number): string {
   const perSecond = elapsedMs === 0 ? 0 : totals.seeds / (elapsedMs / 1_000)
-  const broken = [...totals.claims]
+  const broken = [...totals.invariants]
     .filter(([, total]) => total.breaches > 0)
     .map(([id, total]) => `${id} ${grouped(total.breaches)}`)
   return [

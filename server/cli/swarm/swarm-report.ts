@@ -64,8 +64,8 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
     facts: totals.facts,
     failingSeeds: totals.failingSeeds,
     exposedSeeds: totals.exposedSeeds,
-    claims: Object.fromEntries(
-      [...totals.claims].map(([id, { seeds, breaches, first, severity }]) => [
+    invariants: Object.fromEntries(
+      [...totals.invariants].map(([id, { seeds, breaches, first, severity }]) => [
         id,
         { severity, seeds, breaches, firstSeed: first?.seed ?? null },
       ]),
@@ -105,7 +105,7 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
         ? null
         : {
             kind: found.failure.kind,
-            claim: found.failure.id,
+            invariant: found.failure.id,
             seed: found.seed,
             atMs: found.atMs,
             sentence: found.sentence,
@@ -154,9 +154,9 @@ function foundLines(found: Found): string[] {
 /** Formats the text report for one rule set. */
 export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
   const { totals, found } = swarmed
-  const { mission, seeds, failingSeeds, exposedSeeds, claims } = totals
+  const { mission, seeds, failingSeeds, exposedSeeds, invariants } = totals
   const shares = sharesOf(totals)
-  const claimRows = [...claims].map(([id, total]) => [
+  const invariantRows = [...invariants].map(([id, total]) => [
     id,
     total.severity,
     grouped(total.seeds),
@@ -187,7 +187,7 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
       ? []
       : [`In ${count(exposedSeeds, 'seed')} a figure was missed that good rules meet there.`]),
     '',
-    ...table([['claim', 'severity', 'seeds', 'share', 'breaches', 'first seed'], ...claimRows], [2, 3, 4, 5]),
+    ...table([['claim', 'severity', 'seeds', 'share', 'breaches', 'first seed'], ...invariantRows], [2, 3, 4, 5]),
     '',
     ...table([['figure', 'median', '90%', '99%', 'most', 'met', 'objective'], ...figureRows], [1, 2, 3, 4, 5]),
     ...(shares.length === 0

@@ -79,7 +79,7 @@ export function exposedBy(
 }
 
 /** How often an invariant was violated, and its first violation. */
-export interface ClaimTotal {
+export interface InvariantTotal {
   severity: Severity
   seeds: number
   breaches: number
@@ -118,7 +118,7 @@ export class Totals {
    */
   exposedSeeds = 0
   shownSeeds = 0
-  readonly claims: Map<string, ClaimTotal>
+  readonly invariants: Map<string, InvariantTotal>
   readonly figures: Map<string, FigureTotal>
   /** Seeds for which the simulation threw an error. */
   readonly errors: { seed: Seed; message: string }[] = []
@@ -127,8 +127,8 @@ export class Totals {
   constructor(mission: Mission, rules: string) {
     this.mission = mission
     this.rules = rules
-    this.claims = new Map(
-      Object.entries(mission.claims).map(([id, { severity }]) => [
+    this.invariants = new Map(
+      Object.entries(mission.invariants).map(([id, { severity }]) => [
         id,
         { severity, seeds: 0, breaches: 0, first: null },
       ]),
@@ -143,7 +143,7 @@ export class Totals {
     if (broken.length > 0) this.failingSeeds++
     if (broken.length > 0 || exposed) this.shownSeeds++
     for (const { first, breaches } of broken) {
-      const total = this.claims.get(first.claim)
+      const total = this.invariants.get(first.claim)
       if (total === undefined) continue
       total.seeds++
       total.breaches += breaches
@@ -179,12 +179,12 @@ export class Totals {
 
   /** The first occurrence of the misconception's known failure or, failing that, of any violation. */
   get first(): FirstFailure | null {
-    return this.found ?? this.#firstOf([...this.claims.keys()])
+    return this.found ?? this.#firstOf([...this.invariants.keys()])
   }
 
-  #firstOf(claims: readonly string[]): FirstFailure | null {
-    const firsts = claims.flatMap((id): FirstFailure[] => {
-      const first = this.claims.get(id)?.first ?? null
+  #firstOf(invariants: readonly string[]): FirstFailure | null {
+    const firsts = invariants.flatMap((id): FirstFailure[] => {
+      const first = this.invariants.get(id)?.first ?? null
       return first === null ? [] : [{ failure: { kind: 'claim', id }, seed: first.seed, atMs: first.breach.atMs }]
     })
     return firsts.toSorted((a, b) => a.seed - b.seed || (a.atMs ?? 0) - (b.atMs ?? 0))[0] ?? null

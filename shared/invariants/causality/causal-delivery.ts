@@ -1,4 +1,4 @@
-import type { Claim, Folds, Trials } from '../../sim/model/claim.ts'
+import type { Invariant, Folds, Trials } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -153,7 +153,7 @@ const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
  * An applied operation stays applied, even after a crash. Only the first operation that a node lacks from an origin's
  * log is reported, and only once; the next can be reported after the node has applied it.
  */
-export const causalDelivery = (deliveries: Shows<Delivery>, own: OwnWords = {}): Claim<State> => ({
+export const causalDelivery = (deliveries: Shows<Delivery>, own: OwnWords = {}): Invariant<State> => ({
   words: 'No operation is applied at a node before one in its causal past.',
   severity: 'severe',
   concept: 'causal order',

@@ -1,4 +1,4 @@
-import type { Claim, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, Judge } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -53,7 +53,7 @@ function edge(first: Mark, second: Mark, judge: Judge): void {
  * transitive, so every path between a violating pair contains a violating edge, which is detected no later than the
  * pair would be. O(1) per edge; stores one record per event.
  */
-export const clockCondition = (events: Shows<Stamped>, own: OwnWords = {}): Claim<State> => ({
+export const clockCondition = (events: Shows<Stamped>, own: OwnWords = {}): Invariant<State> => ({
   words: 'What happened before has the lower Lamport stamp.',
   severity: 'severe',
   concept: 'logical clocks',

@@ -1,4 +1,4 @@
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -65,7 +65,7 @@ const inWords = (vector: readonly number[]): string => `[${vector.join(', ')}]`
  * Time per fact depends only on the square of the cluster size and on the event's edges, plus a scan of one node's
  * events for a violation. Stores two vectors per event.
  */
-export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}): Claim<State> => ({
+export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}): Invariant<State> => ({
   words: 'One vector is below another exactly when its event happened before the other.',
   severity: 'severe',
   concept: 'vector clocks',

@@ -1,4 +1,4 @@
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -14,7 +14,7 @@ interface State {
  * actions as leader, and `votes` the votes cast. Every candidate of a term after the first exercises the invariant.
  * O(1) per fact.
  */
-export const electionSafety = (leads: Shows<Leads>, votes: Shows<Votes>, own: OwnWords = {}): Claim<State> => ({
+export const electionSafety = (leads: Shows<Leads>, votes: Shows<Votes>, own: OwnWords = {}): Invariant<State> => ({
   words: 'At most one node leads a term.',
   severity: 'severe',
   concept: 'leader election',

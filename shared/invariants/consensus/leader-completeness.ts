@@ -1,4 +1,4 @@
-import type { Claim, Judge, Trials } from '../../sim/model/claim.ts'
+import type { Invariant, Judge, Trials } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { noteDisk, watchDisks } from './logs.ts'
@@ -108,7 +108,7 @@ export const leaderCompleteness = (
   leads: Shows<Leads>,
   commits: Shows<Committed>,
   own: OwnWords = {},
-): Claim<State> => ({
+): Invariant<State> => ({
   words: 'What was committed in a term is in the log of every leader of a later term.',
   severity: 'severe',
   concept: 'replicated log',

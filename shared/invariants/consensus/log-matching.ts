@@ -1,5 +1,5 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { keptSince } from './disks.ts'
 import type { DiskLog, LogEntry } from './logs.ts'
@@ -26,7 +26,7 @@ interface State {
  * its command and the term of the previous entry. The full property follows by induction. Past logs are compared as
  * well as current ones. `disks` extracts the persisted logs. O(1) per persisted entry.
  */
-export const logMatching = (disks: Shows<DiskLog>, own: OwnWords = {}): Claim<State> => ({
+export const logMatching = (disks: Shows<DiskLog>, own: OwnWords = {}): Invariant<State> => ({
   words: 'Two logs that have an entry of the same index and term are the same up to there.',
   severity: 'severe',
   concept: 'replicated log',

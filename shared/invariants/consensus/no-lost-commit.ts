@@ -1,5 +1,5 @@
 import { and } from '../../i18n/format.ts'
-import type { Claim, ClusterInfo, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Judge } from '../../sim/model/claim.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { noteDisk, watchDisks } from './logs.ts'
@@ -61,7 +61,11 @@ function lookForMajority(
  * and can only be lost with it. `disks` extracts the persisted logs, and `commits` the leaders' commit decisions.
  * Logarithmic time per node and fact.
  */
-export const noLostCommit = (disks: Shows<DiskLog>, commits: Shows<Committed>, own: OwnWords = {}): Claim<State> => ({
+export const noLostCommit = (
+  disks: Shows<DiskLog>,
+  commits: Shows<Committed>,
+  own: OwnWords = {},
+): Invariant<State> => ({
   words: 'A committed entry is on the disks of a majority, for ever, and no other takes its place.',
   severity: 'severe',
   concept: 'commit',

@@ -1,4 +1,4 @@
-import type { Claim, Trials } from '../../sim/model/claim.ts'
+import type { Invariant, Trials } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -50,7 +50,7 @@ function rivalsTry(votes: Shows<Votes>, asked: Shows<VoteAsked>): Trials {
  * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `requests` the delivered
  * vote requests. O(1) per fact.
  */
-export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: OwnWords = {}): Claim<State> => ({
+export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: OwnWords = {}): Invariant<State> => ({
   words: 'Every node votes for at most one candidate a term, crashes included.',
   severity: 'severe',
   concept: 'quorum',

@@ -1,5 +1,5 @@
 import { and } from '../../i18n/format.ts'
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -23,7 +23,7 @@ export const quorumToLead = (
   leads: Shows<Leads>,
   votes: Shows<Votes>,
   own: OwnWords = {},
-): Claim<State> => ({
+): Invariant<State> => ({
   words: 'To lead a term, you need votes from more than half of all nodes.',
   severity: 'severe',
   concept: 'quorum',

@@ -1,5 +1,5 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Claim, Folds, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, Folds, Judge } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import type { Applied } from './logs.ts'
@@ -24,7 +24,7 @@ const eachOf = <T>(applies: Applies, take: (state: T, one: Applied, fact: Fact, 
  * Checks Raft's State Machine Safety: no two nodes apply different commands at the same index (Ongaro and Ousterhout,
  * 2014, Figure 3), and neither does one node before and after a crash. O(1) per applied command.
  */
-export const stateMachineSafety = (applies: Applies, own: OwnWords = {}): Claim<State> => ({
+export const stateMachineSafety = (applies: Applies, own: OwnWords = {}): Invariant<State> => ({
   words: 'All nodes apply the same command at the same index.',
   severity: 'severe',
   concept: 'replicated state machine',

@@ -1,4 +1,4 @@
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -29,7 +29,7 @@ interface State {
  * The highest token counts across crashes, so the store must persist it. Equal tokens are allowed, because a holder may
  * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
-export const fencingMonotonic = (writes: Shows<Fenced>, own: OwnWords = {}): Claim<State> => ({
+export const fencingMonotonic = (writes: Shows<Fenced>, own: OwnWords = {}): Invariant<State> => ({
   words: 'A storage never accepts a token below the highest that it has seen.',
   severity: 'severe',
   concept: 'fencing token',

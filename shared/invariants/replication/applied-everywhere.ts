@@ -1,4 +1,4 @@
-import type { Claim, ClusterInfo, Folds, Judge, Trials } from '../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Folds, Judge, Trials } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { Delivery } from '../causality/causal-delivery.ts'
 import { foldsOf, joined } from '../common/observed.ts'
@@ -114,7 +114,11 @@ const updatesTry = (updates: Shows<Delivery>, withinMs: number): Trials =>
  * update that it lacks. O(1) per fact for a fixed cluster size; a deadline check is linear in the number of pending
  * updates.
  */
-export const appliedEverywhere = (updates: Shows<Delivery>, withinMs: number, own: OwnWords = {}): Claim<State> => ({
+export const appliedEverywhere = (
+  updates: Shows<Delivery>,
+  withinMs: number,
+  own: OwnWords = {},
+): Invariant<State> => ({
   words: `Every node applies every update within ${seconds(withinMs)}, or within that time of the last heal.`,
   severity: 'liveness',
   concept: 'convergence',

@@ -1,5 +1,5 @@
 import { hashOf } from '../../consistency/json.ts'
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/claim.ts'
 import { mixValue } from '../../sim/engine/digest.ts'
 import { finish, hashText } from '../../sim/engine/hash.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
@@ -74,7 +74,7 @@ const digestOf = (state: Json): string => `${finish(mixValue(0, state))} ${hashO
  * one in 2^64 pairs). Reports one violation per pair of nodes. Time is linear in the size of the fact; stores one entry
  * per set.
  */
-export const strongConvergence = (replicas: Shows<Replica>, own: OwnWords = {}): Claim<State> => ({
+export const strongConvergence = (replicas: Shows<Replica>, own: OwnWords = {}): Invariant<State> => ({
   words: 'Nodes into which the same updates went have the same state.',
   severity: 'severe',
   concept: 'convergence',

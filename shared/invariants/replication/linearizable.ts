@@ -5,7 +5,7 @@
 
 import { capital } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
-import type { Claim, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, Judge } from '../../sim/model/claim.ts'
 import { cloneJson } from '../../sim/model/json.ts'
 import type { HistorySpec } from '../../sim/model/scenario.ts'
 import type { Json, Shape } from '../../sim/model/types.ts'
@@ -84,7 +84,7 @@ export function linearizable<S extends Shape>(
   spec: HistorySpec<S>,
   own: OwnWords = {},
   limits: OnlineLimits = ONLINE_LIMITS,
-): Claim<LinearizableState> {
+): Invariant<LinearizableState> {
   const kind = Object.hasOwn(models, spec.model) ? models[spec.model] : undefined
   if (kind === undefined) fail(`there is no model ${spec.model}`)
   const model = kind.make(spec.init)

@@ -1,5 +1,5 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/claim.ts'
 import { drawBetween } from '../../sim/engine/random.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
@@ -90,7 +90,7 @@ export const mergeLaws = (
   shows: Shows<Merged>,
   merges: { readonly [by: string]: Merge },
   own: OwnWords = {},
-): Claim<State> => ({
+): Invariant<State> => ({
   words: 'Merging is commutative, associative and idempotent, and loses nothing.',
   severity: 'severe',
   concept: 'merge',

@@ -1,5 +1,5 @@
 import { and } from '../../i18n/format.ts'
-import type { Claim, Tried } from '../../sim/model/claim.ts'
+import type { Invariant, Tried } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { keptSince } from '../consensus/disks.ts'
 import type { Disk, Written } from '../consensus/disks.ts'
@@ -40,7 +40,7 @@ export const quorumBeforeAck = <E extends Written>(
   { disks, nameOf }: Stores<E>,
   answers: Shows<Answered>,
   own: OwnWords = {},
-): Claim<State> => ({
+): Invariant<State> => ({
   words: 'A customer is answered only after more than half of all disks took what the answer rests on.',
   severity: 'minor',
   concept: 'quorum',

@@ -2,7 +2,7 @@
 // to missions whose replies carry the version that was read or written, with a total order of versions per object.
 // Anomalies that the versions do not reveal, such as a lost write, are left to the checkers of complete histories.
 
-import type { Claim, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, Judge } from '../../sim/model/claim.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { OwnWords, Shows } from '../common/observed.ts'
@@ -63,7 +63,7 @@ interface Rule {
  */
 const guarantee =
   ({ words, prevention, first, then }: Rule) =>
-  (steps: Shows<SessionStep>, own: OwnWords = {}): Claim<State> => ({
+  (steps: Shows<SessionStep>, own: OwnWords = {}): Invariant<State> => ({
     words,
     severity: 'severe',
     concept: 'session guarantees',

@@ -1,5 +1,5 @@
 import { AssertionFailed } from '../../sim/model/assert.ts'
-import { claimOf, readSolution } from './code/solution.ts'
+import { reportedResultOf, readSolution } from './code/solution.ts'
 import type { Solution, Task, Unread } from './code/solution.ts'
 import { playSteps } from './play.ts'
 import type { Impossible, Outcome } from './play.ts'
@@ -32,7 +32,7 @@ export function* checkSteps(code: string, tasks: readonly Task[]): Generator<voi
   try {
     const played = yield* playSteps(task.mission, task.exercise, solution.moves)
     if (!played.ok) return { ...played, name }
-    const { earned, print } = claimOf(played.outcome)
+    const { earned, print } = reportedResultOf(played.outcome)
     return earned === claimed.earned && print === claimed.print
       ? { ...read, outcome: played.outcome }
       : { ok: false, refusal: { code: 'does-not-follow', claimed: claimed.earned, earned }, name }

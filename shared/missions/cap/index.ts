@@ -6,7 +6,7 @@ import { usualPace } from '../usual/pace.ts'
 import { countsOf } from './account.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims } from './claims/index.ts'
+import { invariants } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { PRICE_MAX, USUAL_PRICES, priceOf } from './prices.ts'
@@ -64,7 +64,7 @@ const base: Omit<
     priceOf,
     payer: ({ values }) => String(values['debtor'] ?? values['node']),
   },
-  claims,
+  invariants,
   figures,
   bentClocks: false,
   chaos,

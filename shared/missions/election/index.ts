@@ -4,7 +4,7 @@ import { wordedIn } from '../worded.ts'
 import { usualPace } from '../usual/pace.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims } from './claims/index.ts'
+import { invariants } from './claims/index.ts'
 import { figures, leading } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { knowsLeader, levels, mayGrant, rules } from './rules.ts'
@@ -72,7 +72,7 @@ const base: Omit<
     operation: (client, n) => ({ kind: 'stamp', parcel: (client + 1) * 1_000 + n }),
   },
   pay: { wrongCosts: 30 },
-  claims,
+  invariants,
   figures,
   leading,
   bentClocks: false,

@@ -5,7 +5,7 @@ import { usualPace } from '../usual/pace.ts'
 import { allows } from './allows.ts'
 import { bankActionsIn } from './bank-actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims } from './claims/index.ts'
+import { invariants } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules } from './rules.ts'
@@ -62,7 +62,7 @@ const base: Omit<
   outcome: ({ kind }) => (kind === 'paid' ? 'served' : 'refused'),
   // No wrong idea serves more customers than good play, so any price will do. At 3 a guess must be right 3 times in 4.
   pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partners: ['bank'] },
-  claims,
+  invariants,
   figures,
   bentClocks: false,
   chaos,

@@ -5,7 +5,7 @@ import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './claims/watch.ts'
 import type { Change, Watch } from './claims/watch.ts'
-import type { ClaimId } from './claims/index.ts'
+import type { InvariantId } from './claims/index.ts'
 import { english } from './words/en.ts'
 import { rightBeliefs } from './right-beliefs.ts'
 import { timing } from './state.ts'
@@ -158,7 +158,7 @@ function fold(raw: object, fact: Fact): void {
     foldDelivered(state.watch, fact)
     return
   }
-  if (fact.kind === 'breached' && fact.claim === ('strong-completeness' satisfies ClaimId)) {
+  if (fact.kind === 'breached' && fact.claim === ('strong-completeness' satisfies InvariantId)) {
     state.late = true
     state.longestMs = Math.max(state.longestMs, fact.atMs - Number(fact.values['crashMs']))
     return

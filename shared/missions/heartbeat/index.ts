@@ -3,7 +3,7 @@ import { wordedIn } from '../worded.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims } from './claims/index.ts'
+import { invariants } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules, senderOf } from './rules.ts'
@@ -52,7 +52,7 @@ const base: Omit<
     operation: () => ({ kind: 'none' }),
   },
   pay: { wrongCosts: 10, figure: 'accuracy', payer: ({ values }) => String(values['node']) },
-  claims,
+  invariants,
   figures,
   bentClocks: false,
   chaos,

@@ -6,7 +6,7 @@ import { usualPace } from '../usual/pace.ts'
 import { actionsIn } from './actions.ts'
 import { betsIn } from './bets.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims } from './claims/index.ts'
+import { invariants } from './claims/index.ts'
 import { diaryIn } from './diary.ts'
 import { figures } from './figures/index.ts'
 import { hindsightIn } from './hindsight.ts'
@@ -62,7 +62,7 @@ const base: Omit<
   },
   outcome: ({ kind }) => (kind === 'whole' ? 'served' : 'refused'),
   pay: { wrongCosts: 3, payer: ({ values }) => String(values['node']) },
-  claims,
+  invariants,
   figures,
   bentClocks: false,
   chaos,

@@ -5,7 +5,7 @@ import { wordedIn } from '../worded.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import { allows } from './allows.ts'
 import { chaos } from './chaos.ts'
-import { claims } from './claims/index.ts'
+import { invariants } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { locking } from './locking.ts'
 import { misconceptions } from './misconceptions.ts'
@@ -66,7 +66,7 @@ const base: Omit<
     payer: ({ values }) => String(values['store'] ?? values['lock'] ?? values['node']),
     partners: ['lock', 'file'],
   },
-  claims,
+  invariants,
   figures,
   bentClocks: false,
   chaos,

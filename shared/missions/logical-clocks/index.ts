@@ -4,7 +4,7 @@ import type { Mission } from '../../sim/model/scenario.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { actionsIn, opIn, opNumbered, rightAnswer } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims } from './claims/index.ts'
+import { invariants } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, nextAtMs, rules } from './rules.ts'
@@ -67,7 +67,7 @@ const base: Omit<
   // Whoever has an order stamped or compared needs nobody else.
   needs: () => 'itself',
   pay: { wrongCosts: 10 },
-  claims,
+  invariants,
   figures,
   bentClocks: true,
   chaos,

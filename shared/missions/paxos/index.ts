@@ -4,7 +4,7 @@ import { usualPace } from '../usual/pace.ts'
 import { acceptorActionsIn } from './acceptor.ts'
 import { allows } from './allows.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims } from './claims/index.ts'
+import { invariants } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { lateMessageIn } from './positions/late-letter.ts'
@@ -54,7 +54,7 @@ const base: Omit<
   misconceptions,
   workload,
   pay: { wrongCosts: 3, payer: ({ values }) => values['node'] as string | undefined },
-  claims,
+  invariants,
   figures,
   bentClocks: true,
   chaos,

@@ -4,7 +4,7 @@ import type { Mission } from '../../sim/model/scenario.ts'
 import type { NodeEvent } from '../../sim/model/types.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims, history } from './claims/index.ts'
+import { invariants, history } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules } from './rules.ts'
@@ -86,7 +86,7 @@ const base: Omit<
   outcome: reply => (reply.kind !== 'failed' ? 'served' : reply.sure ? 'refused' : 'unknown'),
   isSafeWith: cluster => quorumOf(cluster).read + quorumOf(cluster).write > cluster.nodes.length,
   pay: { wrongCosts: 100 },
-  claims,
+  invariants,
   figures,
   bentClocks: true,
   chaos,

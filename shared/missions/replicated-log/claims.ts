@@ -10,7 +10,7 @@ import {
   oneVote,
   stateMachineSafety,
 } from '../../invariants/index.ts'
-import type { Claim } from '../../sim/model/claim.ts'
+import type { Invariant } from '../../sim/model/claim.ts'
 import type { HistorySpec } from '../../sim/model/scenario.ts'
 import { votes, votesAsked } from '../voting/shown.ts'
 import type { Acted, Disk, Message, ReplicatedLog } from './types.ts'
@@ -49,15 +49,15 @@ export const history: HistorySpec<ReplicatedLog> = {
 }
 
 /** All claims of the mission, each resting on those before it. The cockpit shows them in this order. */
-export const claims = {
-  'one-vote': oneVote(votes, votesAsked) as unknown as Claim,
-  'election-safety': electionSafety(leads, votes) as unknown as Claim,
-  'log-matching': logMatching(disks) as unknown as Claim,
-  'leader-completeness': leaderCompleteness(disks, leads, commits) as unknown as Claim,
-  'no-lost-commit': noLostCommit(disks, commits) as unknown as Claim,
-  'state-machine-safety': stateMachineSafety(applies) as unknown as Claim,
+export const invariants = {
+  'one-vote': oneVote(votes, votesAsked) as unknown as Invariant,
+  'election-safety': electionSafety(leads, votes) as unknown as Invariant,
+  'log-matching': logMatching(disks) as unknown as Invariant,
+  'leader-completeness': leaderCompleteness(disks, leads, commits) as unknown as Invariant,
+  'no-lost-commit': noLostCommit(disks, commits) as unknown as Invariant,
+  'state-machine-safety': stateMachineSafety(applies) as unknown as Invariant,
   linearizable: linearizable(history, {
     prevention: 'Answer only by an entry that is safely committed: for reads as for writes.',
-  }) as unknown as Claim,
-} as const satisfies { readonly [id: string]: Claim }
-export type ClaimId = keyof typeof claims
+  }) as unknown as Invariant,
+} as const satisfies { readonly [id: string]: Invariant }
+export type InvariantId = keyof typeof invariants

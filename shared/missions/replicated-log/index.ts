@@ -10,7 +10,7 @@ import { serviceActionsIn } from './actions/service.ts'
 import { voterActionsIn } from './actions/voter.ts'
 import { allows } from './allows.ts'
 import { chaos } from './chaos.ts'
-import { claims, history } from './claims.ts'
+import { invariants, history } from './claims.ts'
 import { figures, leading } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { figure7In } from './positions/figure-7.ts'
@@ -64,7 +64,7 @@ const base: Omit<
   // One entry that was committed wrongly breaks claims for as long as the nodes take to meet again.
   pay: { wrongCosts: 20, cascadeMs: 90_000 },
   history,
-  claims,
+  invariants,
   figures,
   leading,
   bentClocks: true,

@@ -7,7 +7,7 @@ import { givingActions } from './actions/giving.ts'
 import { messageActions } from './actions/letters.ts'
 import { allows } from './allows.ts'
 import { chaos, chaosLimits } from './chaos.ts'
-import { claims, history } from './claims/index.ts'
+import { invariants, history } from './claims/index.ts'
 import { figures } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { alarms, levels, rules } from './rules.ts'
@@ -51,7 +51,7 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
     refusals: words.refusals,
     alarms,
     levels,
-    ...wordedIn({ rules, claims, figures, misconceptions }, words),
+    ...wordedIn({ rules, invariants, figures, misconceptions }, words),
     workload,
     history,
     // No other node can stand in for an owner that is down: that is the price of having no copies, and is not excused.

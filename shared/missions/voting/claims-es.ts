@@ -1,7 +1,7 @@
-import type { ClaimWords } from '../../sim/model/claim.ts'
+import type { InvariantText } from '../../sim/model/claim.ts'
 
 /** The claims of every election, in Spanish. */
-export const votingClaims: { readonly [C in 'one-vote' | 'election-safety']: ClaimWords } = {
+export const votingInvariants: { readonly [C in 'one-vote' | 'election-safety']: InvariantText } = {
   'one-vote': {
     words: 'Cada nodo vota como mucho por un candidato en cada mandato, también tras una caída.',
     prevention: 'Escribe el voto en el disco antes de enviarlo, y míralo antes de votar otra vez.',

@@ -47,7 +47,7 @@ export interface Tried {
 }
 
 /** The translatable text of an invariant. */
-export interface ClaimWords {
+export interface InvariantText {
   /** The statement of the invariant, for the class. */
   words: string
   /** The rule that would have prevented a violation. */
@@ -60,7 +60,7 @@ export interface ClaimWords {
  * An invariant, checked online as a fold over the facts of a run. Its state `T` is plain JSON, so checkpoints and forks
  * include it. The default for `T` lets one registry hold invariants with different state types.
  */
-export interface Claim<T = never> extends ClaimWords {
+export interface Invariant<T = never> extends InvariantText {
   severity: Severity
   /** The lesson concept that the invariant illustrates. */
   concept: string

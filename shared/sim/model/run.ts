@@ -1,7 +1,7 @@
 import type { World } from './world.ts'
 import type { Rule, Mission, Out, Dice } from './scenario.ts'
 import type { Fact } from './facts.ts'
-import type { Claim, Judge, ClusterInfo } from './claim.ts'
+import type { Invariant, Judge, ClusterInfo } from './claim.ts'
 import type { Burst, Rate, FaultRegistry } from './fault.ts'
 import type { Seed, SimMs, FactNo, LatencyShape, NodeId, Shape } from './types.ts'
 
@@ -54,7 +54,7 @@ export type Openings = Map<string, Opening>[]
 /** An invariant with its id and the interface through which it reports violations. */
 export interface Seated {
   id: string
-  claim: Claim
+  invariant: Invariant
   judge: Judge
 }
 
@@ -90,7 +90,7 @@ export interface Run {
   /** The handlers of all invariants, by kind of fact. */
   readonly folds: ReadonlyMap<string, readonly Folding[]>
   readonly cluster: ClusterInfo
-  readonly claims: ReadonlyMap<string, Seated>
+  readonly invariants: ReadonlyMap<string, Seated>
   /** The effects of the active faults on each link, or null while no fault is active. */
   links: LinkTable | null
   /** The true time at which each node's next timer fires, or Infinity if none is running. */

@@ -10,7 +10,7 @@ import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Counterfactual } from './shown/counterfactual.ts'
 import type { Figure } from './figure.ts'
 import type { Fields } from './fields.ts'
-import type { Claim, ClusterInfo } from './claim.ts'
+import type { Invariant, ClusterInfo } from './claim.ts'
 import type {
   ClockMs,
   Json,
@@ -388,7 +388,7 @@ export interface Mission<S extends Shape = Shape> {
   behind?: { unit: string; of(disk: S['disk']): number }
   /** Absent if no consistency checker models the clients' operations. */
   history?: HistorySpec<S>
-  claims: { readonly [id: string]: Claim }
+  invariants: { readonly [id: string]: Invariant }
   figures: { readonly [id: string]: Figure }
   /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
   bets?: { readonly [id: string]: Bet<S> }

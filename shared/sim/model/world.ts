@@ -34,9 +34,9 @@ export interface World {
   lanes: { [link: string]: Lane }
   clients: SimulatedClient[]
   /** The state of each invariant, by id. */
-  claims: { [claim: string]: Json }
+  invariants: { [invariant: string]: Json }
   /** The keys of the reported violations, by invariant id. */
-  broken: { [claim: string]: string[] }
+  broken: { [invariant: string]: string[] }
   ended: boolean
 }
 
@@ -177,7 +177,7 @@ export type ScheduledEvent =
   | { kind: 'depart'; from: number; to: number }
   /** A message that waits to be overtaken times out. */
   | { kind: 'overdue'; message: MessageId; copy: number }
-  | { kind: 'check'; claim: string; key: string }
+  | { kind: 'check'; invariant: string; key: string }
 
 export interface ActiveFault {
   id: string

@@ -41,7 +41,11 @@ test('says that no client was answered when all requests timed out', () => {
 })
 
 test('lists each violated invariant and missed objective before repeated violations', () => {
-  const broke = (claim: string, atMs: number) => ({ claim, atMs, values: { node: 'B', term: 1, nodes: ['A', 'C'] } })
+  const broke = (invariant: string, atMs: number) => ({
+    claim: invariant,
+    atMs,
+    values: { node: 'B', term: 1, nodes: ['A', 'C'] },
+  })
   const said = wrongIn(
     {
       broken: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],

@@ -17,7 +17,7 @@ const clusterSize = 5
 const report = z.object({
   digest: z.string(),
   digestOk: z.boolean(),
-  breaches: z.array(z.object({ claim: z.string(), sentence: z.string() })),
+  breaches: z.array(z.object({ invariant: z.string(), sentence: z.string() })),
 })
 
 describe.skipIf(needs('chromium'))('a full class session', () => {

@@ -29,7 +29,7 @@ const report = z.object({
   facts: z.number(),
   breaches: z.array(
     z.object({
-      claim: z.string(),
+      invariant: z.string(),
       severity: z.enum(['severe', 'minor', 'liveness']),
       atMs: z.number(),
       sentence: z.string(),

@@ -73,7 +73,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
       await page.getByRole('img', { name: 'How soon customers were answered.' }).getAttribute('aria-label'),
     ).toContain(`p50: ${valueText({ value: heron.figures.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
     const [breach] = heron.breaches
-    const link = page.getByRole('link', { name: `Watch it: ${breach?.claim}` })
+    const link = page.getByRole('link', { name: `Watch it: ${breach?.invariant}` })
     expect(await page.locator('.breach p').innerText()).toBe(breach?.sentence)
     expect(await link.getAttribute('href')).toBe(`/replay/heron#breach=${breach?.fact}`)
     expect(await names(page)).toEqual([ada, '', '', '', ''])

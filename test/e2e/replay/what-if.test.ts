@@ -144,11 +144,11 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     await keyboard.press('Enter')
     await expect.poll(() => button.innerText()).toBe('Go on')
     const drawn = await page.locator('.future-path').getAttribute('d')
-    const claim = page.getByRole('combobox', { name: 'Futures that break' })
+    const invariant = page.getByRole('combobox', { name: 'Futures that break' })
     const broken = async (): Promise<number> =>
       Number(/^(\d+) break/.exec(await page.locator('.what-if-grid p').innerText())?.[1] ?? -1)
     const said = (): Promise<string> =>
-      claim.evaluate((select: HTMLSelectElement) => select.selectedOptions[0]?.textContent ?? '')
+      invariant.evaluate((select: HTMLSelectElement) => select.selectedOptions[0]?.textContent ?? '')
     await expect
       .poll(async () =>
         (await page.locator('.what-if-grid p').innerText()).match(/\d+/g)?.reduce((sum, one) => sum + Number(one), 0),
@@ -158,7 +158,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     const walked = await page.locator('.walk-steps code').innerText()
     await expect.poll(said).toBe(`${walked}: ${await broken()}%`)
     const ofVote = await broken()
-    await claim.focus()
+    await invariant.focus()
     await keyboard.type('any')
     await expect.poll(said).toBe(`any claim: ${await broken()}%`)
     expect(await broken()).toBeGreaterThanOrEqual(ofVote)
@@ -257,7 +257,9 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     const counts = new Set(
       [0, 30, 60, 99].map(more => {
         const ready = futuresOf(originOf(election, played, near + more), { atMs: near + more, changes: [] })
-        return Array.from({ length: 100 }, (_, n) => ready(n + 1)).reduce(counted, NO_SHARES).claims['one-vote'] ?? 0
+        return (
+          Array.from({ length: 100 }, (_, n) => ready(n + 1)).reduce(counted, NO_SHARES).byInvariant['one-vote'] ?? 0
+        )
       }),
     )
     expect([...counts].some(count => Math.abs(count - broken) <= 3)).toBe(true)

@@ -11,7 +11,7 @@ import { readRecording } from '#shared/recording/replay.ts'
 import { netsplit, program } from './run.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), words: z.string() })).min(1)
-const breaches = z.array(z.object({ claim: z.string(), sentence: z.string(), prevention: z.string(), witness }))
+const breaches = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))
 const simReport = z.object({
   seed: z.number(),
   facts: z.number(),
@@ -30,8 +30,8 @@ const replayReport = z.object({
 const swarmReport = z.object({
   seeds: z.number(),
   failingSeeds: z.number(),
-  claims: z.record(z.string(), z.object({ seeds: z.number(), firstSeed: z.number().nullable() })),
-  first: z.object({ seed: z.number(), claim: z.string(), command: z.string() }).nullable(),
+  invariants: z.record(z.string(), z.object({ seeds: z.number(), firstSeed: z.number().nullable() })),
+  first: z.object({ seed: z.number(), invariant: z.string(), command: z.string() }).nullable(),
   out: z.string().nullable(),
 })
 
@@ -75,7 +75,7 @@ describe('netsplit sim', () => {
     const [one, two] = await Promise.all([netsplit([...eager, '--json']), program([...eager, '--json'])])
     expect(one.status).toBe(two.status)
     expect(one.out).toBe(two.out)
-    expect(simReport.parse(JSON.parse(one.out)).breaches[0]?.claim).toBe('quorum-to-lead')
+    expect(simReport.parse(JSON.parse(one.out)).breaches[0]?.invariant).toBe('quorum-to-lead')
   })
 
   test('with many seeds, counts violations, saves the first failure and prints how to reproduce it', async () => {
@@ -99,7 +99,7 @@ describe('netsplit sim', () => {
     ])
     expect(status).toBe(1)
     const report = swarmReport.parse(JSON.parse(out))
-    expect(report.claims['one-vote']?.seeds).toBe(report.failingSeeds)
+    expect(report.invariants['one-vote']?.seeds).toBe(report.failingSeeds)
     expect(report.out).toBe(file)
     const [, command = ''] = report.first?.command.split(' -- ') ?? []
     const again = await netsplit([...command.split(' '), '--json'])

@@ -28,12 +28,15 @@ const report = z.object({
   exposedSeeds: z.number(),
   out: z.string().nullable(),
   elapsedMs: z.number(),
-  claims: z.record(z.string(), z.object({ seeds: z.number(), breaches: z.number(), firstSeed: z.number().nullable() })),
+  invariants: z.record(
+    z.string(),
+    z.object({ seeds: z.number(), breaches: z.number(), firstSeed: z.number().nullable() }),
+  ),
   figures: z.record(z.string(), z.unknown()),
   first: z
     .object({
       kind: z.string(),
-      claim: z.string(),
+      invariant: z.string(),
       seed: z.number(),
       command: z.string(),
       trouble: z.string().nullable(),
@@ -45,7 +48,7 @@ const report = z.object({
 const replayed = z.object({
   digestOk: z.boolean(),
   damage: z.string().nullable(),
-  breaches: z.array(z.object({ claim: z.string() })),
+  breaches: z.array(z.object({ invariant: z.string() })),
   facts: z.number(),
   nodes: z.number(),
 })
@@ -81,7 +84,7 @@ describe('multi-seed results', () => {
       const found = parsed(out)
       outs.push({ ...found, elapsedMs: 0, text: readFileSync(join(folder, found.out ?? ''), 'utf8') })
     }
-    expect(outs[0]?.claims['one-vote']?.seeds).toBeGreaterThan(0)
+    expect(outs[0]?.invariants['one-vote']?.seeds).toBeGreaterThan(0)
     expect(outs[1]).toEqual(outs[0])
     expect(outs[2]).toEqual(outs[0])
   })
@@ -135,7 +138,7 @@ describe('the first failure', () => {
     expect(again.status).toBe(1)
     const found = replayed.parse(JSON.parse(again.out))
     expect(found).toMatchObject({ digestOk: true, damage: null })
-    expect(found.breaches.map(({ claim }) => claim)).toContain('no-stale-serve')
+    expect(found.breaches.map(({ invariant }) => invariant)).toContain('no-stale-serve')
   })
 
   test('is saved under a name with the mission, rules, invariant and seed', async () => {
@@ -162,7 +165,7 @@ describe('the first failure', () => {
     expect(status).toBe(1)
     expect(parsed(out)).toMatchObject({
       out: null,
-      first: { claim: 'one-vote', trouble: 'Cannot write nowhere/at/all.jsonl: there is no such file or folder.' },
+      first: { invariant: 'one-vote', trouble: 'Cannot write nowhere/at/all.jsonl: there is no such file or folder.' },
     })
   })
 
@@ -172,7 +175,7 @@ describe('the first failure', () => {
     expect((await netsplit(['replay', 'in-step.jsonl'], folder)).out).toMatch(
       /^No claim broke\.\nMissed: Without a leader \d+%, at most 80%\.$/m,
     )
-    expect(parsed(out).first).toMatchObject({ kind: 'figure', claim: 'leaderless' })
+    expect(parsed(out).first).toMatchObject({ kind: 'figure', invariant: 'leaderless' })
     expect(parsed(out).exposedSeeds).toBeGreaterThan(0)
   })
 
@@ -261,7 +264,7 @@ describe('Ctrl-C', () => {
     const [, file = ''] = /The recording is in (\S+)\./.exec(out) ?? []
     expect(existsSync(join(folder, file))).toBe(true)
     const again = replayed.parse(JSON.parse((await netsplit(['replay', file, '--json'], folder)).out))
-    expect(again.breaches.map(({ claim }) => claim)).toContain('one-vote')
+    expect(again.breaches.map(({ invariant }) => invariant)).toContain('one-vote')
   }, 180_000)
 
   test('exits immediately when pressed twice', async () => {
@@ -348,7 +351,7 @@ describe('progress', () => {
   test('reports the seeds done, the rate, the violations and the time left', () => {
     const totals = new Totals(election, 'eager')
     for (let seed = 1; seed <= 10; seed++) totals.add(seed, tallyOf(election, planOf('eager', seed)))
-    const breaches = totals.claims.get('quorum-to-lead')?.breaches ?? 0
+    const breaches = totals.invariants.get('quorum-to-lead')?.breaches ?? 0
     expect(progressLine(totals, 1_010, 500)).toMatch(
       new RegExp(`^eager: 10 of 1,010 seeds, 20 a second, .*quorum-to-lead ${breaches}.*, 50 s left$`),
     )

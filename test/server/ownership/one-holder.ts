@@ -1,6 +1,6 @@
 import { oneHolder } from '#shared/invariants/index.ts'
 import type { Holding } from '#shared/invariants/locks/mutual-exclusion.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { noted, script } from '../../shared/invariants/stage.ts'
 import type { Step } from '../../shared/invariants/stage.ts'
 
@@ -58,7 +58,7 @@ export function judgeOwnership(journals: readonly string[]): Ownership {
     note({ change: 'taken', lock, holder: server, untilMs: untilMs - firstMs })
   }
   const steps = events.map(({ atMs, holding }): Step => ({ atMs, at: 'A', note: { shows: 'lock', ...holding } }))
-  const claim = oneHolder(noted<Holding>('lock'))
-  const { breaches } = script({ 'one-holder': claim as unknown as Claim }, steps, { nodes: 1 })
-  return { moves, broken: [...broken, ...breaches.map(({ values }) => claim.sentence(values))] }
+  const invariant = oneHolder(noted<Holding>('lock'))
+  const { breaches } = script({ 'one-holder': invariant as unknown as Invariant }, steps, { nodes: 1 })
+  return { moves, broken: [...broken, ...breaches.map(({ values }) => invariant.sentence(values))] }
 }

@@ -43,7 +43,7 @@ const create = id.map((classId): Operation => ({
   },
 }))
 
-const claim = id.map((classId): Operation => ({
+const acquire = id.map((classId): Operation => ({
   text: `claim ${classId}`,
   classId,
   run: (store, prefix) => store.claim(prefix + classId),
@@ -132,7 +132,7 @@ const readAll = id.map((classId): Operation => ({
 export const operation: fc.Arbitrary<Operation> = fc.oneof(
   { arbitrary: create, weight: 4 },
   { arbitrary: append, weight: 20 },
-  { arbitrary: claim, weight: 1 },
+  { arbitrary: acquire, weight: 1 },
   { arbitrary: close, weight: 1 },
   { arbitrary: remove, weight: 1 },
   { arbitrary: lastSeq, weight: 2 },

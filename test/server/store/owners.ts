@@ -19,7 +19,7 @@ export async function meet(
   classId: string,
 ): Promise<string[]> {
   await stores[0].createClass({ classId, createdAtMs: 1, hostSecretHash: '', body: null })
-  const claims: Claimed[] = []
+  const acquisitions: Claimed[] = []
   const acknowledged = new Map<number, string>()
 
   async function live(store: Store, name: string, script: readonly Deed[]): Promise<void> {
@@ -39,7 +39,7 @@ export async function meet(
         // Issued together, so that no other write comes between the two calls.
         const [claimed, lastSeq] = await Promise.all([store.claim(classId), store.lastSeq(classId)])
         epoch = claimed.ownerEpoch
-        claims.push({ epoch, lastSeq })
+        acquisitions.push({ epoch, lastSeq })
       } else {
         const next = (await store.lastSeq(classId)) + 1
         await Promise.all([append(next), append(next + 1)])
@@ -54,9 +54,9 @@ export async function meet(
   const records = await stores[0].read(classId)
   return records
     .flatMap(({ seq, round: epoch, body }) => [
-      ...claims
-        .filter(claim => claim.epoch > epoch && seq > claim.lastSeq)
-        .map(claim => `${seq} (${String(body)}) was written after the claim of ${claim.epoch}`),
+      ...acquisitions
+        .filter(acquisition => acquisition.epoch > epoch && seq > acquisition.lastSeq)
+        .map(acquisition => `${seq} (${String(body)}) was written after the claim of ${acquisition.epoch}`),
       ...(acknowledged.get(seq) === body ? [] : [`${seq} (${String(body)}) was not acknowledged`]),
     ])
     .concat(

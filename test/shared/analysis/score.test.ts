@@ -45,7 +45,7 @@ const cut = (atMs: number, side: string[], fault = 'f') =>
     links: ids.flatMap(from => ids.filter(to => side.includes(from) !== side.includes(to)).map(to => [from, to])),
   })
 const healed = (atMs: number, fault = 'f') => at(atMs, 'fault-ended', { fault, type: 'partition', healed: true })
-const breach = (severity: Severity) => at(1, 'breached', { claim: 'c', key: 'k', severity, values: {} })
+const breach = (severity: Severity) => at(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some replies are failures. */
 const mission: Pick<Mission, 'outcome' | 'needs'> = {

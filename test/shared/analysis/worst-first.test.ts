@@ -3,13 +3,13 @@ import { worstFirst } from '#shared/analysis/worst-first.ts'
 
 test('sorts violations by severity, then newest first', () => {
   const breaches = [
-    { claim: 'one-vote', severity: 'severe', atMs: 10 },
-    { claim: 'two-leaders', severity: 'severe', atMs: 20 },
-    { claim: 'late', severity: 'liveness', atMs: 30 },
-    { claim: 'early-ack', severity: 'minor', atMs: 40 },
-    { claim: 'later-ack', severity: 'minor', atMs: 40 },
+    { invariant: 'one-vote', severity: 'severe', atMs: 10 },
+    { invariant: 'two-leaders', severity: 'severe', atMs: 20 },
+    { invariant: 'late', severity: 'liveness', atMs: 30 },
+    { invariant: 'early-ack', severity: 'minor', atMs: 40 },
+    { invariant: 'later-ack', severity: 'minor', atMs: 40 },
   ] as const
-  expect(worstFirst(breaches).map(({ claim }) => claim)).toEqual([
+  expect(worstFirst(breaches).map(({ invariant }) => invariant)).toEqual([
     'two-leaders',
     'one-vote',
     'late',

@@ -27,7 +27,7 @@ const waits = (atMs: number, when: PlanCondition, id = 'waits'): PlannedFault =>
 
 interface World {
   leader?(atMs: number): NodeId | null
-  broken?(atMs: number): { [claim: string]: string[] }
+  broken?(atMs: number): { [invariant: string]: string[] }
   seed?: number
 }
 
@@ -112,15 +112,15 @@ describe('a conditional step', () => {
   })
 
   test('waits for a violation of a given invariant, or of any', () => {
-    const broken = (atMs: number): { [claim: string]: string[] } => ({
+    const broken = (atMs: number): { [invariant: string]: string[] } => ({
       ...(atMs >= 4_000 ? { 'one-vote': ['A 3'] } : {}),
       ...(atMs >= 8_200 ? { 'one-leader': ['3'] } : {}),
       safe: [],
     })
-    const claims = [null, 'one-vote', 'one-leader', 'safe'].map((claim, n) =>
-      waits(1_000, { kind: 'breach', claim }, `w${n}`),
+    const invariants = [null, 'one-vote', 'one-leader', 'safe'].map((invariant, n) =>
+      waits(1_000, { kind: 'breach', claim: invariant }, `w${n}`),
     )
-    expect(begun(play(new RunningPlan(claims), 60_000, { broken }))).toEqual([
+    expect(begun(play(new RunningPlan(invariants), 60_000, { broken }))).toEqual([
       ['w0', 4_000],
       ['w1', 4_000],
       ['w2', 8_500],

@@ -77,7 +77,7 @@ const planned = (place: number): fc.Arbitrary<PlannedFault> =>
       fc.record({ kind: fc.constant('no-leader' as const), forMs: fc.nat(60_000) }),
       fc.record({
         kind: fc.constant('breach' as const),
-        claim: fc.constantFrom(null, ...Object.keys(election.claims)),
+        claim: fc.constantFrom(null, ...Object.keys(election.invariants)),
       }),
       ...(place === 0
         ? []
@@ -397,7 +397,7 @@ describe('plan errors name the offending path', () => {
     ],
     [
       'an unknown claim',
-      condition({ kind: 'breach', claim: 'honesty' }),
+      condition({ kind: 'breach', invariant: 'honesty' }),
       /^steps\[1\]\.when\.claim must be one of .+, or null, not "honesty"\.$/,
     ],
     [
@@ -422,7 +422,7 @@ describe('plan errors name the offending path', () => {
 
   const more: typeof cases = [
     ['a type that is no name', step({ type: 7 }), ''],
-    ['a claim that is no name', condition({ kind: 'breach', claim: 7 }), ''],
+    ['a claim that is no name', condition({ kind: 'breach', invariant: 7 }), ''],
     ['a mission that is no name', { ...plan, scenario: 7 }, ''],
     ['a condition on nothing', { ...plan, steps: [{ ...cut, when: { kind: 'after', fault: 'x', ms: 5 } }] }, ''],
     ['neither one side nor all', { ...plan, steps: [{ ...cut, params: {} }] }, ''],

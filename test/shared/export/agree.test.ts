@@ -97,7 +97,7 @@ function kept(keeping: Keeping, values: number | null): Mission {
   return {
     ...shop,
     rules: rules as never,
-    claims: { linearizable: linearizable(spec) as never },
+    invariants: { linearizable: linearizable(spec) as never },
     actions: { ...actions, serve: { ...serve, perform: careful }, skip: { ...serve, perform: skip } } as never,
     workload: { ...shop.workload, clientCount: () => 3, operation },
     chaosLimits: {
@@ -218,7 +218,7 @@ describe('verdicts on a round agree', () => {
     })
     expect(read.ok && whole(read.history)).toBe('violated')
     const told: string[] = []
-    const claim = linearizable(spec)
+    const invariant = linearizable(spec)
     const judge: Judge = {
       nowMs: 0,
       breach: key => {
@@ -227,10 +227,12 @@ describe('verdicts on a round agree', () => {
       checkAt: () => {},
     }
     const cluster: ClusterInfo = { nodes: ['A'], timings: {}, majority: 1 }
-    const state = claim.init(cluster, judge)
+    const state = invariant.init(cluster, judge)
     for (const fact of facts)
       (
-        claim.folds[fact.kind] as ((state: unknown, fact: Fact, judge: Judge, cluster: ClusterInfo) => void) | undefined
+        invariant.folds[fact.kind] as
+          | ((state: unknown, fact: Fact, judge: Judge, cluster: ClusterInfo) => void)
+          | undefined
       )?.(state, fact, judge, cluster)
     expect(told).toEqual(['x 6'])
   })

@@ -42,10 +42,12 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
 
   test('no future violates safety with correct rules, at several fork times', () => {
     const played = round(id, 'good', 3)
-    const safe = Object.keys(mission.claims).filter(claim => mission.claims[claim]!.severity !== 'liveness')
+    const safe = Object.keys(mission.invariants).filter(
+      invariant => mission.invariants[invariant]!.severity !== 'liveness',
+    )
     for (const atMs of firstOf([90_000, 239_000, 0, 40_000, 150_000], 2)) {
       const ready = futuresOf(originOf(mission, played, atMs), { atMs, changes: [] })
-      expect(numbers(FUTURES / 6).flatMap(n => ready(n).filter(claim => safe.includes(claim)))).toEqual([])
+      expect(numbers(FUTURES / 6).flatMap(n => ready(n).filter(invariant => safe.includes(invariant)))).toEqual([])
     }
   })
 })
@@ -53,7 +55,7 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
 test('a violation before the fork persists in all futures, and an earlier fix prevents it', () => {
   const mission = scenarios['quorum-store']!
   const played = round('quorum-store', 'last-clock-wins', 36)
-  const first = played.breaches.find(({ claim }) => claim === 'linearizable')!
+  const first = played.breaches.find(({ claim: invariant }) => invariant === 'linearizable')!
   const sharesAt = (atMs: number, beliefs: boolean, of = FUTURES) =>
     numbers(of)
       .map(
@@ -69,12 +71,12 @@ test('a violation before the fork persists in all futures, and an earlier fix pr
   expect(sharesAt(first.atMs + 1, true)).toMatchObject({
     of: FUTURES,
     any: FUTURES,
-    claims: { linearizable: FUTURES },
+    byInvariant: { linearizable: FUTURES },
   })
-  expect(sharesAt(first.atMs + 1, false).claims['linearizable']).toBe(FUTURES)
+  expect(sharesAt(first.atMs + 1, false).byInvariant['linearizable']).toBe(FUTURES)
   // Forked at time 0, some futures violate it with the misconception, and none without.
-  expect(sharesAt(0, true, 60).claims['linearizable']).toBeGreaterThan(0)
-  expect(sharesAt(0, false).claims['linearizable'] ?? 0).toBe(0)
+  expect(sharesAt(0, true, 60).byInvariant['linearizable']).toBeGreaterThan(0)
+  expect(sharesAt(0, false).byInvariant['linearizable'] ?? 0).toBe(0)
 })
 
 test('the point of no return is the first time from which the share stays at 95% or more', () => {
@@ -88,5 +90,5 @@ test('the point of no return is the first time from which the share stays at 95%
 })
 
 test('countFuture counts each future once in total, and once per violated invariant', () => {
-  expect([['a'], [], ['a', 'b']].reduce(counted, NO_SHARES)).toEqual({ of: 3, any: 2, claims: { a: 2, b: 1 } })
+  expect([['a'], [], ['a', 'b']].reduce(counted, NO_SHARES)).toEqual({ of: 3, any: 2, byInvariant: { a: 2, b: 1 } })
 })

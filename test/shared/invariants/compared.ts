@@ -10,7 +10,7 @@ import {
 import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
 import type { Shows } from '#shared/invariants/common/observed.ts'
 import type { VectorStamped } from '#shared/invariants/causality/vector-exactness.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { chanceOf } from '../sim/wild.ts'
@@ -49,11 +49,11 @@ function search<E>(
   seeds: number,
 ): { wrong: string | null; brokenRounds: number } {
   const { id } = compared
-  const claim = compared.make(shows) as Claim
+  const invariant = compared.make(shows) as Invariant
   let brokenRounds = 0
   for (let seed = 1; seed <= seeds; seed++) {
     const events = compared.events(chanceOf(seed, id))
-    const told = laid(id, claim, events, 4)
+    const told = laid(id, invariant, events, 4)
     const reported = told.facts.flatMap(fact =>
       fact.kind === 'breached' ? [fact.because[fact.because.length - 1] ?? -1] : [],
     )
@@ -61,7 +61,7 @@ function search<E>(
     const expected = firstBroken(compared, events)
     if (first !== expected)
       return { wrong: `seed ${seed}: the claim breaks at ${first}, by definition at ${expected}`, brokenRounds }
-    const [complaint] = complaints(id, claim, told)
+    const [complaint] = complaints(id, invariant, told)
     if (complaint !== undefined) return { wrong: `seed ${seed}: ${complaint}`, brokenRounds }
     if (first !== null) brokenRounds++
   }

@@ -4,7 +4,7 @@ import { eachTries } from '#shared/invariants/common/trials.ts'
 import * as shared from '#shared/invariants/index.ts'
 import { decodeRecording, encodeRecording } from '#shared/recording/format.ts'
 import { entryCheck } from '#shared/recording/validate.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { complaints, stepsApart } from './contract.ts'
 import type { Example } from './example.ts'
@@ -15,15 +15,15 @@ import { script } from './stage.ts'
 const breaksOf = (id: string, { facts }: Told): number =>
   facts.filter(fact => fact.kind === 'breached' && fact.claim === id).length
 
-describe.each(examples)('$name', ({ id, claim, breaking, nearly }) => {
+describe.each(examples)('$name', ({ id, invariant, breaking, nearly }) => {
   test('is violated by its violating run but not by the near miss, one step apart', () => {
     expect(breaksOf(id, breaking)).toBeGreaterThan(0)
     expect(breaksOf(id, nearly)).toBe(0)
     expect(stepsApart(breaking.steps, nearly.steps)).toBe(1)
   })
   test('has minimal witnesses and a plain JSON state', () => {
-    expect(complaints(id, claim, breaking)).toEqual([])
-    expect(complaints(id, claim, nearly)).toEqual([])
+    expect(complaints(id, invariant, breaking)).toEqual([])
+    expect(complaints(id, invariant, nearly)).toEqual([])
   })
   test('its recordings replay to the same digest', () => {
     const digests = [breaking, nearly].map(digestsOf)
@@ -40,7 +40,7 @@ function unexampled(names: readonly string[], some: readonly Example[]): string[
     ...ids.filter(id => some.every(one => one.id !== id)),
     ...some.filter(one => !ids.includes(one.id)).map(one => one.name),
     ...some
-      .filter(one => some.some(other => other.id !== one.id && other.claim.words === one.claim.words))
+      .filter(one => some.some(other => other.id !== one.id && other.invariant.words === one.invariant.words))
       .map(one => one.name),
   ]
 }
@@ -88,9 +88,9 @@ interface Notes {
   first: { [note: string]: number }
 }
 const twice = (
-  change: Partial<Claim<Notes>> = {},
+  change: Partial<Invariant<Notes>> = {},
   witness = (first: number, second: number): number[] => [first, second],
-): Claim<Notes> => ({
+): Invariant<Notes> => ({
   words: 'No node says a thing twice.',
   severity: 'minor',
   concept: 'notes',
@@ -116,13 +116,13 @@ const steps: Step[] = [
 ]
 
 describe('the contract detects faulty invariants', () => {
-  const heard = (claim: Claim<Notes>): string[] => {
-    const judge = claim as unknown as Claim
+  const heard = (invariant: Invariant<Notes>): string[] => {
+    const judge = invariant as unknown as Invariant
     return complaints('twice', judge, script({ twice: judge }, steps))
   }
   test('accepts the correct invariant, which reports a violation', () => {
     expect(heard(twice())).toEqual([])
-    expect(breaksOf('twice', script({ twice: twice() as unknown as Claim }, steps))).toBe(1)
+    expect(breaksOf('twice', script({ twice: twice() as unknown as Invariant }, steps))).toBe(1)
   })
   test('a witness with a missing fact', () =>
     expect(heard(twice({}, (_first, second) => [second]))).toEqual([

@@ -1,5 +1,5 @@
 import { sameJson } from '#shared/consistency/json.ts'
-import type { Claim, ClusterInfo, Judge } from '#shared/sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Judge } from '#shared/sim/model/claim.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
@@ -20,13 +20,13 @@ export interface Said {
  * JSON.
  */
 export function judged(
-  claim: Claim,
+  invariant: Invariant,
   cluster: ClusterInfo,
   facts: readonly Fact[],
   untilMs: SimMs,
   kept: (state: unknown) => unknown = state => state,
 ): Said[] {
-  const { init, folds, due, sentence } = claim as unknown as Claim<unknown>
+  const { init, folds, due, sentence } = invariant as unknown as Invariant<unknown>
   const said: Said[] = []
   const looks: { atMs: SimMs; key: string }[] = []
   let nowMs = 0
@@ -75,7 +75,7 @@ const same = (a: Pick<Said, 'key' | 'sentence' | 'values'>, b: Pick<Said, 'key' 
   a.key === b.key && a.sentence === b.sentence && sameJson(a.values, b.values)
 
 /** Lists the errors in a violation's sentence. */
-function ofSentence(claim: Claim, breach: FactOf<'breached'>): string[] {
+function ofSentence(invariant: Invariant, breach: FactOf<'breached'>): string[] {
   const missing: string[] = []
   const watched = new Proxy(breach.values, {
     get: (values, name) => {
@@ -83,12 +83,12 @@ function ofSentence(claim: Claim, breach: FactOf<'breached'>): string[] {
       return values[name as string]
     },
   })
-  const text = claim.sentence(watched)
+  const text = invariant.sentence(watched)
   return [
     ...missing.map(name => `its sentence uses the value ${name}, which is not there`),
     ...(/undefined|NaN|\[object/.test(text) ? [`its sentence says: ${text}`] : []),
     ...(/^\S.*\S\.$/.test(text) ? [] : [`its sentence is none: ${text}`]),
-    ...(text === claim.sentence(cloneJson(breach.values)) ? [] : ['its values are no plain JSON']),
+    ...(text === invariant.sentence(cloneJson(breach.values)) ? [] : ['its values are no plain JSON']),
   ]
 }
 
@@ -96,17 +96,17 @@ function ofSentence(claim: Claim, breach: FactOf<'breached'>): string[] {
  * Lists the errors in a violation's witness. On its own it must reproduce the same violation, and it must not do so
  * without any one of its facts.
  */
-function ofWitness(claim: Claim, { cluster, facts }: Told, breach: FactOf<'breached'>): string[] {
+function ofWitness(invariant: Invariant, { cluster, facts }: Told, breach: FactOf<'breached'>): string[] {
   const numbers = breach.because
   const witness = numbers.flatMap(n => facts[n] ?? [])
-  const sentence = claim.sentence(breach.values)
+  const sentence = invariant.sentence(breach.values)
   const breaks = (some: readonly Fact[]): boolean =>
-    judged(claim, cluster, some, breach.atMs).some(one => same(one, { ...breach, sentence }))
+    judged(invariant, cluster, some, breach.atMs).some(one => same(one, { ...breach, sentence }))
   if (numbers.some((n, at) => n >= breach.n || (at > 0 && n <= (numbers[at - 1] as number))))
     return [`its witness ${numbers.join(', ')} is not in order`]
   if (witness.some(fact => fact.before.some(n => n >= fact.n))) return ['a fact of its witness comes before its causes']
   if (!breaks(witness)) {
-    const alone = judged(claim, cluster, witness, breach.atMs).map(one => one.sentence)
+    const alone = judged(invariant, cluster, witness, breach.atMs).map(one => one.sentence)
     return [`its witness ${numbers.join(', ')} alone does not break it so, but gives: ${alone.join(' ') || 'nothing'}`]
   }
   return witness.flatMap((fact, at) =>
@@ -115,11 +115,11 @@ function ofWitness(claim: Claim, { cluster, facts }: Told, breach: FactOf<'breac
 }
 
 /** Lists the errors in a violation's sentence and witness. */
-export const ofBreach = (claim: Claim, told: Told, breach: FactOf<'breached'>): string[] =>
-  [...ofSentence(claim, breach), ...ofWitness(claim, told, breach)].map(text => `breach ${breach.key}: ${text}`)
+export const ofBreach = (invariant: Invariant, told: Told, breach: FactOf<'breached'>): string[] =>
+  [...ofSentence(invariant, breach), ...ofWitness(invariant, told, breach)].map(text => `breach ${breach.key}: ${text}`)
 
 /** Returns whether the invariant was exercised before the violation. */
-function wasTried({ trials: { init, folds, open } }: Claim, { cluster, facts }: Told, breach: Fact): boolean {
+function wasTried({ trials: { init, folds, open } }: Invariant, { cluster, facts }: Told, breach: Fact): boolean {
   const state = init(cluster)
   for (const fact of facts) {
     if (fact === breach) break
@@ -134,26 +134,26 @@ function wasTried({ trials: { init, folds, open } }: Claim, { cluster, facts }: 
  * mission. Every witness must be minimal, in causal order and sufficient on its own. The state must be plain JSON, the
  * sentence must use only the reported values, and a violated invariant must have been exercised.
  */
-export function complaints(id: string, claim: Claim, told: Told): string[] {
+export function complaints(id: string, invariant: Invariant, told: Told): string[] {
   const { cluster, facts } = told
   const breaches = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached' && fact.claim === id)
   const endMs = facts[facts.length - 1]?.atMs ?? 0
   // Compare without regard to key order, which a store may change.
   const asInRound = (kept?: (state: unknown) => unknown): boolean =>
     sameJson(
-      judged(claim, cluster, facts, endMs, kept).map(({ key, witness, values }) => [key, witness, values]),
+      judged(invariant, cluster, facts, endMs, kept).map(({ key, witness, values }) => [key, witness, values]),
       breaches.map(({ key, because, values }) => [key, because, values]),
     )
   return [
-    ...[claim.words, claim.prevention]
+    ...[invariant.words, invariant.prevention]
       .filter(text => !/^[A-Z].*\.$/.test(text))
       .map(text => `this is no sentence: ${text}`),
     ...(asInRound() ? [] : ['a fresh claim says something else of these facts']),
     ...(asInRound(cloneJson) ? [] : ['its state is no plain JSON: copied, it judges otherwise']),
-    ...breaches.flatMap(breach => ofBreach(claim, told, breach)),
+    ...breaches.flatMap(breach => ofBreach(invariant, told, breach)),
     ...breaches
       .slice(0, 1)
-      .flatMap(breach => (wasTried(claim, told, breach) ? [] : ['it broke, and nothing had tried it'])),
+      .flatMap(breach => (wasTried(invariant, told, breach) ? [] : ['it broke, and nothing had tried it'])),
   ]
 }
 

@@ -18,7 +18,7 @@ import type { Fenced } from '#shared/invariants/locks/fencing-monotonic.ts'
 import type { Merged } from '#shared/invariants/replication/merge-laws.ts'
 import type { Holding, Landed } from '#shared/invariants/locks/mutual-exclusion.ts'
 import type { VectorStamped } from '#shared/invariants/causality/vector-exactness.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { mixValue } from '#shared/sim/engine/digest.ts'
 import { draw } from '#shared/sim/engine/random.ts'
 import { finish, hashText } from '#shared/sim/engine/hash.ts'
@@ -33,11 +33,11 @@ import type { Step } from './stage.ts'
  * violations.
  */
 function said<E>(
-  claim: unknown,
+  invariant: unknown,
   events: readonly E[],
   { at = [], nodes = 3 }: { at?: readonly SimMs[]; nodes?: number } = {},
 ): string[] {
-  const judge = claim as Claim
+  const judge = invariant as Invariant
   const told = laid(
     'claim',
     judge,
@@ -49,7 +49,7 @@ function said<E>(
 }
 
 describe('one-holder', () => {
-  const claim = oneHolder(shown<Holding>())
+  const invariant = oneHolder(shown<Holding>())
   const taken = (holder: string, untilMs: SimMs | null, lock = 'l'): Holding => ({
     change: 'taken',
     lock,
@@ -57,14 +57,14 @@ describe('one-holder', () => {
     untilMs,
   })
   test('allows a lease to end in the millisecond in which the next begins, but no later', () => {
-    expect(said(claim, [taken('x', 2_000), taken('y', 9_000)])).toEqual([])
-    expect(said(claim, [taken('x', 2_001), taken('y', 9_000)])).toEqual([
+    expect(said(invariant, [taken('x', 2_000), taken('y', 9_000)])).toEqual([])
+    expect(said(invariant, [taken('x', 2_001), taken('y', 9_000)])).toEqual([
       'x took l at 1 s and held it until 2.001 s; y took it at 2 s.',
     ])
   })
   test('reports each pair of holders, uses the latest renewal, and ignores a release by a non-holder', () => {
     expect(
-      said(claim, [
+      said(invariant, [
         taken('x', 2_500),
         taken('x', null),
         { change: 'left', lock: 'l', holder: 'y' },
@@ -76,11 +76,11 @@ describe('one-holder', () => {
       'x took l at 2 s and had not left it when z took it at 5 s.',
       'y took l at 4 s and had not left it when z took it at 5 s.',
     ])
-    expect(said(claim, [taken('x', null), taken('x', 2_500), taken('y', null)])).toEqual([])
+    expect(said(invariant, [taken('x', null), taken('x', 2_500), taken('y', null)])).toEqual([])
   })
   test('treats locks independently, whatever their names', () =>
     expect(
-      said(claim, [
+      said(invariant, [
         taken('x', null),
         taken('y', null, 'constructor'),
         { change: 'left', lock: 'toString', holder: 'x' },
@@ -89,17 +89,17 @@ describe('one-holder', () => {
 })
 
 describe('writes-apart', () => {
-  const claim = writesApart(shown<Landed>())
+  const invariant = writesApart(shown<Landed>())
   const write = (holder: string, grant: number, resource = 'r'): Landed => ({ resource, holder, grant })
   test('allows a stale write before or after all writes of the later holder', () => {
-    expect(said(claim, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
-    expect(said(claim, [write('y', 2), write('y', 2), write('x', 1)])).toEqual([])
+    expect(said(invariant, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
+    expect(said(invariant, [write('y', 2), write('y', 2), write('x', 1)])).toEqual([])
   })
   test('distinguishes two grants of one holder, and treats resources independently', () => {
-    expect(said(claim, [write('x', 2), write('x', 1), write('x', 2)])).toEqual([
+    expect(said(invariant, [write('x', 2), write('x', 1), write('x', 2)])).toEqual([
       "x's write under grant 1 landed in r at 2 s, between those of x under grant 2 at 1 s and 3 s.",
     ])
-    expect(said(claim, [write('x', 2), write('y', 1, 's'), write('x', 2)])).toEqual([])
+    expect(said(invariant, [write('x', 2), write('y', 1, 's'), write('x', 2)])).toEqual([])
   })
   test('counts a late network duplicate of a write', () => {
     const says = (holder: string, grant: number) => ({ shows: 'write', resource: 'r', holder, grant })
@@ -123,7 +123,7 @@ describe('writes-apart', () => {
     ]
     const copiesIn = (played: readonly Step[]): number[] => {
       const { breaches, facts } = script(
-        { 'writes-apart': writesApart(heard<Landed>('write')) as unknown as Claim },
+        { 'writes-apart': writesApart(heard<Landed>('write')) as unknown as Invariant },
         played,
       )
       return breaches
@@ -136,10 +136,10 @@ describe('writes-apart', () => {
 })
 
 describe('fencing-monotonic', () => {
-  const claim = fencingMonotonic(shown<Fenced>())
+  const invariant = fencingMonotonic(shown<Fenced>())
   test('allows equal and rejected tokens, separates stores, and remembers rejected tokens', () => {
     expect(
-      said(claim, [
+      said(invariant, [
         { store: 'C', token: 2, accepted: true },
         { store: 'C', token: 2, accepted: true },
         { store: 'C', token: 1, accepted: false },
@@ -147,7 +147,7 @@ describe('fencing-monotonic', () => {
       ]),
     ).toEqual([])
     expect(
-      said(claim, [
+      said(invariant, [
         { store: 'C', token: 2, accepted: false },
         { store: 'C', token: 2, accepted: true },
         { store: 'C', token: 1, accepted: true },
@@ -157,7 +157,7 @@ describe('fencing-monotonic', () => {
 })
 
 describe('clock-condition', () => {
-  const claim = clockCondition(shown<Stamped>())
+  const invariant = clockCondition(shown<Stamped>())
   const event = (node: string, name: string, clock: number, ...after: string[]): Stamped => ({
     node,
     name,
@@ -165,26 +165,28 @@ describe('clock-condition', () => {
     after,
   })
   test('allows equal timestamps on concurrent events, and ignores unknown names', () => {
-    expect(said(claim, [event('A', 'a', 1), event('B', 'b', 1), event('C', 'c', 1, 'constructor', 'z')])).toEqual([])
+    expect(said(invariant, [event('A', 'a', 1), event('B', 'b', 1), event('C', 'c', 1, 'constructor', 'z')])).toEqual(
+      [],
+    )
   })
   test('reports each violating edge of an event, and a duplicate edge once', () => {
-    expect(said(claim, [event('A', 'a', 5), event('B', 'b', 5), event('B', 'c', 5, 'a')])).toEqual([
+    expect(said(invariant, [event('A', 'a', 5), event('B', 'b', 5), event('B', 'c', 5, 'a')])).toEqual([
       '"b" at B (2 s) happened before "c" at B (3 s), yet their stamps are 5 and 5.',
       '"a" at A (1 s) happened before "c" at B (3 s), yet their stamps are 5 and 5.',
     ])
-    expect(said(claim, [event('A', 'a', 5), event('A', 'b', 4, 'a')])).toHaveLength(1)
+    expect(said(invariant, [event('A', 'a', 5), event('A', 'b', 4, 'a')])).toHaveLength(1)
   })
   test('resolves a repeated name to the first event', () =>
-    expect(said(claim, [event('A', 'a', 1), event('B', 'a', 5), event('C', 'c', 3, 'a')])).toEqual([]))
+    expect(said(invariant, [event('A', 'a', 1), event('B', 'a', 5), event('C', 'c', 3, 'a')])).toEqual([]))
   test('detects a violating edge even if the ends of the path are in order', () => {
-    expect(said(claim, [event('A', 'a', 3), event('B', 'b', 2, 'a'), event('C', 'c', 9, 'b')])).toEqual([
+    expect(said(invariant, [event('A', 'a', 3), event('B', 'b', 2, 'a'), event('C', 'c', 9, 'b')])).toEqual([
       '"a" at A (1 s) happened before "b" at B (2 s), yet their stamps are 3 and 2.',
     ])
   })
 })
 
 describe('vector-exactness', () => {
-  const claim = vectorExactness(shown<VectorStamped>())
+  const invariant = vectorExactness(shown<VectorStamped>())
   const event = (node: string, name: string, vector: number[], ...after: string[]): VectorStamped => ({
     node,
     name,
@@ -193,7 +195,7 @@ describe('vector-exactness', () => {
   })
   test('checks only the order: allows increments of two, and treats missing entries as 0', () => {
     expect(
-      said(claim, [
+      said(invariant, [
         event('A', 'a', [2]),
         event('B', 'b', [0, 4]),
         event('C', 'c', [2, 0, 2], 'a'),
@@ -204,7 +206,7 @@ describe('vector-exactness', () => {
   test('reports the first event of another node that a vector wrongly covers', () => {
     // B depends only on a1, but its vector also covers a2.
     expect(
-      said(claim, [
+      said(invariant, [
         event('A', 'a1', [1, 0]),
         event('A', 'a2', [2, 0]),
         event('A', 'a3', [3, 0]),
@@ -215,20 +217,22 @@ describe('vector-exactness', () => {
     ])
   })
   test('resolves a repeated name to the first event', () => {
-    expect(said(claim, [event('A', 'a', [1]), event('B', 'a', [0, 1]), event('C', 'c', [1, 0, 1], 'a')])).toEqual([])
+    expect(said(invariant, [event('A', 'a', [1]), event('B', 'a', [0, 1]), event('C', 'c', [1, 0, 1], 'a')])).toEqual(
+      [],
+    )
   })
   test('follows causality through a third node', () => {
     expect(
-      said(claim, [event('A', 'a', [1, 0, 0]), event('B', 'b', [1, 1, 0], 'a'), event('C', 'c', [1, 1, 1], 'b')]),
+      said(invariant, [event('A', 'a', [1, 0, 0]), event('B', 'b', [1, 1, 0], 'a'), event('C', 'c', [1, 1, 1], 'b')]),
     ).toEqual([])
     expect(
-      said(claim, [event('A', 'a', [1, 0, 0]), event('B', 'b', [1, 1, 0], 'a'), event('C', 'c', [0, 1, 1], 'b')]),
+      said(invariant, [event('A', 'a', [1, 0, 0]), event('B', 'b', [1, 1, 0], 'a'), event('C', 'c', [0, 1, 1], 'b')]),
     ).toEqual(['"b" at B (2 s) happened before "c" at C (3 s), yet its vector [1, 1, 0] is not below [0, 1, 1].'])
   })
 })
 
 describe('causal-delivery', () => {
-  const claim = causalDelivery(shown<Delivery>())
+  const invariant = causalDelivery(shown<Delivery>())
   const made = (node: string, operation: string, after: string[] = [], held = false): Delivery => ({
     change: 'made',
     node,
@@ -239,7 +243,7 @@ describe('causal-delivery', () => {
   const applied = (node: string, operation: string): Delivery => ({ change: 'applied', node, operation })
   test('ignores unknown operations and repeated applications, and lets the origin apply implicitly', () => {
     expect(
-      said(claim, [
+      said(invariant, [
         applied('A', 'x'),
         made('A', 'y'),
         applied('B', 'x'),
@@ -251,13 +255,13 @@ describe('causal-delivery', () => {
   })
   test('reports the first missing operation of a log once, and the next after it is applied', () => {
     const four = ['w', 'x', 'y', 'z'].map(name => made('A', name))
-    expect(said(claim, [...four, applied('B', 'y'), applied('B', 'z')])).toHaveLength(1)
-    expect(said(claim, [...four, applied('B', 'y'), applied('B', 'w'), applied('B', 'z')])).toEqual([
+    expect(said(invariant, [...four, applied('B', 'y'), applied('B', 'z')])).toHaveLength(1)
+    expect(said(invariant, [...four, applied('B', 'y'), applied('B', 'w'), applied('B', 'z')])).toEqual([
       '"w" (1 s) came before A made "y" (3 s), and B applied "y" at 5 s without having applied "w".',
       '"x" (2 s) came before A made "z" (4 s), and B applied "z" at 7 s without having applied "x".',
     ])
     expect(
-      said(claim, [
+      said(invariant, [
         made('A', 'x'),
         made('A', 'y'),
         made('A', 'z'),
@@ -272,27 +276,27 @@ describe('causal-delivery', () => {
     ])
   })
   test('checks operations that the origin held back, and explicit dependencies that exist', () => {
-    expect(said(claim, [made('A', 'x', ['nobody'], true), made('A', 'y')])).toEqual([
+    expect(said(invariant, [made('A', 'x', ['nobody'], true), made('A', 'y')])).toEqual([
       '"x" (1 s) came before A made "y" (2 s), and A applied "y" at 2 s without having applied "x".',
     ])
-    expect(said(claim, [made('A', 'x'), made('B', 'y', ['x'], true), applied('C', 'y'), applied('A', 'y')])).toEqual([
-      '"x" (1 s) came before B made "y" (2 s), and C applied "y" at 3 s without having applied "x".',
-    ])
+    expect(
+      said(invariant, [made('A', 'x'), made('B', 'y', ['x'], true), applied('C', 'y'), applied('A', 'y')]),
+    ).toEqual(['"x" (1 s) came before B made "y" (2 s), and C applied "y" at 3 s without having applied "x".'])
   })
   test('ignores a dependency that is created later', () =>
-    expect(said(claim, [made('B', 'y', ['x']), made('A', 'x'), applied('C', 'y'), applied('C', 'x')])).toEqual([]))
+    expect(said(invariant, [made('B', 'y', ['x']), made('A', 'x'), applied('C', 'y'), applied('C', 'x')])).toEqual([]))
   test("excludes from an operation's past what its origin applies afterwards", () =>
     expect(
-      said(claim, [made('A', 'x'), made('B', 'y'), applied('B', 'x'), applied('C', 'y'), applied('C', 'x')]),
+      said(invariant, [made('A', 'x'), made('B', 'y'), applied('B', 'x'), applied('C', 'y'), applied('C', 'x')]),
     ).toEqual([]))
 })
 
 describe('strong-convergence', () => {
-  const claim = strongConvergence(shown<Replica>())
+  const invariant = strongConvergence(shown<Replica>())
   const replica = (node: string, updates: string[], state: Replica['state']): Replica => ({ node, updates, state })
   test('ignores the order of updates and keys, and allows different updates to give equal states', () => {
     expect(
-      said(claim, [
+      said(invariant, [
         replica('A', ['x', 'y'], { a: 1, b: 2 }),
         replica('B', ['y', 'x', 'x'], { b: 2, a: 1 }),
         replica('C', ['z'], { a: 1, b: 2 }),
@@ -301,18 +305,18 @@ describe('strong-convergence', () => {
   })
   test('compares with the first replica, and abbreviates long states and update lists', () => {
     const long = Array.from({ length: 40 }, (_, at) => at)
-    expect(said(claim, [replica('A', [], 0), replica('B', [], long), replica('C', [], 1)])).toEqual([
+    expect(said(invariant, [replica('A', [], 0), replica('B', [], long), replica('C', [], 1)])).toEqual([
       'A at 1 s and B at 2 s had the same updates (none), but not the same state.',
       'A at 1 s and C at 3 s had the same updates (none), but the states 0 and 1.',
     ])
-    expect(said(claim, [replica('A', ['d', 'c', 'b', 'a'], 0), replica('B', ['a', 'b', 'c', 'd'], 1)])).toEqual([
+    expect(said(invariant, [replica('A', ['d', 'c', 'b', 'a'], 0), replica('B', ['a', 'b', 'c', 'd'], 1)])).toEqual([
       'A at 1 s and B at 2 s had the same updates (a, b, c and 1 more), but the states 0 and 1.',
     ])
   })
 })
 
 describe('strong-convergence under hash collisions', () => {
-  const claim = strongConvergence(shown<Replica>())
+  const invariant = strongConvergence(shown<Replica>())
   /** Finds two strings with the same 32-bit hash, which usually takes under 100,000 attempts. */
   const pairOf = (hash: (text: string) => number): [string, string] => {
     const seen = new Map<number, string>()
@@ -330,7 +334,7 @@ describe('strong-convergence under hash collisions', () => {
   ] as const)('distinguishes update names if only %s collides', (_which, hash) => {
     const [one, other] = pairOf(hash)
     expect(
-      said(claim, [
+      said(invariant, [
         { node: 'A', updates: [one], state: 1 },
         { node: 'B', updates: [other], state: 2 },
       ]),
@@ -342,7 +346,7 @@ describe('strong-convergence under hash collisions', () => {
   ] as const)('distinguishes states if only %s collides', (_which, hash) => {
     const [one, other] = pairOf(hash)
     expect(
-      said(claim, [
+      said(invariant, [
         { node: 'A', updates: [], state: one },
         { node: 'B', updates: [], state: other },
       ]),
@@ -352,13 +356,13 @@ describe('strong-convergence under hash collisions', () => {
 
 describe('applied-everywhere', () => {
   test("holds for a single node, and does not confuse an update's name with a heal", () => {
-    const claim = appliedEverywhere(shown<Delivery>(), 1_000)
-    expect(said(claim, [{ change: 'made', node: 'A', operation: 'x', after: [], held: false }], { nodes: 1 })).toEqual(
-      [],
-    )
+    const invariant = appliedEverywhere(shown<Delivery>(), 1_000)
+    expect(
+      said(invariant, [{ change: 'made', node: 'A', operation: 'x', after: [], held: false }], { nodes: 1 }),
+    ).toEqual([])
     expect(
       said(
-        claim,
+        invariant,
         [
           { change: 'made', node: 'A', operation: 'healed null', after: [], held: false },
           { change: 'applied', node: 'C', operation: 'healed null' },
@@ -371,17 +375,19 @@ describe('applied-everywhere', () => {
 
 describe('merge-laws', () => {
   test('tests idempotence on the merged state too', () => {
-    const claim = mergeLaws(shown<Merged>(), { odd: (left, right) => (left === right ? (left === 3 ? 4 : left) : 3) })
-    expect(said(claim, [{ node: 'A', by: 'odd', left: 1, right: 2 }])[0]).toBe(
+    const invariant = mergeLaws(shown<Merged>(), {
+      odd: (left, right) => (left === right ? (left === 3 ? 4 : left) : 3),
+    })
+    expect(said(invariant, [{ node: 'A', by: 'odd', left: 1, right: 2 }])[0]).toBe(
       'With odd, merging 3 with itself gives 4.',
     )
   })
   test('ignores unknown merge functions, and abbreviates long states', () => {
-    const claim = mergeLaws(shown<Merged>(), {
+    const invariant = mergeLaws(shown<Merged>(), {
       append: (left, right) => [...(left as number[]), ...(right as number[])],
     })
-    expect(said(claim, [{ node: 'A', by: 'toString', left: [1], right: [2] }])).toEqual([])
-    const [commutative, ...others] = said(claim, [
+    expect(said(invariant, [{ node: 'A', by: 'toString', left: [1], right: [2] }])).toEqual([])
+    const [commutative, ...others] = said(invariant, [
       { node: 'A', by: 'append', left: Array.from({ length: 60 }, () => 1), right: [2] },
     ])
     expect(commutative).toBe(
@@ -393,10 +399,10 @@ describe('merge-laws', () => {
 
 describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', name => {
   /** Asserts that the events cause as many violations with this name as with the name x. */
-  const counts = <E>(claim: unknown, eventsOf: (name: string) => readonly E[]): void => {
-    const usual = said(claim, eventsOf('x'), { at: [0, 0, 0, 0] }).length
+  const counts = <E>(invariant: unknown, eventsOf: (name: string) => readonly E[]): void => {
+    const usual = said(invariant, eventsOf('x'), { at: [0, 0, 0, 0] }).length
     expect(usual).toBeGreaterThan(0)
-    expect(said(claim, eventsOf(name), { at: [0, 0, 0, 0] })).toHaveLength(usual)
+    expect(said(invariant, eventsOf(name), { at: [0, 0, 0, 0] })).toHaveLength(usual)
   }
   test('a lock', () =>
     counts(oneHolder(shown<Holding>()), lock =>

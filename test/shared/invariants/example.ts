@@ -1,4 +1,4 @@
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { script } from './stage.ts'
 import type { Stage, Step, Recorded } from './stage.ts'
 
@@ -11,7 +11,7 @@ export interface Example {
   /** A description of the run, such as `fencing-monotonic: a paused holder writes late`. */
   name: string
   id: string
-  claim: Claim
+  invariant: Invariant
   breaking: Recorded
   nearly: Recorded
 }
@@ -20,16 +20,16 @@ export interface Example {
 export function example<T>(
   id: string,
   story: string,
-  claim: Claim<T>,
+  invariant: Invariant<T>,
   breaking: readonly Step[],
   nearly: readonly Step[],
   stage: Stage = {},
 ): Example {
-  const judged = claim as unknown as Claim
+  const judged = invariant as unknown as Invariant
   return {
     name: `${id}: ${story}`,
     id,
-    claim: judged,
+    invariant: judged,
     breaking: script({ [id]: judged }, breaking, stage),
     nearly: script({ [id]: judged }, nearly, stage),
   }

@@ -1,5 +1,5 @@
 import type { Shows } from '#shared/invariants/common/observed.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -18,7 +18,7 @@ export const shown = <E>(): Shows<E> => ({ acted: fact => (fact.action as unknow
  */
 export function laid<E>(
   id: string,
-  claim: Claim,
+  invariant: Invariant,
   events: readonly Laid<E>[],
   nodes = 3,
   untilMs: SimMs = 1_000_000,
@@ -50,14 +50,14 @@ export function laid<E>(
         }
       : { ...base, kind: 'fault-ended', node: null, fault: 'f', type: 'partition', healed: true }
   })
-  const breaches = judged(claim, cluster, facts, untilMs).map(({ key, atMs, witness, values }, at): Fact => ({
+  const breaches = judged(invariant, cluster, facts, untilMs).map(({ key, atMs, witness, values }, at): Fact => ({
     kind: 'breached',
     n: facts.length + at,
     atMs,
     node: null,
     claim: id,
     key,
-    severity: claim.severity,
+    severity: invariant.severity,
     values,
     before: [],
     because: witness,

@@ -2,7 +2,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { faults } from '#shared/faults/index.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import type { Shows } from '#shared/invariants/common/observed.ts'
-import type { Claim, ClusterInfo } from '#shared/sim/model/claim.ts'
+import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { choice, durable, peer, request } from '#shared/sim/model/fields.ts'
@@ -86,7 +86,7 @@ const textsOf = (steps: readonly Step[]): string[] => [
 const read = (text: string): Json => JSON.parse(text) as Json
 
 /** Builds the mission for one script, with these invariants. */
-function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Mission {
+function puppets(invariants: { readonly [id: string]: Invariant }, steps: readonly Step[], stage: Stage = {}): Mission {
   const { asks = [], timings = {}, latencyMs = 100 } = stage
   const text = choice('Text', textsOf(steps))
   const mission: Mission<Puppet> = {
@@ -151,7 +151,7 @@ function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[
       operation: (client, n) => ({ kind: 'asks', says: asks[client]?.[n - 1] ?? null }),
     },
     pay: { wrongCosts: 0 },
-    claims,
+    invariants,
     figures: {},
     view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
     describeMessage: () => ({ text: '', why: null, stale: false }),
@@ -170,9 +170,13 @@ function puppets(claims: { readonly [id: string]: Claim }, steps: readonly Step[
  * Runs a script in the real simulation, and returns its facts and recording. Throws, with the step's number, if the
  * simulation refuses a step.
  */
-export function script(claims: { readonly [id: string]: Claim }, steps: readonly Step[], stage: Stage = {}): Played {
+export function script(
+  invariants: { readonly [id: string]: Invariant },
+  steps: readonly Step[],
+  stage: Stage = {},
+): Played {
   const { nodes = 3 } = stage
-  const mission = puppets(claims, steps, stage)
+  const mission = puppets(invariants, steps, stage)
   const ids = nodeIds(nodes)
   const endMs = stage.untilMs ?? Math.max(0, ...steps.map(step => step.atMs)) + 10_000
   const settings: Settings = {

@@ -27,12 +27,12 @@ const planOf = (steps: readonly PlanStep[]): ChaosPlan => ({
 
 /** Returns the invariants that correct bots violate in the given number of rounds. */
 function broken(mission: Mission, rounds: number, chaos: ChaosPlan | 'monkey'): string[] {
-  const claims = new Set<string>()
+  const invariants = new Set<string>()
   for (const seed of seedsTo(rounds))
     playRound(mission, { ...goodPlan(mission, seed), chaos }, fact => {
-      if (fact.kind === 'breached') claims.add(fact.claim)
+      if (fact.kind === 'breached') invariants.add(fact.claim)
     })
-  return [...claims].toSorted()
+  return [...invariants].toSorted()
 }
 
 test('the columns are named as on the course map, and the card lists those missions', () => {

@@ -1,4 +1,4 @@
-import type { Claim, ClusterInfo } from '#shared/sim/model/claim.ts'
+import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Draft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -6,7 +6,7 @@ import type { FactNo, Json, NodeId, Shape, SimMs } from '#shared/sim/model/types
 import { ofBreach } from '../invariants/contract.ts'
 
 interface Verdict {
-  claim: string
+  invariant: string
   key: string
   atMs: SimMs
   witness: readonly FactNo[]
@@ -40,8 +40,8 @@ const empty = { before: [], because: [] } as const
 
 /** A claim of a mission in a cluster of so many nodes. */
 export function court(mission: Mission, id: string, nodes = 5): Court {
-  const claim = mission.claims[id] as Claim<unknown> | undefined
-  if (claim === undefined) throw new Error(`mission ${mission.id} has no claim ${id}`)
+  const invariant = mission.invariants[id] as Invariant<unknown> | undefined
+  if (invariant === undefined) throw new Error(`mission ${mission.id} has no claim ${id}`)
   const cluster: ClusterInfo = { nodes: nodeIds(nodes), timings: mission.timings('L2'), majority: (nodes >> 1) + 1 }
   const verdicts: Verdict[] = []
   const facts: Fact[] = []
@@ -54,9 +54,9 @@ export function court(mission: Mission, id: string, nodes = 5): Court {
     },
     breach(key: string, witness: readonly FactNo[], values: { readonly [name: string]: Json }) {
       if (verdicts.some(one => one.key === key)) return
-      verdicts.push({ claim: id, key, atMs: nowMs, witness, sentence: claim.sentence(values) })
+      verdicts.push({ invariant: id, key, atMs: nowMs, witness, sentence: invariant.sentence(values) })
       const [complaint] = ofBreach(
-        claim as unknown as Claim,
+        invariant as unknown as Invariant,
         { cluster, facts },
         {
           ...empty,
@@ -66,7 +66,7 @@ export function court(mission: Mission, id: string, nodes = 5): Court {
           node: null,
           claim: id,
           key,
-          severity: claim.severity,
+          severity: invariant.severity,
           values,
           because: witness,
         },
@@ -77,14 +77,14 @@ export function court(mission: Mission, id: string, nodes = 5): Court {
       checks.push({ atMs, key })
     },
   }
-  const state = claim.init(cluster, judge)
+  const state = invariant.init(cluster, judge)
   const wait = (untilMs: SimMs): void => {
     for (;;) {
       const due = checks.filter(one => one.atMs <= untilMs).toSorted((a, b) => a.atMs - b.atMs)[0]
       if (due === undefined) break
       checks.splice(checks.indexOf(due), 1)
       nowMs = Math.max(nowMs, due.atMs)
-      claim.due?.(state, due.key, judge, cluster)
+      invariant.due?.(state, due.key, judge, cluster)
     }
     nowMs = Math.max(nowMs, untilMs)
   }
@@ -92,7 +92,7 @@ export function court(mission: Mission, id: string, nodes = 5): Court {
     wait(atMs)
     const fact = { ...draft, n: next++, atMs } as Fact
     facts.push(fact)
-    const fold = claim.folds[fact.kind] as
+    const fold = invariant.folds[fact.kind] as
       | ((state: unknown, fact: FactOf<FactKind>, judge: unknown, cluster: ClusterInfo) => void)
       | undefined
     fold?.(state, fact, judge, cluster)

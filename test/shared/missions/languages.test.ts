@@ -138,9 +138,9 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
   })
 
   test('says what each claim promises and what would have prevented its breach', () => {
-    expect(Object.keys(spanish.claims)).toEqual(Object.keys(english.claims))
-    for (const [claim, { words, prevention, sentence }] of Object.entries(english.claims)) {
-      const there = spanish.claims[claim]!
+    expect(Object.keys(spanish.invariants)).toEqual(Object.keys(english.invariants))
+    for (const [invariant, { words, prevention, sentence }] of Object.entries(english.invariants)) {
+      const there = spanish.invariants[invariant]!
       expect([there.words, there.prevention]).not.toContain(words)
       expect([there.words, there.prevention]).not.toContain(prevention)
       expect(there.sentence).not.toBe(sentence)

@@ -102,7 +102,7 @@ function sentence(mission: Mission, fact: Fact): string {
     case 'level-changed':
       return `plays at ${fact.level}`
     case 'breached':
-      return `BREACH of ${fact.claim}: ${mission.claims[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${at(fact.because)} and ${fact.n})`
+      return `BREACH of ${fact.claim}: ${mission.invariants[fact.claim]?.sentence(fact.values) ?? fact.key} (facts ${at(fact.because)} and ${fact.n})`
     case 'ended':
       return 'The round is over.'
   }

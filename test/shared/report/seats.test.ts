@@ -93,7 +93,7 @@ describe('seat reports', () => {
       replay(recordRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
       mission,
     )
-    expect(wrong.breaches.map(({ claim, sentence }) => [claim, sentence])).toEqual([
+    expect(wrong.breaches.map(({ invariant, sentence }) => [invariant, sentence])).toEqual([
       ['quorum-to-lead', 'B led term 4 with 2 of 5 votes: B and D. It takes 3.'],
     ])
     expect(wrong.seats.map(({ node, belief, breaches }) => [node, belief, breaches.map(({ fact }) => fact)])).toEqual([
@@ -116,10 +116,10 @@ describe('seat reports', () => {
       ),
       scenarios['heartbeat']!,
     )
-    expect([missed.breaches.map(({ claim }) => claim), missed.seats.flatMap(({ breaches }) => breaches)]).toEqual([
-      ['strong-completeness'],
-      [],
-    ])
+    expect([
+      missed.breaches.map(({ invariant }) => invariant),
+      missed.seats.flatMap(({ breaches }) => breaches),
+    ]).toEqual([['strong-completeness'], []])
     expect(wrong.breaches[0]?.witness).toEqual(expect.arrayContaining([...(wrong.seats[1]?.breaches[0]?.did ?? [-1])]))
   })
 

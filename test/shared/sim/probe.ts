@@ -145,7 +145,7 @@ export const probe: Mission<Probe> = {
     operation: (_client, n) => ({ kind: 'ask', n }),
   },
   pay: { wrongCosts: 0 },
-  claims: {},
+  invariants: {},
   figures: {},
   view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
   describeMessage: () => ({ text: '', why: null, stale: false }),

@@ -180,7 +180,7 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
           return (
             <div key={`${item.cluster} ${item.n}`} class="debrief-breach">
               <BreachItem
-                claim={item.claim}
+                invariant={item.invariant}
                 severity={texts.judge.severities[item.severity]}
                 time={`${item.clusterName} ${clockText(item.atMs)}`}
                 sentence={item.sentence}
@@ -228,7 +228,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
     cause?.breach ?? (found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined)
   const why =
     found.why === 'breach'
-      ? (session.mission()?.claims[breach?.claim ?? '']?.sentence(breach?.values ?? {}) ?? '')
+      ? (session.mission()?.invariants[breach?.invariant ?? '']?.sentence(breach?.values ?? {}) ?? '')
       : found.why === 'leaderless'
         ? words.noLeader(secondsText(found.forMs, 'running'))
         : words.offPar(found.overPar)

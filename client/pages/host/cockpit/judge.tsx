@@ -59,7 +59,7 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
             return (
               <div key={keyOf(item)} data-breach={keyOf(item)}>
                 <BreachItem
-                  claim={item.claim}
+                  invariant={item.invariant}
                   severity={texts.severities[item.severity]}
                   time={`${item.clusterName} ${clockText(item.atMs)}`}
                   sentence={item.sentence}
@@ -93,10 +93,10 @@ function Lamps({ session, cluster }: { session: Session; cluster: ClusterSeen })
     <div class="lamps">
       {cluster.lamps(nowMs).map(lamp => (
         <LampRow
-          key={lamp.claim}
+          key={lamp.invariant}
           lamp={lamp}
           note={
-            lamp.standing.state === 'untried' && TRIED_BY_RIVALS.has(lamp.claim)
+            lamp.standing.state === 'untried' && TRIED_BY_RIVALS.has(lamp.invariant)
               ? texts.noRival
               : standingText(lamp.standing, nowMs)
           }
@@ -111,7 +111,7 @@ function LampRow({ lamp, note }: { lamp: LampSeen; note: string }) {
   return (
     <details class="lamp-row">
       <summary title={lamp.words}>
-        <Lamp state={lamp.standing.state} claim={lamp.claim} note={note} />
+        <Lamp state={lamp.standing.state} invariant={lamp.invariant} note={note} />
       </summary>
       <p>{lamp.words}</p>
     </details>

@@ -39,7 +39,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
   return (
     <section
       class="witness-panel"
-      aria-label={texts.witnessTitle(item.claim)}
+      aria-label={texts.witnessTitle(item.invariant)}
       onKeyDown={event => {
         const by =
           event.key === 'ArrowDown' || event.key === 'ArrowRight'
@@ -55,7 +55,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
       }}
     >
       <header>
-        <h2>{texts.witnessTitle(item.claim)}</h2>
+        <h2>{texts.witnessTitle(item.invariant)}</h2>
         <button type="button" class="chip-stop" aria-label={all.close} onClick={onClose}>
           <Icon name="cross" sizePx={14} />
         </button>

@@ -206,7 +206,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
         breaches={cluster.above.breaches.slice(-breachesMost).map(one => ({
           key: `${one.n}`,
           atMs: one.atMs,
-          label: texts.plans.broke(one.claim, clockText(one.atMs)),
+          label: texts.plans.broke(one.invariant, clockText(one.atMs)),
         }))}
         marks={cluster.marks.map((atMs, at) => ({
           key: `mark ${at}`,

@@ -27,7 +27,7 @@ export function MomentList({
       {moments.map((moment, at) => {
         const [what, why] = momentWords(moment, mission)
         const time = clockText(moment.atMs, 'm:ss')
-        const broken = moment.kind === 'decision' ? mission.claims[moment.broke ?? ''] : undefined
+        const broken = moment.kind === 'decision' ? mission.invariants[moment.broke ?? ''] : undefined
         return (
           <li key={at}>
             <button

@@ -33,7 +33,7 @@ export function Walk({ round, chosen, index, onChoose, onFact, onTry, children }
           <li key={breach.n}>
             <button type="button" aria-current={at === chosen} onClick={() => choose.current(at)}>
               <time class="mono">{clockText(breach.atMs)}</time>
-              <b class="mono">{breach.claim}</b>
+              <b class="mono">{breach.invariant}</b>
               <span>{breach.sentence}</span>
             </button>
           </li>
@@ -83,7 +83,7 @@ function Steps({
   onTry,
 }: Omit<WalkProps, 'round' | 'chosen' | 'onChoose' | 'children'> & { walk: BreachWalk }) {
   const { steps } = walk
-  const how = texts.walk.how(walk.claim)
+  const how = texts.walk.how(walk.invariant)
   const current = steps.findIndex(one => one.fact.n === index)
   const list = useRef<HTMLOListElement>(null)
   useEffect(() => {

@@ -65,7 +65,7 @@ export function Below({ page, states, name }: { page: Page; states: Cursor; name
           nowMs={nowMs}
           playing={playing}
           alternatives={branches.offered}
-          walked={page.chosen?.claim ?? null}
+          walked={page.chosen?.invariant ?? null}
           wish={branches.wish}
           onSeek={seek}
           onOpen={branches.making ? null : branches.open}

@@ -107,7 +107,7 @@ export function Scrub({
         breaches={round.breaches.map((breach, at) => ({
           key: String(at),
           atMs: breach.atMs,
-          label: texts.broke(breach.claim, clockText(breach.atMs)),
+          label: texts.broke(breach.invariant, clockText(breach.atMs)),
         }))}
         onBreach={key => onBreach(Number(key))}
       >

@@ -142,10 +142,10 @@ export function FirstBreaches({
     <section class="branch-breaches">
       <h3>{first.length === 0 ? texts.breaksNone(name) : texts.breaks(name)}</h3>
       <ul>
-        {first.map(({ n, atMs, claim, sentence }) => (
+        {first.map(({ n, atMs, invariant, sentence }) => (
           <li key={n}>
             <button type="button" onClick={() => onSeek(atMs)}>
-              <time class="mono">{clockText(atMs)}</time> <b>{claim}</b> {sentence}
+              <time class="mono">{clockText(atMs)}</time> <b>{invariant}</b> {sentence}
             </button>
           </li>
         ))}

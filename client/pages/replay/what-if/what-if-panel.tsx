@@ -5,8 +5,8 @@ import { AS_PLAYED } from '../../../model/what-if/alternatives.ts'
 import type { Alternative } from '../../../model/what-if/alternatives.ts'
 import { Crew, workers } from '../../../model/what-if/worker-pool.ts'
 import type { Round } from '../../../model/replay/replay.ts'
-import { claimsDiffer, partingMs } from '../../../model/what-if/what-differs.ts'
-import { FIRST_FUTURES, WhatIf, claimsIn, percentOf } from '../../../model/what-if/what-if.ts'
+import { invariantDifferences, partingMs } from '../../../model/what-if/what-differs.ts'
+import { FIRST_FUTURES, WhatIf, violatedInvariants, percentOf } from '../../../model/what-if/what-if.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FutureCurve, FutureGrid } from './futures.tsx'
 import { clockText } from '#shared/i18n/format.ts'
@@ -68,8 +68,8 @@ export function WhatIfPanel({
     if (chosen !== undefined) whatIf.draw(chosen)
   }, [whatIf, chosen?.key])
   // Follows the selected violation until the user picks another invariant.
-  const [claim, setClaim] = useState(walked)
-  useEffect(() => setClaim(walked), [walked])
+  const [invariant, setInvariant] = useState(walked)
+  useEffect(() => setInvariant(walked), [walked])
   const shares = whatIf.shares.value
   const own = chosen === undefined ? undefined : shares.get(chosen.key)
   const done = whatIf.done.value
@@ -81,7 +81,7 @@ export function WhatIfPanel({
   // With too few futures, differences are noise.
   const [most] =
     isOther && own !== undefined && before !== undefined && Math.min(own.of, before.of) >= FIRST_FUTURES
-      ? claimsDiffer(before, own)
+      ? invariantDifferences(before, own)
       : []
   const [partsMs, setPartsMs] = useState<SimMs | null>(null)
   useEffect(() => {
@@ -90,8 +90,8 @@ export function WhatIfPanel({
     const timer = setTimeout(() => setPartsMs(partingMs(round, asPlayed, chosen, atMs)), REST_MS)
     return () => clearTimeout(timer)
   }, [round, atMs, playing, chosen?.key])
-  const seen = claimsIn([...shares.values(), ...curve.map(point => point.shares)])
-  const claims = Object.keys(round.mission.claims).filter(one => one === claim || seen.has(one))
+  const seen = violatedInvariants([...shares.values(), ...curve.map(point => point.shares)])
+  const invariants = Object.keys(round.mission.invariants).filter(one => one === invariant || seen.has(one))
   return (
     <section class="what-if" aria-label={texts.head(clockText(nowMs))}>
       <div class="what-if-choose">
@@ -99,7 +99,7 @@ export function WhatIfPanel({
         <div role="radiogroup" aria-label={texts.head(clockText(nowMs))}>
           {alternatives.map(one => {
             const share = shares.get(one.key)
-            const percent = share === undefined ? null : percentOf(share, claim)
+            const percent = share === undefined ? null : percentOf(share, invariant)
             return (
               <label key={one.key} class={one === chosen ? 'is-chosen' : ''}>
                 <input type="radio" name="what-if" checked={one === chosen} onChange={() => setKey(one.key)} />
@@ -116,7 +116,7 @@ export function WhatIfPanel({
         </div>
         {(most !== undefined || partsMs !== null) && (
           <p class="what-if-why">
-            {most !== undefined && texts.differs(most.claim, most.other, most.asPlayed)}{' '}
+            {most !== undefined && texts.differs(most.invariant, most.other, most.asPlayed)}{' '}
             {partsMs !== null && (
               <button type="button" class="link" onClick={() => onSeek(partsMs)}>
                 {texts.partsAt(clockText(partsMs, 'm:ss'))}
@@ -146,13 +146,13 @@ export function WhatIfPanel({
           <h3>{texts.breaking}</h3>
           <select
             aria-label={texts.breaking}
-            title={texts.curve(claim)}
-            value={claim ?? ANY}
-            onChange={({ currentTarget: { value } }) => setClaim(value === ANY ? null : value)}
+            title={texts.curve(invariant)}
+            value={invariant ?? ANY}
+            onChange={({ currentTarget: { value } }) => setInvariant(value === ANY ? null : value)}
           >
-            {[null, ...claims].map(one => (
+            {[null, ...invariants].map(one => (
               <option key={one ?? ANY} value={one ?? ANY}>
-                {texts.ofClaim(one, own === undefined ? null : percentOf(own, one))}
+                {texts.ofInvariant(one, own === undefined ? null : percentOf(own, one))}
               </option>
             ))}
           </select>
@@ -169,10 +169,10 @@ export function WhatIfPanel({
           )}
         </div>
         <FutureCurve
-          points={curve.map(point => ({ atMs: point.atMs, percent: percentOf(point.shares, claim) ?? 0 }))}
+          points={curve.map(point => ({ atMs: point.atMs, percent: percentOf(point.shares, invariant) ?? 0 }))}
           endMs={round.endMs}
           nowMs={nowMs}
-          noReturnMs={whatIf.noReturnMs(claim)}
+          noReturnMs={whatIf.noReturnMs(invariant)}
           onSeek={onSeek}
         />
       </div>
@@ -180,7 +180,7 @@ export function WhatIfPanel({
         <h3>{texts.futures}</h3>
         <FutureGrid
           of={own?.of ?? 0}
-          broken={own === undefined ? 0 : Math.round(((percentOf(own, claim) ?? 0) * own.of) / 100)}
+          broken={own === undefined ? 0 : Math.round(((percentOf(own, invariant) ?? 0) * own.of) / 100)}
         />
       </div>
       {whatIf.error.value !== null && (

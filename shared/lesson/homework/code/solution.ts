@@ -48,7 +48,7 @@ export type Unread = Damage | { code: 'other-exercise' } | { code: 'other-versio
 export type ReadSolution = { ok: true; task: Task; solution: Solution } | { ok: false; refusal: Unread }
 
 /** Returns the part of an outcome that a code states. */
-export const claimOf = ({ earned, digest }: Pick<Outcome, 'earned' | 'digest'>): Solution['claimed'] => ({
+export const reportedResultOf = ({ earned, digest }: Pick<Outcome, 'earned' | 'digest'>): Solution['claimed'] => ({
   earned,
   print: hashOnce(digest),
 })

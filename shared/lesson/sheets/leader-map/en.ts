@@ -1,4 +1,4 @@
-import type { ClaimId } from '../../../missions/election/claims/index.ts'
+import type { InvariantId } from '../../../missions/election/claims/index.ts'
 import type { SheetWords } from '../worksheet.ts'
 import type { Answers, Code, Reign } from './shape.ts'
 
@@ -51,7 +51,7 @@ const common: SheetWords<Answers, Code> = {
   },
 }
 
-const claims: { [claim in ClaimId]: string } = {
+const invariants: { [invariant in InvariantId]: string } = {
   'one-vote': 'A node voted twice in one term.',
   'election-safety': 'Two nodes led the same term.',
   'term-monotonic': 'The term of a node went back.',
@@ -70,7 +70,8 @@ export const words = {
   crashed: ({ node, term }: Reign) => `${node} led term ${term}, and crashed.`,
   expired: (times: number) =>
     times === 1 ? 'A customer waited in vain.' : `A customer waited in vain. That happened ${times} times.`,
-  breached: (claim: string) => Object.entries(claims).find(([id]) => id === claim)?.[1] ?? 'A guarantee broke.',
+  breached: (invariant: string) =>
+    Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'A guarantee broke.',
   noMoment: 'Think of a way that did not happen here.',
   what: 'What goes wrong',
   ways: {

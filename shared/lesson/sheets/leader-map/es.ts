@@ -1,7 +1,7 @@
-import type { ClaimId } from '../../../missions/election/claims/index.ts'
+import type { InvariantId } from '../../../missions/election/claims/index.ts'
 import type { LeaderMapWords } from './en.ts'
 
-const claims: { [claim in ClaimId]: string } = {
+const invariants: { [invariant in InvariantId]: string } = {
   'one-vote': 'Un nodo votó dos veces en un mismo mandato.',
   'election-safety': 'Dos nodos lideraron el mismo mandato.',
   'term-monotonic': 'El mandato de un nodo retrocedió.',
@@ -64,7 +64,7 @@ export const words: LeaderMapWords = {
   paused: ({ node, term }) => `${node} lideraba el mandato ${term}, y se quedó parado sin saberlo.`,
   crashed: ({ node, term }) => `${node} lideraba el mandato ${term}, y se cayó.`,
   expired: times => (times === 1 ? 'Un cliente esperó en vano.' : `Un cliente esperó en vano. Pasó ${times} veces.`),
-  breached: claim => Object.entries(claims).find(([id]) => id === claim)?.[1] ?? 'Se rompió una garantía.',
+  breached: invariant => Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'Se rompió una garantía.',
   noMoment: 'Piensa en una forma que aquí no se dio.',
   what: 'Qué falla',
   ways: {

@@ -19,7 +19,7 @@ export function leaderMoments({ facts, header }: OwnRound): Moment[] {
   const paused = new Set<NodeId>()
   const first = new Map<string, Moment>()
   const note = (moment: Moment): void => {
-    const sort = moment.kind === 'breached' ? moment.claim : moment.kind
+    const sort = moment.kind === 'breached' ? moment.invariant : moment.kind
     if (!first.has(sort)) first.set(sort, moment)
   }
   const reignOf = (node: NodeId): Reign[] => {
@@ -34,7 +34,7 @@ export function leaderMoments({ facts, header }: OwnRound): Moment[] {
     if (fact.kind === 'resumed' || fact.kind === 'crashed') paused.delete(fact.node)
     if (fact.kind === 'paused' || fact.kind === 'crashed')
       for (const leader of reignOf(fact.node)) note({ kind: fact.kind, atMs, leader })
-    if (fact.kind === 'breached') note({ kind: 'breached', atMs, claim: fact.claim })
+    if (fact.kind === 'breached') note({ kind: 'breached', atMs, invariant: fact.claim })
     if (fact.kind === 'expired' && hasLed) {
       const earlier = first.get('expired')
       if (earlier?.kind === 'expired') earlier.times++

@@ -27,7 +27,7 @@ const momentShape = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['paused', 'crashed']), atMs: timeMs, leader: reignShape }),
   /** The first client timeout after a leader was elected. `times` counts all timeouts from then on. */
   z.strictObject({ kind: z.literal('expired'), atMs: timeMs, times: whole(COUNT_MAX) }),
-  z.strictObject({ kind: z.literal('breached'), atMs: timeMs, claim: typed(64) }),
+  z.strictObject({ kind: z.literal('breached'), atMs: timeMs, invariant: typed(64) }),
 ])
 /** A moment at which leadership failed in some way. */
 export type Moment = z.infer<typeof momentShape>

@@ -48,7 +48,7 @@ export function givenOf(round: OwnRound): Given | null {
   const { header, node } = round
   const what: Given['what'] =
     fact.kind === 'breached'
-      ? { kind: 'breach', mission: header.scenario, claim: fact.claim }
+      ? { kind: 'breach', mission: header.scenario, invariant: fact.claim }
       : { kind: 'left', at: fact.node ?? node }
   return { atMs: fact.atMs, what, node, ...knownAt(round, fact) }
 }

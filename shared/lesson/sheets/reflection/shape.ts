@@ -13,7 +13,7 @@ export const TEXT_CHARS_MAX = 1_800
 export const givenShape = z.strictObject({
   atMs: timeMs,
   what: z.discriminatedUnion('kind', [
-    z.strictObject({ kind: z.literal('breach'), mission: typed(64), claim: typed(64) }),
+    z.strictObject({ kind: z.literal('breach'), mission: typed(64), invariant: typed(64) }),
     /** A client timed out at node `at`. */
     z.strictObject({ kind: z.literal('left'), at: nodeId }),
   ]),

@@ -1,6 +1,6 @@
 import { eachTries } from '../../../invariants/common/trials.ts'
 import { seconds } from '../../../invariants/common/words.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
 import type { Reply } from '../types.ts'
 
@@ -15,7 +15,7 @@ const showsOrphan = (reply: Reply): boolean =>
  * No reader sees a reply without the post that it answers. Unlike a sure balance, this can be kept on both sides of a
  * cut (Lloyd, Freedman, Kaminsky and Andersen, "Don't settle for eventual", 2011). Only a thread with a gap tries it.
  */
-export const replyAfterParent: Claim<object> = {
+export const replyAfterParent: Invariant<object> = {
   words: 'The chat never shows a reply without the post that it answers.',
   severity: 'severe',
   concept: 'causality',
@@ -47,7 +47,7 @@ function excuse({ waiting }: Posting, { node }: { node: NodeId }): void {
  * Availability as Gilbert and Lynch mean it, with a bound: a node that runs takes a post, whomever it can reach. A
  * refusal is no answer. A node that crashes or stands still is excused, and so is one whose customer leaves earlier.
  */
-export const chatOpen: Claim<Posting> = {
+export const chatOpen: Invariant<Posting> = {
   words: `A node that runs takes every post within ${seconds(POST_WITHIN_MS)}, in a cut too.`,
   severity: 'liveness',
   concept: 'availability',

@@ -1,6 +1,6 @@
 import { eachTries } from '../../../invariants/common/trials.ts'
 import { seconds } from '../../../invariants/common/words.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
 import type { Reply } from '../types.ts'
@@ -31,7 +31,7 @@ export const isSure = (reply: Reply): reply is Extract<Reply, { kind: 'balance' 
  * No node that is cut off can promise this and answer (Gilbert and Lynch, "Brewer's conjecture and the feasibility of
  * consistent, available, partition-tolerant web services", 2002). One that is marked "so far" promises nothing.
  */
-export const freshOrMarked: Claim<State> = {
+export const freshOrMarked: Invariant<State> = {
   words: 'A balance that is called sure counts every payment and deposit that was finished before the question.',
   severity: 'severe',
   concept: 'consistency',

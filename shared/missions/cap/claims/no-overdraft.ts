@@ -1,7 +1,7 @@
 import { eachTries } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
 import { seconds } from '../../../invariants/common/words.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { FIRST_PART, listOf, partOf } from '../account.ts'
 import type { Cap } from '../types.ts'
@@ -19,7 +19,7 @@ interface Books {
  * The account is never overdrawn. Judged at each payment that reaches a disk, by what every node's own disk says. Who
  * pays last may have kept to its part: `debtor` is the node that is deepest below zero, and it pays for the breach.
  */
-export const noOverdraft: Claim<{ books: { [node: NodeId]: Books } }> = {
+export const noOverdraft: Invariant<{ books: { [node: NodeId]: Books } }> = {
   words: 'All nodes together never pay out more than the account holds.',
   severity: 'severe',
   concept: 'consistency',

@@ -1,6 +1,6 @@
 import { trials } from '../../../invariants/common/trials.ts'
 import { seconds } from '../../../invariants/common/words.ts'
-import type { Claim, Folds } from '../../../sim/model/claim.ts'
+import type { Invariant, Folds } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { countsOf } from '../account.ts'
 import type { Cap, Counts } from '../types.ts'
@@ -40,7 +40,7 @@ const dueMs = ({ heal }: Healing): SimMs[] =>
  * Partition recovery (Brewer, "CAP twelve years later", 2012): a minute into a calm every disk has all that customers
  * were told before it. Reported once a heal for each node whose entries did not get everywhere.
  */
-export const sameLists: Claim<Healing & { stored: { [node: NodeId]: Counts } }> = {
+export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts } }> = {
   words: `Within ${seconds(RECONCILED_WITHIN_MS)} of a heal, every node has all that was done before it.`,
   severity: 'liveness',
   concept: 'convergence',

@@ -1,14 +1,14 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import { POST_WITHIN_MS } from '../claims/chat.ts'
-import type { ClaimId } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import { RECONCILED_WITHIN_MS } from '../claims/same-lists.ts'
 
 const seconds = (ms: Json | undefined): string => secondsText(Number(ms), 'exact', ',')
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
-export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
+export const spanish: { readonly [C in InvariantId]: InvariantText } = {
   'no-overdraft': {
     words: 'Entre todos los nodos nunca pagan más de lo que hay en la cuenta.',
     prevention: 'Paga solo de tu parte, y resta de ella lo que prestes.',

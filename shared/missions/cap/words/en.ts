@@ -1,10 +1,10 @@
 import type { Words } from '../../../i18n/catalogue.ts'
 import { and } from '../../../i18n/format.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
-import { claims } from '../claims/index.ts'
-import type { ClaimId } from '../claims/index.ts'
+import { invariants } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
@@ -178,7 +178,7 @@ export const english = {
     refuse: 'Refuse when no loan can come in time, or when “so far” would cost more.',
     news: (time: Time) => `Every ${time('newsMs')}, send your lists to all, and ask again who has not answered.`,
   },
-  claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
+  invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
   figures: {
@@ -190,8 +190,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type CapWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type CapWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords
 }

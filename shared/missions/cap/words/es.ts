@@ -1,5 +1,5 @@
 import { and } from '../../../i18n/format.ts'
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import type { CapWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
@@ -159,7 +159,7 @@ export const spanish: CapWords = {
     refuse: 'Rechaza si ningún préstamo puede llegar a tiempo, o si «por ahora» costaría más.',
     news: time => `Cada ${time('newsMs')}, envía tus listas a todos y vuelve a preguntar a quien no respondió.`,
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {

@@ -1,5 +1,5 @@
 import { electionSafety, oneVote, quorumToLead } from '../../../invariants/index.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import { leaderReturns } from './leader-returns.ts'
 import { votes, votesAsked } from '../../voting/shown.ts'
 import { leads, votesHeard } from './shown.ts'
@@ -7,13 +7,13 @@ import { stepsDown } from './steps-down.ts'
 import { noStaleServe, termMonotonic } from './terms.ts'
 
 /** All claims of the mission, in the order in which the cockpit shows them. */
-export const claims = {
-  'one-vote': oneVote(votes, votesAsked) as unknown as Claim,
-  'election-safety': electionSafety(leads, votes) as unknown as Claim,
-  'term-monotonic': termMonotonic as unknown as Claim,
-  'quorum-to-lead': quorumToLead(votesHeard, leads, votes) as unknown as Claim,
-  'steps-down': stepsDown as unknown as Claim,
-  'no-stale-serve': noStaleServe as unknown as Claim,
-  'leader-returns': leaderReturns as unknown as Claim,
-} as const satisfies { readonly [id: string]: Claim }
-export type ClaimId = keyof typeof claims
+export const invariants = {
+  'one-vote': oneVote(votes, votesAsked) as unknown as Invariant,
+  'election-safety': electionSafety(leads, votes) as unknown as Invariant,
+  'term-monotonic': termMonotonic as unknown as Invariant,
+  'quorum-to-lead': quorumToLead(votesHeard, leads, votes) as unknown as Invariant,
+  'steps-down': stepsDown as unknown as Invariant,
+  'no-stale-serve': noStaleServe as unknown as Invariant,
+  'leader-returns': leaderReturns as unknown as Invariant,
+} as const satisfies { readonly [id: string]: Invariant }
+export type InvariantId = keyof typeof invariants

@@ -1,4 +1,4 @@
-import type { Claim, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, Judge } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { SimMs } from '../../../sim/model/types.ts'
 import { leasedUntilMs } from './lease-watch.ts'
@@ -21,7 +21,7 @@ function arrivesLater(state: RecoveryWatch, fact: FactOf<'released' | 'caught'>,
  * Liveness: once all is healed and the old messages have arrived, some leader holds a lease within four minutes.
  * Constant time a fact.
  */
-export const leaderReturns: Claim<RecoveryWatch> = {
+export const leaderReturns: Invariant<RecoveryWatch> = {
   words: 'Within 240 s of the last heal, a leader holds a lease.',
   severity: 'liveness',
   concept: 'liveness',

@@ -1,6 +1,6 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim, ClusterInfo, Folds, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Folds, Judge } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { roleFolds } from './roles.ts'
 import type { RoleChange, Roles } from './roles.ts'
@@ -156,7 +156,7 @@ const leadersTry = trials<State & { knew: boolean }>({
  * role down within ten seconds of its own running time (Raft, section 5.1); one that heard of it while it stood is held
  * to the same from its first heartbeat. A mere follower may let a request of a higher term pass. Constant time a fact.
  */
-export const stepsDown: Claim<State> = {
+export const stepsDown: Invariant<State> = {
   words:
     'A leader that hears of a higher term answers nobody any more and steps down within 10 s. Requests for votes do not count.',
   severity: 'severe',

@@ -1,6 +1,6 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim, Judge, Tried } from '../../../sim/model/claim.ts'
+import type { Invariant, Judge, Tried } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, RequestId } from '../../../sim/model/types.ts'
 import { roleFolds } from './roles.ts'
 import type { Roles } from './roles.ts'
@@ -51,7 +51,7 @@ const olderTermsTry = trials<Spoken>({
 })
 
 /** A node's term never goes back, in what it says, crashes included. Constant time a fact. */
-export const termMonotonic: Claim<Terms> = {
+export const termMonotonic: Invariant<Terms> = {
   words: 'The term that a node speaks of never goes back.',
   severity: 'severe',
   concept: 'durable state',
@@ -126,7 +126,7 @@ const staleNodesTry = trials<Asking>({
 })
 
 /** No customer is answered in the name of a term after another was answered in a later one. Constant time a fact. */
-export const noStaleServe: Claim<Served> = {
+export const noStaleServe: Invariant<Served> = {
   words: 'Nobody answers a customer as leader of a term after somebody answered as leader of a later one.',
   severity: 'severe',
   concept: 'lease',

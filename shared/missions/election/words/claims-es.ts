@@ -1,7 +1,7 @@
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
-import { votingClaims } from '../../voting/claims-es.ts'
-import type { ClaimId } from '../claims/index.ts'
+import { votingInvariants } from '../../voting/claims-es.ts'
+import type { InvariantId } from '../claims/index.ts'
 import { inSeconds } from '../../../i18n/format.ts'
 
 /** Names that a breach holds as an English list: `A and B`, or `only its own`. */
@@ -9,8 +9,8 @@ const voters = (said: Json | undefined): string =>
   said === 'only its own' ? 'solo el suyo' : String(said).replace(/ and (?=[^ ]+$)/, ' y ')
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
-export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
-  ...votingClaims,
+export const spanish: { readonly [C in InvariantId]: InvariantText } = {
+  ...votingInvariants,
   'term-monotonic': {
     words: 'El mandato del que habla un nodo nunca retrocede.',
     prevention: 'Escribe el mandato en el disco antes de hablar de él.',

@@ -1,9 +1,9 @@
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Words } from '../../../i18n/catalogue.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
-import { claims } from '../claims/index.ts'
-import type { ClaimId } from '../claims/index.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
+import { invariants } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'
 import type { Election } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
@@ -225,7 +225,7 @@ export const english = {
       `Answer a customer only as a leader under lease: a majority has answered a heartbeat that you sent in the last ${time('leaseMs')}.`,
     redirect: 'Not the leader: send the customer to the one you last heard.',
   },
-  claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
+  invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
   figures: {
@@ -237,8 +237,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type ElectionWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type ElectionWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords
 }

@@ -1,4 +1,4 @@
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import type { ElectionWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
@@ -207,7 +207,7 @@ export const spanish: ElectionWords = {
       `Responde a un cliente solo como líder con permiso: una mayoría ha respondido a un latido que enviaste en los últimos ${time('leaseMs')}.`,
     redirect: 'Si no eres el líder: envía al cliente al último que oíste.',
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {

@@ -1,7 +1,7 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { trials } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { Message } from '../types.ts'
 import { english } from '../words/claims-en.ts'
 import { deedOf, newBooked, readBook } from './booked.ts'
@@ -33,7 +33,7 @@ const repetitionsTry = trials<{ booked: Booked; answered: Table<true> }>({
  * The effect happens at most once, however often its message comes (Birrell and Nelson, “Implementing remote procedure
  * calls”, 1984). With one key twice the bank is at fault; with two keys the till that made one up.
  */
-export const noDoubleCharge: Claim<State> = {
+export const noDoubleCharge: Invariant<State> = {
   ...english['no-double-charge'],
   severity: 'severe',
   concept: 'idempotency',

@@ -1,6 +1,6 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim, Folds, Tried } from '../../../sim/model/claim.ts'
+import type { Invariant, Folds, Tried } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { PLACES } from '../state.ts'
 import { english } from '../words/claims-en.ts'
@@ -42,7 +42,7 @@ const fullLinesTry = trials<Line>({
  * A bounded queue: what would wait too long is turned away at once (Beyer and others, “Site reliability engineering”,
  * 2016, chapter 22). Broken once each time that the line outgrows its places.
  */
-export const shortLine: Claim<Line> = {
+export const shortLine: Invariant<Line> = {
   ...english['short-line'],
   severity: 'minor',
   concept: 'backpressure',

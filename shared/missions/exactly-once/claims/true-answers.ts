@@ -1,7 +1,7 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { eachTries } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Claim, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, Judge } from '../../../sim/model/claim.ts'
 import { purchaseOf } from '../state.ts'
 import type { Message, Reply } from '../types.ts'
 import { english } from '../words/claims-en.ts'
@@ -14,7 +14,7 @@ import type { Booked, Deed } from './booked.ts'
 type Paid = { booked: Booked; said: Table<Deed> }
 
 /** The effect happens at least once. Where the till only passed on the bank's word, the bank is at fault. */
-export const noLostPayment: Claim<Paid> = {
+export const noLostPayment: Invariant<Paid> = {
   ...english['no-lost-payment'],
   severity: 'severe',
   concept: 'at least once',
@@ -58,7 +58,7 @@ function compare({ booked, denied }: Unpaid, purchase: string, judge: Judge): vo
 }
 
 /** Silence is not failure: a charge that has left may have been booked, or may be yet. */
-export const noHiddenCharge: Claim<Unpaid> = {
+export const noHiddenCharge: Invariant<Unpaid> = {
   ...english['no-hidden-charge'],
   severity: 'severe',
   concept: 'at most once',

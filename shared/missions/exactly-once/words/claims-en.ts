@@ -1,11 +1,11 @@
 import { seconds } from '../../../invariants/common/words.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 
-export type ClaimsWords = {
-  readonly [C in 'no-double-charge' | 'no-lost-payment' | 'no-hidden-charge' | 'short-line']: ClaimWords
+export type InvariantsWords = {
+  readonly [C in 'no-double-charge' | 'no-lost-payment' | 'no-hidden-charge' | 'short-line']: InvariantText
 }
 
-export const english: ClaimsWords = {
+export const english: InvariantsWords = {
   'no-double-charge': {
     words: 'No purchase is booked twice.',
     prevention: 'Use the purchase as the key at every try, and book only a key that is not in the book on disk.',

@@ -1,10 +1,10 @@
 import { secondsText } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/types.ts'
-import type { ClaimsWords } from './claims-en.ts'
+import type { InvariantsWords } from './claims-en.ts'
 
 const at = (ms: Json | undefined): string => `a los ${secondsText(Number(ms), 'exact', ',')}`
 
-export const spanish: ClaimsWords = {
+export const spanish: InvariantsWords = {
   'no-double-charge': {
     words: 'Ninguna compra se anota dos veces.',
     prevention: 'Usa la compra como clave en cada intento, y anota solo una clave que no esté en el libro del disco.',

@@ -2,8 +2,8 @@ import type { Words } from '../../../i18n/catalogue.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Refusal } from '../types.ts'
-import { english as claims } from './claims-en.ts'
-import type { ClaimsWords } from './claims-en.ts'
+import { english as invariants } from './claims-en.ts'
+import type { InvariantsWords } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
 import { hindsight } from './hindsight-en.ts'
@@ -158,7 +158,7 @@ export const english = {
     book: 'If its key is not in your book, book it, however alike it looks.',
     repeat: 'If its key is in your book, only say “booked” again.',
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {
@@ -170,8 +170,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type OnceWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type OnceWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: ClaimsWords
+  readonly invariants: InvariantsWords
   readonly facts: FactWords
 }

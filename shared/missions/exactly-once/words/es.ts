@@ -1,5 +1,5 @@
 import type { OnceWords } from './en.ts'
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
@@ -136,7 +136,7 @@ export const spanish: OnceWords = {
     book: 'Si su clave no está en tu libro, anótalo, por mucho que se parezca.',
     repeat: 'Si su clave está en tu libro, solo repite «anotado».',
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {

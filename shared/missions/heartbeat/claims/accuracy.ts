@@ -1,6 +1,6 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim, ClusterInfo, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Judge } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './watch.ts'
 import type { Watch } from './watch.ts'
@@ -98,7 +98,7 @@ const returnsTry = trials<State & { heard: number }>({
  * whoever suspects a node that is down is right, though a late beat of it arrives. Constant time a fact for a cluster
  * of fixed size.
  */
-export const accuracyReturns: Claim<State> = {
+export const accuracyReturns: Invariant<State> = {
   words: 'If you suspect a node and then hear from it, trust it again within 10 s (20 s at L0).',
   severity: 'severe',
   concept: 'accuracy',

@@ -1,7 +1,7 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim, ClusterInfo, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Judge } from '../../../sim/model/claim.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './watch.ts'
 import type { Mark, Watch } from './watch.ts'
@@ -96,7 +96,7 @@ const crashesTry = trials<State>({
  * is heard again: that it came back makes no difference to who did not hear it. Constant time a fact for a cluster of
  * fixed size.
  */
-export const strongCompleteness: Claim<State> = {
+export const strongCompleteness: Invariant<State> = {
   words: 'A crashed node is suspected within 30 s (60 s at L0) by every node that runs.',
   severity: 'severe',
   concept: 'completeness',

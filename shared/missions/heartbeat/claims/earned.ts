@@ -1,7 +1,7 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './watch.ts'
 import type { Watch } from './watch.ts'
 import { isBelated, newWork, workFolds } from './work.ts'
@@ -73,7 +73,7 @@ const suspicionsTry = trials<State>({
  * Clocks run true here, so the observer's own time is the true one. A student whose node stood
  * still or was slow decided by what it could see, which was silence: such a click is not judged. Constant time a fact.
  */
-export const suspicionEarned: Claim<State> = {
+export const suspicionEarned: Invariant<State> = {
   words: 'After you hear a heartbeat, wait at least 12 s (24 s at L0) before you suspect its sender.',
   severity: 'severe',
   concept: 'failure detector',

@@ -1,9 +1,9 @@
-import type { ClaimWords } from '../../../sim/model/claim.ts'
-import type { ClaimId } from '../claims/index.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
+import type { InvariantId } from '../claims/index.ts'
 import { clockText, inSeconds, secondsText } from '../../../i18n/format.ts'
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
-export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
+export const spanish: { readonly [C in InvariantId]: InvariantText } = {
   'strong-completeness': {
     words: 'De un nodo caído sospecha en 30 s (60 s en L0) todo nodo que funciona.',
     prevention: 'Cuando se acabe la espera, di que sospechas. Puedes retirarlo.',

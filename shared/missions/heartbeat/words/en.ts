@@ -1,9 +1,9 @@
 import { and } from '../../../i18n/format.ts'
 import type { Words } from '../../../i18n/catalogue.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
-import { claims } from '../claims/index.ts'
-import type { ClaimId } from '../claims/index.ts'
+import { invariants } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
 import { hindsight } from './hindsight-en.ts'
@@ -161,7 +161,7 @@ export const english = {
     tune: 'Set a timeout somewhat above the longest gap that you have seen from that peer, unless it was set by hand.',
     suspect: 'When a peer is silent for its whole timeout, suspect it.',
   },
-  claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
+  invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
   figures: {
@@ -174,8 +174,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type HeartbeatWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type HeartbeatWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords
 }

@@ -1,5 +1,5 @@
 import { and } from '../../../i18n/format.ts'
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import type { HeartbeatWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
@@ -145,7 +145,7 @@ export const spanish: HeartbeatWords = {
     tune: 'Pon una espera algo mayor que el hueco más largo que has visto de ese compañero, salvo si se puso a mano.',
     suspect: 'Cuando un compañero calla toda su espera, sospecha de él.',
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {

@@ -1,5 +1,5 @@
 import { eachTries } from '../../../invariants/common/trials.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import type { Operation } from '../types.ts'
 
@@ -18,7 +18,7 @@ function excuse(state: State, nodes: readonly NodeId[]): void {
  * No customer leaves a running node without an answer, whatever the network does: to answer in part needs nobody else.
  * A node that crashed, stood still or was slow meanwhile could not keep its deadline, and is excused.
  */
-export const boundedWait: Claim<State> = {
+export const boundedWait: Invariant<State> = {
   words: 'No customer leaves a running node without an answer.',
   severity: 'severe',
   concept: 'bounded waits',

@@ -1,6 +1,6 @@
 import { trials } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Claim, ClusterInfo, Folds, Judge, Tried } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Folds, Judge, Tried } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { timingOf } from '../timings.ts'
@@ -38,7 +38,7 @@ const following = <T extends Lines>(
 })
 
 /** Backpressure: nobody is taken into a line that is full. Who was in it when it was made shorter may stay. */
-export const shortLine: Claim<Lines> = {
+export const shortLine: Invariant<Lines> = {
   words: 'No desk takes anybody into a line that is full.',
   severity: 'minor',
   concept: 'backpressure',

@@ -1,6 +1,6 @@
 import { eachTries } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { PARTS } from '../types.ts'
 import type { Message, Part, Reply } from '../types.ts'
@@ -11,7 +11,7 @@ interface State {
 }
 
 /** A page that is called whole has all its parts: each has reached the node, for this very request. */
-export const wholeMeansWhole: Claim<State> = {
+export const wholeMeansWhole: Invariant<State> = {
   words: 'A page that is called whole has all three parts.',
   severity: 'severe',
   concept: 'graceful degradation',

@@ -119,7 +119,7 @@ export const spanish: LatencyWords = {
     busy: 'Cuando tu fila esté llena, di que estás ocupado.',
     serve: 'Cuando tu ventanilla tenga una parte lista, entrégala.',
   },
-  claims: {
+  invariants: {
     'whole-means-whole': {
       words: 'Una página que se da por entera tiene las tres partes.',
       prevention: 'Si falta una parte, espérala, o responde sin ella y dilo.',

@@ -1,6 +1,6 @@
 import { oneHolder, writesApart } from '../../../invariants/locks/mutual-exclusion.ts'
 import { fencingMonotonic } from '../../../invariants/locks/fencing-monotonic.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { Message } from '../types.ts'
 import { leaseKept } from './lease-kept.ts'
 import { noLostUpdate } from './no-lost-update.ts'
@@ -34,11 +34,11 @@ const apart = writesApart({
 })
 
 /** All claims of the mission, in the order in which the cockpit shows them. */
-export const claims = {
-  'no-lost-update': noLostUpdate as unknown as Claim,
-  'fencing-monotonic': fenced as unknown as Claim,
-  'one-holder': oneLease as unknown as Claim,
-  'lease-kept': leaseKept as unknown as Claim,
+export const invariants = {
+  'no-lost-update': noLostUpdate as unknown as Invariant,
+  'fencing-monotonic': fenced as unknown as Invariant,
+  'one-holder': oneLease as unknown as Invariant,
+  'lease-kept': leaseKept as unknown as Invariant,
   // It never breaks without `fencing-monotonic`, and one mistake is paid for once.
-  'writes-apart': { ...apart, severity: 'minor' } as unknown as Claim,
-} as const satisfies { readonly [id: string]: Claim }
+  'writes-apart': { ...apart, severity: 'minor' } as unknown as Invariant,
+} as const satisfies { readonly [id: string]: Invariant }

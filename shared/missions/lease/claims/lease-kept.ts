@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { eachTries } from '../../../invariants/common/trials.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../../sim/model/types.ts'
 import type { Message } from '../types.ts'
 import { english } from '../words/claims-en.ts'
@@ -16,7 +16,7 @@ interface State {
  * A holder acts only within its lease, which it counts from its ask (Gray and Cheriton, “Leases”, 1989). That keeps
  * nothing safe by itself, since a write that leaves in time may arrive at any time: the file's token is for that.
  */
-export const leaseKept: Claim<State> = {
+export const leaseKept: Invariant<State> = {
   ...english['lease-kept'],
   severity: 'severe',
   concept: 'lease',

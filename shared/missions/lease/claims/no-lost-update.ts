@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { eachTries } from '../../../invariants/common/trials.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { nodeIn } from '../state.ts'
 import type { Lease } from '../types.ts'
@@ -13,7 +13,7 @@ type State = { told: Table<{ fact: FactNo; node: NodeId; atMs: SimMs }> }
  * What the lock is for: each add builds on all before it. Two that end at one count have written over each other (the
  * lost update, Berenson and others, 1995). A file that keeps its fence prevents it whatever the others do, so it pays.
  */
-export const noLostUpdate: Claim<State> = {
+export const noLostUpdate: Invariant<State> = {
   ...english['no-lost-update'],
   severity: 'severe',
   concept: 'fencing token',

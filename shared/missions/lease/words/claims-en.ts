@@ -1,11 +1,11 @@
 import { seconds } from '../../../invariants/common/words.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 
-export type ClaimsWords = {
-  readonly [C in 'no-lost-update' | 'fencing-monotonic' | 'one-holder' | 'lease-kept' | 'writes-apart']: ClaimWords
+export type InvariantsWords = {
+  readonly [C in 'no-lost-update' | 'fencing-monotonic' | 'one-holder' | 'lease-kept' | 'writes-apart']: InvariantText
 }
 
-export const english: ClaimsWords = {
+export const english: InvariantsWords = {
   'no-lost-update': {
     words: 'No two customers are told the same count.',
     prevention: 'The file refuses every token below the highest that it has seen, in a read or in a write.',

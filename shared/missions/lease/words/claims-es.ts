@@ -1,10 +1,10 @@
 import { secondsText } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/types.ts'
-import type { ClaimsWords } from './claims-en.ts'
+import type { InvariantsWords } from './claims-en.ts'
 
 const time = (ms: Json | undefined): string => `los ${secondsText(Number(ms), 'exact', ',')}`
 
-export const spanish: ClaimsWords = {
+export const spanish: InvariantsWords = {
   'no-lost-update': {
     words: 'Nunca se dice la misma cuenta a dos clientes.',
     prevention: 'El archivo rechaza todo número menor que el más alto que ha visto, en una lectura o en una escritura.',

@@ -2,8 +2,8 @@ import type { Words } from '../../../i18n/catalogue.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Refusal } from '../types.ts'
-import { english as claims } from './claims-en.ts'
-import type { ClaimsWords } from './claims-en.ts'
+import { english as invariants } from './claims-en.ts'
+import type { InvariantsWords } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
 import { hindsight } from './hindsight-en.ts'
@@ -214,7 +214,7 @@ export const english = {
     accept: 'Accept a write if you have seen no higher token.',
     refuse: 'Refuse a write with a token below the highest.',
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {
@@ -226,8 +226,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type LeaseWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type LeaseWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: ClaimsWords
+  readonly invariants: InvariantsWords
   readonly facts: FactWords
 }

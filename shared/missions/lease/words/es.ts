@@ -1,5 +1,5 @@
 import type { LeaseWords } from './en.ts'
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
@@ -199,7 +199,7 @@ export const spanish: LeaseWords = {
     accept: 'Acepta una escritura si no has visto un número más alto.',
     refuse: 'Rechaza una escritura con un número menor que el más alto.',
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {

@@ -5,7 +5,7 @@ import {
   strongConvergence,
   vectorExactness,
 } from '../../../invariants/index.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import { rightAnswer } from './right-answer.ts'
 import { books, clocks, deliveries, vectors } from './shown.ts'
 
@@ -13,12 +13,12 @@ import { books, clocks, deliveries, vectors } from './shown.ts'
 const WITHIN_MS = 60_000
 
 /** All claims of the mission, in the order in which the cockpit shows them. */
-export const claims = {
-  'clock-condition': clockCondition(clocks) as unknown as Claim,
-  'vector-exactness': vectorExactness(vectors) as unknown as Claim,
-  'causal-delivery': causalDelivery(deliveries) as unknown as Claim,
-  'same-outcome': strongConvergence(books) as unknown as Claim,
-  'applied-everywhere': appliedEverywhere(deliveries, WITHIN_MS) as unknown as Claim,
-  'right-answer': rightAnswer as unknown as Claim,
-} as const satisfies { readonly [id: string]: Claim }
-export type ClaimId = keyof typeof claims
+export const invariants = {
+  'clock-condition': clockCondition(clocks) as unknown as Invariant,
+  'vector-exactness': vectorExactness(vectors) as unknown as Invariant,
+  'causal-delivery': causalDelivery(deliveries) as unknown as Invariant,
+  'same-outcome': strongConvergence(books) as unknown as Invariant,
+  'applied-everywhere': appliedEverywhere(deliveries, WITHIN_MS) as unknown as Invariant,
+  'right-answer': rightAnswer as unknown as Invariant,
+} as const satisfies { readonly [id: string]: Invariant }
+export type InvariantId = keyof typeof invariants

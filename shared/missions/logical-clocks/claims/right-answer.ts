@@ -2,7 +2,7 @@ import { foldsOf, joined } from '../../../invariants/common/observed.ts'
 import type { VectorStamped } from '../../../invariants/causality/vector-exactness.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { relationOf } from '../state.ts'
 import type { Relation, Stamp } from '../types.ts'
@@ -62,7 +62,7 @@ function wayOf(state: State, first: Mark, last: Mark): FactNo[] {
  * vector for each event. Constant time a fact for a cluster of fixed size; a wrong answer about what happened before
  * takes a search for the way that shows it.
  */
-export const rightAnswer: Claim<State> = {
+export const rightAnswer: Invariant<State> = {
   words: 'Whoever asks which of two operations came first is told the truth: before, after, or concurrent.',
   severity: 'severe',
   concept: 'happened before',

@@ -1,6 +1,6 @@
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
-import type { ClaimId } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import { secondsText } from '../../../i18n/format.ts'
 
 /** An event's name: `A3`, or `A3 at B` for the applying of it. */
@@ -10,7 +10,7 @@ const at = (v: { readonly [name: string]: Json }, which: 'first' | 'second'): st
 const relations: { readonly [said: string]: string } = { before: 'antes que', after: 'después que' }
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
-export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
+export const spanish: { readonly [C in InvariantId]: InvariantText } = {
   'clock-condition': {
     words: 'Lo que sucedió antes tiene el sello de Lamport menor.',
     prevention: 'Cuenta cada suceso, y de lo que te dicen toma antes el máximo de los dos relojes.',

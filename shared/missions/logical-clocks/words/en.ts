@@ -1,9 +1,9 @@
 import type { Words } from '../../../i18n/catalogue.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
-import { claims } from '../claims/index.ts'
-import type { ClaimId } from '../claims/index.ts'
+import { invariants } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import type { Refusal, Relation } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
@@ -191,7 +191,7 @@ export const english = {
     repeat: (time: Time) =>
       `Send again what some peer has not acknowledged: every ${time('repeatMs')}, or as often as you set.`,
   },
-  claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
+  invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
   figures: {
@@ -203,8 +203,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type ClockWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type ClockWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords
 }

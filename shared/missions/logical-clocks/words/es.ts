@@ -1,5 +1,5 @@
 import type { ClockWords } from './en.ts'
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts, verbs } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
 
@@ -175,7 +175,7 @@ export const spanish: ClockWords = {
     answer: 'Si preguntan cuál fue antes, compara los vectores.',
     repeat: time => `Envía otra vez lo que alguien no confirmó: cada ${time('repeatMs')}, o tan a menudo como pongas.`,
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {

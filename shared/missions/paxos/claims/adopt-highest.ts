@@ -1,7 +1,7 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { eachTries } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { highestOf, isAllowedBy, ownerOf } from '../proposals.ts'
 import type { Message, Report } from '../types.ts'
@@ -23,7 +23,7 @@ function note({ arrived }: State, flight: number, number: number, promise: Promi
  * P2c of the paper (section 2.2), judged when a proposal leaves. The proposer's own promise is the write with which it
  * took its number. The witness is every promise that it had: only all together show that no majority allows the gate.
  */
-export const adoptHighest: Claim<State> = {
+export const adoptHighest: Invariant<State> = {
   ...english['adopt-highest'],
   severity: 'severe',
   concept: 'consensus',

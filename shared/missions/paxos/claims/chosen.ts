@@ -1,7 +1,7 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { eachTries, trials } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Claim, ClusterInfo } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { ownerOf, rankOf } from '../proposals.ts'
@@ -42,7 +42,7 @@ function count({ seen, votes, chosen }: Tally, fact: FactOf<'stored'>, { majorit
 }
 
 /** A breach names no node: a broken promise or a wrong gate led to it, and has been charged to whoever did that. */
-export const agreement: Claim<Tally> = {
+export const agreement: Invariant<Tally> = {
   ...english.agreement,
   severity: 'severe',
   concept: 'consensus',
@@ -79,7 +79,7 @@ export const agreement: Claim<Tally> = {
   }),
 }
 
-export const chosenBeforeSaid: Claim<Tally> = {
+export const chosenBeforeSaid: Invariant<Tally> = {
   ...english['chosen-before-said'],
   severity: 'severe',
   concept: 'quorum',
@@ -100,7 +100,7 @@ export const chosenBeforeSaid: Claim<Tally> = {
  * names the gate's first proposer: later ones had to adopt it. The witness is the first write of that proposal, and the
  * majority that chose the gate.
  */
-export const validity: Claim<Tally & { wishes: { [flight: number]: Gate[] } }> = {
+export const validity: Invariant<Tally & { wishes: { [flight: number]: Gate[] } }> = {
   ...english.validity,
   severity: 'severe',
   concept: 'consensus',

@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim, Folds, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, Folds, Judge } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo } from '../../../sim/model/types.ts'
 import { ownerOf, rankOf } from '../proposals.ts'
@@ -49,7 +49,7 @@ function answersBelow<T extends Promises>(take: (state: T, below: Below, judge: 
 /**
  * P1a of the paper (section 2.2), across crashes. To promise a lower number breaks nothing: only to accept one does.
  */
-export const promiseKept: Claim<Promises> = {
+export const promiseKept: Invariant<Promises> = {
   ...english['promise-kept'],
   severity: 'severe',
   concept: 'consensus',

@@ -66,8 +66,10 @@ export function surpriseOf(
       const slip = slipAt(self, flight, words.headlines)
       if (slip === null) return []
       const about = breaches.filter(({ values }) => values['flight'] === flight)
-      const split = about.find(({ claim }) => claim === 'agreement')
-      const isCause = about.some(({ claim, values }) => claim !== 'chosen-before-said' && values['node'] === self.id)
+      const split = about.find(({ claim: invariant }) => invariant === 'agreement')
+      const isCause = about.some(
+        ({ claim: invariant, values }) => invariant !== 'chosen-before-said' && values['node'] === self.id,
+      )
       return split !== undefined && isCause
         ? [
             {

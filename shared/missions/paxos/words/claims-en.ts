@@ -1,12 +1,12 @@
 import { and } from '../../../i18n/format.ts'
 import { seconds } from '../../../invariants/common/words.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 
-export type ClaimsWords = {
-  readonly [C in 'agreement' | 'chosen-before-said' | 'promise-kept' | 'adopt-highest' | 'validity']: ClaimWords
+export type InvariantsWords = {
+  readonly [C in 'agreement' | 'chosen-before-said' | 'promise-kept' | 'adopt-highest' | 'validity']: InvariantText
 }
 
-export const english: ClaimsWords = {
+export const english: InvariantsWords = {
   agreement: {
     words: 'At most one gate is chosen for a flight.',
     prevention: 'Keep your promises, and propose the reported gate with the highest number.',

@@ -1,12 +1,12 @@
 import { and, secondsText } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { Gate } from '../types.ts'
-import type { ClaimsWords } from './claims-en.ts'
+import type { InvariantsWords } from './claims-en.ts'
 import { gates } from './gates-es.ts'
 
 const gate = (value: Json | undefined): string => gates[value as Gate]
 
-export const spanish: ClaimsWords = {
+export const spanish: InvariantsWords = {
   agreement: {
     words: 'Para un vuelo se elige una puerta como máximo.',
     prevention: 'Cumple tus promesas, y propón la puerta aceptada con el número más alto.',

@@ -4,8 +4,8 @@ import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import { english as positions } from '../positions/words-en.ts'
 import type { Gate, Message, Proposal, Refusal, Report, Slot } from '../types.ts'
-import { english as claims } from './claims-en.ts'
-import type { ClaimsWords } from './claims-en.ts'
+import { english as invariants } from './claims-en.ts'
+import type { InvariantsWords } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
 import { hindsight } from './hindsight-en.ts'
@@ -172,7 +172,7 @@ export const english = {
     again: (time: Time) =>
       `No majority when your ring ends (usually ${time('restMs')} to ${time('restMsMax')})? Ask again, with a higher number.`,
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   positions,
@@ -180,8 +180,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type PaxosWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type PaxosWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: ClaimsWords
+  readonly invariants: InvariantsWords
   readonly facts: FactWords
 }

@@ -1,7 +1,7 @@
 import { and } from '../../../i18n/format.ts'
 import { spanish as positions } from '../positions/words-es.ts'
 import type { Message, Report } from '../types.ts'
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import type { PaxosWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
 import { gates, proposal } from './gates-es.ts'
@@ -163,7 +163,7 @@ export const spanish: PaxosWords = {
     again: time =>
       `¿Sin mayoría al acabar tu anillo (suele durar de ${time('restMs')} a ${time('restMsMax')})? Pide otra vez, con un número mayor.`,
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   positions,

@@ -8,7 +8,7 @@ import {
 import type { SessionStep } from '../../../invariants/replication/session-step.ts'
 import type { Shows } from '../../../invariants/common/observed.ts'
 import { clientName } from '../../../invariants/common/words.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { HistorySpec } from '../../../sim/model/scenario.ts'
 import type { QuorumStore, Reply } from '../types.ts'
 import { noLostWrite } from './no-lost-write.ts'
@@ -50,13 +50,13 @@ const steps: Shows<SessionStep> = {
 }
 
 /** All claims of the mission, in the order in which the cockpit shows them. */
-export const claims = {
-  linearizable: linearizable(history) as unknown as Claim,
-  'no-lost-write': noLostWrite as unknown as Claim,
-  'read-your-writes': readYourWrites(steps) as unknown as Claim,
-  'monotonic-reads': monotonicReads(steps) as unknown as Claim,
-  'monotonic-writes': monotonicWrites(steps) as unknown as Claim,
-  'writes-follow-reads': writesFollowReads(steps) as unknown as Claim,
-  'quorum-before-ack': quorumBeforeAck as unknown as Claim,
-} as const satisfies { readonly [id: string]: Claim }
-export type ClaimId = keyof typeof claims
+export const invariants = {
+  linearizable: linearizable(history) as unknown as Invariant,
+  'no-lost-write': noLostWrite as unknown as Invariant,
+  'read-your-writes': readYourWrites(steps) as unknown as Invariant,
+  'monotonic-reads': monotonicReads(steps) as unknown as Invariant,
+  'monotonic-writes': monotonicWrites(steps) as unknown as Invariant,
+  'writes-follow-reads': writesFollowReads(steps) as unknown as Invariant,
+  'quorum-before-ack': quorumBeforeAck as unknown as Invariant,
+} as const satisfies { readonly [id: string]: Invariant }
+export type InvariantId = keyof typeof invariants

@@ -1,7 +1,7 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../../sim/model/types.ts'
 import { compareVersions } from '../../../invariants/replication/session-step.ts'
 import { CALM_MS, acknowledged, calmFolds, copyFolds, newCalm, newCopies } from './copies.ts'
@@ -54,7 +54,7 @@ const powerCutsTry = trials<Cuts>({
  * Durability: once all faults are over and all nodes are up, some node still holds of each object the newest write that
  * a customer was told of, or a newer one. Looked at a few seconds into each calm.
  */
-export const noLostWrite: Claim<State> = {
+export const noLostWrite: Invariant<State> = {
   words: 'If a customer was told "stored", the value is still there after all faults are over.',
   severity: 'severe',
   concept: 'durability',

@@ -1,7 +1,7 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo } from '../../../sim/model/types.ts'
 import { isNewer } from '../state.ts'
 import type { Operation } from '../types.ts'
@@ -18,7 +18,7 @@ interface State {
  * A write is acknowledged to a customer only after as many disks took it, or a newer one, as W was when the customer
  * asked (Gifford, "Weighted voting for replicated data", 1979). A disk counts once its write was done.
  */
-export const quorumBeforeAck: Claim<State> = {
+export const quorumBeforeAck: Invariant<State> = {
   words: 'A write is answered only after as many disks took it as W says.',
   severity: 'minor',
   concept: 'quorum',

@@ -1,6 +1,6 @@
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
-import type { ClaimId } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { capital, inSeconds } from '../../../i18n/format.ts'
 
@@ -19,7 +19,7 @@ const wentBack =
     )
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
-export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
+export const spanish: { readonly [C in InvariantId]: InvariantText } = {
   linearizable: linearizableInSpanish,
   'no-lost-write': {
     words: 'Si a un cliente se le dijo «guardado», el valor sigue ahí cuando acaban todos los fallos.',

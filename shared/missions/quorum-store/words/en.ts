@@ -1,9 +1,9 @@
 import type { Words } from '../../../i18n/catalogue.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
-import { claims } from '../claims/index.ts'
-import type { ClaimId } from '../claims/index.ts'
+import { invariants } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import { TRADE } from '../trade.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
@@ -213,7 +213,7 @@ export const english = {
     ack: 'When sent a copy, store it if it is newer, and say so once it is on disk.',
     repeat: (time: Time) => `Every ${time('repeatMs')}, ask those again who have not answered.`,
   },
-  claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
+  invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
   figures: {
@@ -225,8 +225,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type QuorumWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type QuorumWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords
 }

@@ -1,6 +1,6 @@
 import { TRADE } from '../trade.ts'
 import type { QuorumWords } from './en.ts'
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
 import { ofNeeded } from '../../../i18n/format.ts'
@@ -187,7 +187,7 @@ export const spanish: QuorumWords = {
     ack: 'Si te envían una copia, guárdala si es más nueva, y dilo cuando esté en el disco.',
     repeat: time => `Cada ${time('repeatMs')}, pregunta otra vez a quien no respondió.`,
   },
-  claims,
+  invariants,
   facts,
   hindsight,
   figures: {

@@ -1,7 +1,7 @@
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
-import { claims } from '../claims.ts'
-import type { ClaimId } from '../claims.ts'
+import { invariants } from '../claims.ts'
+import type { InvariantId } from '../claims.ts'
 import type { Command } from '../types.ts'
 import { command } from './names-en.ts'
 
@@ -14,22 +14,22 @@ function told(value: Json | undefined, rival: Json | undefined): string {
 }
 
 /** The shared claims in their own words, but for commands, which are told as the screen tells them. */
-export const english: { readonly [C in ClaimId]: ClaimWords } = {
-  ...claims,
+export const english: { readonly [C in InvariantId]: InvariantText } = {
+  ...invariants,
   'log-matching': {
-    ...claims['log-matching'],
+    ...invariants['log-matching'],
     sentence: v =>
       v['firstBefore'] === v['secondBefore']
         ? `Entry ${v['index']} of term ${v['term']} was ${told(v['firstCommand'], v['secondCommand'])} at ${v['first']}, and ${told(v['secondCommand'], v['firstCommand'])} at ${v['second']}.`
-        : claims['log-matching'].sentence(v),
+        : invariants['log-matching'].sentence(v),
   },
   'no-lost-commit': {
-    ...claims['no-lost-commit'],
+    ...invariants['no-lost-commit'],
     // “A committed entry 7” would read as if A were an article.
-    sentence: v => `Node ${claims['no-lost-commit'].sentence(v)}`,
+    sentence: v => `Node ${invariants['no-lost-commit'].sentence(v)}`,
   },
   'state-machine-safety': {
-    ...claims['state-machine-safety'],
+    ...invariants['state-machine-safety'],
     sentence: v =>
       `As entry ${v['index']}, ${v['first']} applied ${told(v['firstCommand'], v['secondCommand'])}, and later ${v['second']} applied ${told(v['secondCommand'], v['firstCommand'])}.`,
   },

@@ -1,8 +1,8 @@
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import { linearizableInSpanish } from '../../linearizable-es.ts'
-import { votingClaims } from '../../voting/claims-es.ts'
-import type { ClaimId } from '../claims.ts'
+import { votingInvariants } from '../../voting/claims-es.ts'
+import type { InvariantId } from '../claims.ts'
 import type { Command } from '../types.ts'
 import { command } from './names-es.ts'
 
@@ -15,8 +15,8 @@ function told(value: Json | undefined, rival: Json | undefined): string {
 }
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
-export const spanish: { readonly [C in ClaimId]: ClaimWords } = {
-  ...votingClaims,
+export const spanish: { readonly [C in InvariantId]: InvariantText } = {
+  ...votingInvariants,
   'log-matching': {
     words: 'Dos registros que tienen una entrada con el mismo índice y mandato son iguales hasta ahí.',
     prevention:

@@ -1,13 +1,13 @@
 import type { Words } from '../../../i18n/catalogue.ts'
 import { ofNeeded } from '../../../i18n/format.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { Role } from '../../voting/ballots.ts'
-import type { ClaimId } from '../claims.ts'
+import type { InvariantId } from '../claims.ts'
 import { english as positions } from '../positions/words-en.ts'
 import type { ReplicatedLog, Command, Operation, Reply, Spot } from '../types.ts'
-import { english as claims } from './claims-en.ts'
+import { english as invariants } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
 import { hindsight } from './hindsight-en.ts'
@@ -169,7 +169,7 @@ export const english = {
     stand: (time: Time) =>
       `No leader heard for your timeout, which is at least ${time('timeoutMs')}: start an election.`,
   },
-  claims,
+  invariants,
   facts,
   positions,
   hindsight,
@@ -183,8 +183,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type LogWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type LogWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords
 }

@@ -1,6 +1,6 @@
 import { ofNeeded } from '../../../i18n/format.ts'
 import { spanish as positions } from '../positions/words-es.ts'
-import { spanish as claims } from './claims-es.ts'
+import { spanish as invariants } from './claims-es.ts'
 import type { LogWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
 import { hindsight } from './hindsight-es.ts'
@@ -153,7 +153,7 @@ export const spanish: LogWords = {
     'ask-again': time => `Un candidato pide otra vez cada ${time('beatMs')}: los mensajes se pierden.`,
     stand: time => `Si no oyes a un líder en tu espera, que es de al menos ${time('timeoutMs')}, preséntate.`,
   },
-  claims,
+  invariants,
   facts,
   positions,
   hindsight,

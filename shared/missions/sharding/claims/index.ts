@@ -1,5 +1,5 @@
 import { linearizable } from '../../../invariants/index.ts'
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { HistorySpec } from '../../../sim/model/scenario.ts'
 import type { Sharding } from '../types.ts'
 import { answersAfterMoves } from './moves.ts'
@@ -19,10 +19,10 @@ export const history: HistorySpec<Sharding> = {
 }
 
 /** All claims of the mission, in the order in which the cockpit shows them. */
-export const claims = {
-  linearizable: { ...linearizable(history), trials: answersAfterMoves } as unknown as Claim,
-  'one-owner': oneOwner as unknown as Claim,
-  'no-old-owner': noOldOwner as unknown as Claim,
-  'no-lost-range': noLostRange as unknown as Claim,
-} as const satisfies { readonly [id: string]: Claim }
-export type ClaimId = keyof typeof claims
+export const invariants = {
+  linearizable: { ...linearizable(history), trials: answersAfterMoves } as unknown as Invariant,
+  'one-owner': oneOwner as unknown as Invariant,
+  'no-old-owner': noOldOwner as unknown as Invariant,
+  'no-lost-range': noLostRange as unknown as Invariant,
+} as const satisfies { readonly [id: string]: Invariant }
+export type InvariantId = keyof typeof invariants

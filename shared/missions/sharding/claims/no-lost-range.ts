@@ -1,4 +1,4 @@
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { secondsText } from '../../../i18n/format.ts'
 import { RANGES, heldOf, takenOf } from '../state.ts'
@@ -16,7 +16,7 @@ interface State {
 }
 
 /** Every range is on some disk. Who waits for "have" keeps that whatever the network does. */
-export const noLostRange: Claim<State> = {
+export const noLostRange: Invariant<State> = {
   words: 'No range is lost in a move: some disk has it.',
   severity: 'severe',
   concept: 'durability',

@@ -1,4 +1,4 @@
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { rangeOf } from '../state.ts'
 import type { Range, Reply } from '../types.ts'
@@ -10,7 +10,7 @@ interface State {
 }
 
 /** The epoch is a fencing token: the answers about a range never go back to a lower one. */
-export const noOldOwner: Claim<State> = {
+export const noOldOwner: Invariant<State> = {
   words: 'Once the new owner of a range has answered, no earlier owner does.',
   severity: 'severe',
   concept: 'fencing',

@@ -1,4 +1,4 @@
-import type { Claim } from '../../../sim/model/claim.ts'
+import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import type { Disk } from '../types.ts'
 import { eachMove } from './moves.ts'
@@ -9,7 +9,7 @@ interface State {
 }
 
 /** No two disks ever hold a range under the same epoch: else no map could tell which of them is its owner. */
-export const oneOwner: Claim<State> = {
+export const oneOwner: Invariant<State> = {
   words: 'A range has one owner in each epoch.',
   severity: 'severe',
   concept: 'sharding',

@@ -1,11 +1,11 @@
 import type { Words } from '../../../i18n/catalogue.ts'
 import { secondsText } from '../../../i18n/format.ts'
-import type { ClaimWords } from '../../../sim/model/claim.ts'
+import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Served } from '../../../sim/model/shown/counterfactual.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
-import { claims } from '../claims/index.ts'
-import type { ClaimId } from '../claims/index.ts'
+import { invariants } from '../claims/index.ts'
+import type { InvariantId } from '../claims/index.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
@@ -164,7 +164,7 @@ export const english = {
     repeat: (time: Time) => `Send a range again every ${time('repeatMs')}, until its new owner has it.`,
     tell: (time: Time) => `Send your map to all every ${time('tellMs')}.`,
   },
-  claims: { ...claims } as { readonly [C in ClaimId]: ClaimWords },
+  invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
   figures: {
@@ -176,8 +176,8 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type ShardingWords = Omit<Words<typeof english>, 'lesson' | 'claims' | 'facts'> & {
+export type ShardingWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
-  readonly claims: { readonly [C in ClaimId]: ClaimWords }
+  readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords
 }

@@ -145,7 +145,7 @@ export const spanish: ShardingWords = {
     repeat: time => `Reenvía un rango cada ${time('repeatMs')}, hasta que lo tenga su nuevo dueño.`,
     tell: time => `Envía tu mapa a todos cada ${time('tellMs')}.`,
   },
-  claims: {
+  invariants: {
     linearizable: linearizableInSpanish,
     'one-owner': {
       words: 'Un rango tiene un solo dueño en cada época.',

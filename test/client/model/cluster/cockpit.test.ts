@@ -110,23 +110,25 @@ describe('InstructorModel', () => {
     const made = opened(facts)
     const breach = facts.find(fact => fact.kind === 'breached')
     if (breach?.kind !== 'breached') throw new Error('no breach')
-    const lamp = made.clusters[0]?.lamps(300_000).find(one => one.claim === breach.claim)
+    const lamp = made.clusters[0]?.lamps(300_000).find(one => one.invariant === breach.claim)
     expect(lamp?.standing).toEqual({
       state: 'broken',
       times: facts.filter(one => one.kind === 'breached' && one.claim === breach.claim).length,
     })
     expect(made.feed(50).at(-1)).toMatchObject({
-      claim: breach.claim,
+      invariant: breach.claim,
       clusterName: 'Cluster 0',
-      sentence: election.claims[breach.claim]?.sentence(breach.values),
+      sentence: election.invariants[breach.claim]?.sentence(breach.values),
     })
   })
 
   test('shows invariant status and safety only once they are exercised', () => {
-    const told = (facts: Fact[]): { lamps: { [claim: string]: string }; safety: string } => {
+    const told = (facts: Fact[]): { lamps: { [invariant: string]: string }; safety: string } => {
       const cluster = opened(facts).clusters[0]!
       return {
-        lamps: Object.fromEntries(cluster.lamps(60_000).map(one => [one.claim, standingText(one.standing, 60_000)])),
+        lamps: Object.fromEntries(
+          cluster.lamps(60_000).map(one => [one.invariant, standingText(one.standing, 60_000)]),
+        ),
         safety: safetyText(cluster.score().safety),
       }
     }

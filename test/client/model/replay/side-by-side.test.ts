@@ -81,7 +81,9 @@ describe('comparing two clusters', () => {
       expect.arrayContaining(['Answered in time', election.figures['leaderless']!.title]),
     )
     const first = firstBreaches(other)
-    expect(first.map(({ claim }) => claim)).toEqual([...new Set(other.breaches.map(({ claim }) => claim))])
+    expect(first.map(({ invariant }) => invariant)).toEqual([
+      ...new Set(other.breaches.map(({ invariant }) => invariant)),
+    ])
     expect(first[0]).toBe(other.breaches[0])
     expect(other.breaches.length).toBeGreaterThan(first.length)
   })

@@ -3,7 +3,7 @@ import { alternativesAt, planAt } from '#client/model/what-if/alternatives.ts'
 import { Crew } from '#client/model/what-if/worker-pool.ts'
 import type { Hand } from '#client/model/what-if/worker-pool.ts'
 import { branchSteps, firstDifference } from '#client/model/what-if/fork-view.ts'
-import { claimsDiffer, partingMs } from '#client/model/what-if/what-differs.ts'
+import { invariantDifferences, partingMs } from '#client/model/what-if/what-differs.ts'
 import { roundSteps } from '#client/model/replay/replay.ts'
 import type { Round } from '#client/model/replay/replay.ts'
 import {
@@ -11,7 +11,7 @@ import {
   FIRST_FUTURES,
   FUTURES,
   WhatIf,
-  claimsIn,
+  violatedInvariants,
   coarseToFine,
   percentOf,
 } from '#client/model/what-if/what-if.ts'
@@ -111,7 +111,7 @@ test('the results at a fork time equal those of running the futures directly', a
   expect(hands.flatMap(({ played }) => played).toSorted((a, b) => a - b)).toEqual(numbers)
   expect(whatIf.shares.value.get(asPlayed!.key)).toEqual(expected)
   expect(expected.any).toBeGreaterThan(0)
-  expect(percentOf(expected, 'one-vote')).toBe(expected.claims['one-vote'])
+  expect(percentOf(expected, 'one-vote')).toBe(expected.byInvariant['one-vote'])
 })
 
 test('runs the chosen estimate, then the curve, then the rest, and drops outdated cursor times', async () => {
@@ -214,7 +214,7 @@ test('suggests valid alternatives for faults, the next decision and correct play
 })
 
 test('a fork without the second vote has no violation and reports the dropped decision', () => {
-  const breach = round.breaches.find(({ claim }) => claim === 'one-vote')!
+  const breach = round.breaches.find(({ invariant }) => invariant === 'one-vote')!
   const second = breach.steps.at(-1)!.fact
   const no = inputsOf(replayed.recording).findLastIndex(
     input => input.kind === 'act' && input.action.kind === 'grant' && input.atMs <= second.atMs,
@@ -332,16 +332,16 @@ test('resumes a stopped curve without repeating or skipping futures, in any work
 test('computes a violation percentage for each violated invariant', () => {
   const shares = [['one-vote'], ['one-vote', 'one-leader'], []].reduce(counted, NO_SHARES)
   const others = [['parcels-once']].reduce(counted, NO_SHARES)
-  expect([...claimsIn([shares, others, NO_SHARES])]).toEqual(['one-vote', 'one-leader', 'parcels-once'])
-  expect([null, 'one-vote', 'one-leader', 'parcels-once'].map(claim => Math.round(percentOf(shares, claim)!))).toEqual([
-    67, 67, 33, 0,
-  ])
+  expect([...violatedInvariants([shares, others, NO_SHARES])]).toEqual(['one-vote', 'one-leader', 'parcels-once'])
+  expect(
+    [null, 'one-vote', 'one-leader', 'parcels-once'].map(invariant => Math.round(percentOf(shares, invariant)!)),
+  ).toEqual([67, 67, 33, 0])
 })
 
 test('finds the invariants whose rates differ, and when two alternatives diverge under one seed', () => {
-  const asPlayed = { of: 100, any: 53, claims: { 'one-vote': 50, 'steps-down': 8 } }
-  const other = { of: 100, any: 96, claims: { 'one-vote': 55, 'steps-down': 90 } }
-  expect(claimsDiffer(asPlayed, other)).toEqual([{ claim: 'steps-down', asPlayed: 8, other: 90 }])
+  const asPlayed = { of: 100, any: 53, byInvariant: { 'one-vote': 50, 'steps-down': 8 } }
+  const other = { of: 100, any: 96, byInvariant: { 'one-vote': 55, 'steps-down': 90 } }
+  expect(invariantDifferences(asPlayed, other)).toEqual([{ invariant: 'steps-down', asPlayed: 8, other: 90 }])
   const atMs = 10_000
   const all = at(atMs)
   const [first] = all

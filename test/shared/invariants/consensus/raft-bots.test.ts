@@ -42,7 +42,7 @@ function randomActionRun(seed: number): Told {
   return { facts, cluster: clusterOf(mission, { seed, settings }) }
 }
 
-const violatedIn = (run: Told): Set<string> => new Set(violations(run).map(({ claim }) => claim))
+const violatedIn = (run: Told): Set<string> => new Set(violations(run).map(({ claim: invariant }) => invariant))
 
 /**
  * Lists the invariants on which the checkers and the oracle disagree. Two checkers rely on Log Matching, so they may
@@ -90,7 +90,7 @@ describe('the Raft invariants in random runs', () => {
       expect([...disagreements(run, { arbitraryCommits: true }), ...witnessErrors(run)], `seed ${seed}`).toEqual([])
       for (const id of violatedIn(run)) violated.add(id)
     }
-    expect([...violated].toSorted()).toEqual(Object.keys(mission.claims).toSorted())
+    expect([...violated].toSorted()).toEqual(Object.keys(mission.invariants).toSorted())
   })
 
   test.each([
@@ -110,9 +110,9 @@ describe('the Raft invariants in random runs', () => {
     ['state-machine-safety', 'acted', 'takes-all'],
     ['quorum-before-ack', 'stored', 'good'],
   ])('the oracle exposes a checker of %s that ignores %s facts', (id, kind, rules) => {
-    const checker = mission.claims[id]!
+    const checker = mission.invariants[id]!
     const faulty = { ...checker, folds: { ...checker.folds, [kind]: () => {} } }
-    const scenario = { ...mission, claims: { ...mission.claims, [id]: faulty } }
+    const scenario = { ...mission, invariants: { ...mission.invariants, [id]: faulty } }
     const isExposed = (seed: number): boolean =>
       disagreements(botRun(rules, seed, scenario)).some(text => text.startsWith(id))
     expect(MISCONCEPTION_SEEDS.some(isExposed)).toBe(true)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Acted } from '#shared/missions/replicated-log/types.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { chanceOf } from '../../sim/wild.ts'
@@ -89,13 +89,13 @@ function anything(seed: number): Fact[] {
  */
 function parts(
   id: 'leader-completeness' | 'no-lost-commit',
-  claim: Claim,
+  invariant: Invariant,
   seeds: number,
 ): { seed: number | null; broken: number } {
   let broken = 0
   for (let seed = 1; seed <= seeds; seed++) {
     const facts = anything(seed)
-    const breaks = judged(claim, cluster, facts, facts.length).length > 0
+    const breaks = judged(invariant, cluster, facts, facts.length).length > 0
     const kept = keeps(facts, ids)
     if (breaks && (id === 'no-lost-commit' || kept['no-lost-commit'])) broken++
     if (breaks !== kept[id] || (id === 'leader-completeness' && !kept['no-lost-commit'] && !breaks)) continue
@@ -107,7 +107,7 @@ function parts(
 const SEEDS = 6_000
 
 /** Plants a bug in a checker: it ignores commits of index 2. */
-const ignoringIndex2 = (checker: Claim): Claim => ({
+const ignoringIndex2 = (checker: Invariant): Invariant => ({
   ...checker,
   folds: {
     ...checker.folds,
@@ -119,7 +119,7 @@ const ignoringIndex2 = (checker: Claim): Claim => ({
 })
 
 describe.each(['leader-completeness', 'no-lost-commit'] as const)('%s on arbitrary facts', id => {
-  const checker = mission.claims[id]!
+  const checker = mission.invariants[id]!
 
   test('agrees with the oracle', () => {
     const { seed, broken } = parts(id, checker, SEEDS)

@@ -71,10 +71,10 @@ export class RaftScript {
 
   constructor(nodes: number, { position, misconception, clients = false }: ScriptOptions = {}) {
     // The leader of a start position was elected before the run, so no fact shows its votes.
-    const { 'quorum-to-lead': _quorumToLead, ...withoutQuorumToLead } = mission.claims
+    const { 'quorum-to-lead': _quorumToLead, ...withoutQuorumToLead } = mission.invariants
     this.mission = {
       ...replicatedLog,
-      claims: position === undefined ? mission.claims : withoutQuorumToLead,
+      invariants: position === undefined ? mission.invariants : withoutQuorumToLead,
       actions: { ...replicatedLog.actions, grant: grantWithOptionalSync },
       positions: { ...replicatedLog.positions, 'figure-7': figure7WithLeader },
     } as unknown as Mission

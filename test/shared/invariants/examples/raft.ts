@@ -55,7 +55,7 @@ function recorded(script: RaftScript): Recorded {
 const raftExample = (id: string, story: string, breaking: RaftScript, nearly: RaftScript): Example => ({
   name: `${id}: ${story}`,
   id,
-  claim: mission.claims[id]!,
+  invariant: mission.invariants[id]!,
   breaking: recorded(breaking),
   nearly: recorded(nearly),
 })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { appliedEverywhere, mergeLaws } from '#shared/invariants/index.ts'
 import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
 import type { Merged } from '#shared/invariants/replication/merge-laws.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -75,15 +75,15 @@ function lateBy(events: readonly Laid<Delivery>[]): string[] {
 
 describe('applied-everywhere', () => {
   const search = (withinMs: number): { wrong: string | null; broken: number } => {
-    const claim = appliedEverywhere(shown<Delivery>(), withinMs) as unknown as Claim
+    const invariant = appliedEverywhere(shown<Delivery>(), withinMs) as unknown as Invariant
     let broken = 0
     for (let seed = 1; seed <= 300; seed++) {
       const events = spread(chanceOf(seed, 'spread'))
-      const told = laid('applied-everywhere', claim, events)
+      const told = laid('applied-everywhere', invariant, events)
       const nodes = [...new Set(breachesOf(told).map(one => String(one.values['node'])))].toSorted()
       if (nodes.join() !== lateBy(events).join())
         return { wrong: `seed ${seed}: late are ${nodes.join()}, by definition ${lateBy(events).join()}`, broken }
-      const [complaint] = complaints('applied-everywhere', claim, told)
+      const [complaint] = complaints('applied-everywhere', invariant, told)
       if (complaint !== undefined) return { wrong: `seed ${seed}: ${complaint}`, broken }
       if (nodes.length > 0) broken++
     }
@@ -98,7 +98,7 @@ describe('applied-everywhere', () => {
   test('the comparison detects a deadline that is one second too long', () =>
     expect(search(WITHIN_MS + 1_000).wrong).not.toBeNull())
   test('postpones the deadline if a fault starts before it', () => {
-    const claim = appliedEverywhere(shown<Delivery>(), WITHIN_MS) as unknown as Claim
+    const invariant = appliedEverywhere(shown<Delivery>(), WITHIN_MS) as unknown as Invariant
     const made: Laid<Delivery> = {
       atMs: 1_000,
       node: 'A',
@@ -106,7 +106,7 @@ describe('applied-everywhere', () => {
     }
     const nodesAt = (faultMs: SimMs): SimMs[] =>
       breachesOf(
-        laid('late', claim, [made, { atMs: faultMs, fault: 'started' }, { atMs: 20_000, fault: 'ended' }]),
+        laid('late', invariant, [made, { atMs: faultMs, fault: 'started' }, { atMs: 20_000, fault: 'ended' }]),
       ).map(one => one.atMs)
     expect(nodesAt(4_999)).toEqual([24_000, 24_000])
     expect(nodesAt(5_000)).toEqual([5_000, 5_000, 24_000, 24_000])
@@ -117,13 +117,13 @@ describe('merge-laws', () => {
   const size = 3
   const states = Array.from({ length: size }, (_, state) => state)
   type Op = readonly (readonly number[])[]
-  const claimOf = (op: Op): Claim =>
-    mergeLaws(shown<Merged>(), { op: (left, right) => op[Number(left)]?.[Number(right)] ?? 0 }) as unknown as Claim
+  const invariantOf = (op: Op): Invariant =>
+    mergeLaws(shown<Merged>(), { op: (left, right) => op[Number(left)]?.[Number(right)] ?? 0 }) as unknown as Invariant
   const lawsOf = (op: Op, pairs: readonly (readonly [number, number])[]): string[] =>
     breachesOf(
       laid(
         'merge-laws',
-        claimOf(op),
+        invariantOf(op),
         pairs.map(([left, right], at) => ({
           atMs: 1_000 * at,
           node: 'A',
@@ -199,10 +199,10 @@ describe('merge-laws', () => {
     for (let seed = 1; seed <= 60; seed++) {
       const chance = chanceOf(seed, 'many merges')
       const op = opOf(chance)
-      const claim = claimOf(op)
+      const invariant = invariantOf(op)
       const told = laid(
         'merge-laws',
-        claim,
+        invariant,
         Array.from({ length: 40 }, (_, at) => ({
           atMs: 1_000 * at,
           node: 'A',
@@ -210,16 +210,16 @@ describe('merge-laws', () => {
         })),
       )
       for (const { values } of breachesOf(told)) expect(brokenIn(op), `seed ${seed}`).toContain(values['law'])
-      expect(complaints('merge-laws', claim, told), `seed ${seed}`).toEqual([])
+      expect(complaints('merge-laws', invariant, told), `seed ${seed}`).toEqual([])
     }
   })
   test('samples at most eight of 1,000 states', () => {
-    const claim = mergeLaws(shown<Merged>(), { largest: (left, right) => Math.max(Number(left), Number(right)) })
+    const invariant = mergeLaws(shown<Merged>(), { largest: (left, right) => Math.max(Number(left), Number(right)) })
     const judge = { nowMs: 0, breach: () => {}, checkAt: () => {} }
     const cluster = { nodes: ids, timings: {}, majority: 2 }
-    const state = claim.init(cluster, judge)
+    const state = invariant.init(cluster, judge)
     for (let n = 0; n < 1_000; n++)
-      claim.folds.acted?.(
+      invariant.folds.acted?.(
         state,
         {
           kind: 'acted',

@@ -6,7 +6,7 @@ import { eventsOf } from '../../consistency/online/events.ts'
 import type { Event } from '../../consistency/online/events.ts'
 import { classRound, roundOf } from '../../consistency/online/rounds.ts'
 import { randomHistory, sizesSmall } from '../../consistency/random.ts'
-import { aloneOf, anyClaim } from './linearizable-alone.ts'
+import { aloneOf, genericInvariant } from './linearizable-alone.ts'
 
 describe('every linearizability witness is minimal and reproduces its violation', () => {
   test.each(Object.keys(models))('in small random rounds: %s', type => {
@@ -17,7 +17,7 @@ describe('every linearizability witness is minimal and reproduces its violation'
         model: { init },
         operations,
       } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
-      const { sizes, complaints } = aloneOf(anyClaim(type, init), eventsOf(operations, seed))
+      const { sizes, complaints } = aloneOf(genericInvariant(type, init), eventsOf(operations, seed))
       breaches += sizes.length
       wrong.push(...complaints.map(text => `seed ${seed}: ${text}`))
     }
@@ -27,7 +27,10 @@ describe('every linearizability witness is minimal and reproduces its violation'
 
   test.each(['register', 'cas-register', 'kv'])('in class-sized rounds, where witnesses are small: %s', type => {
     const rounds = [1, 2, 3, 4].map(seed =>
-      aloneOf(anyClaim(type, models[type]!.usualInit), roundOf(type, seed, { ...classRound, lostPercent: 15 }, 8)),
+      aloneOf(
+        genericInvariant(type, models[type]!.usualInit),
+        roundOf(type, seed, { ...classRound, lostPercent: 15 }, 8),
+      ),
     )
     expect(rounds.flatMap(({ complaints }) => complaints)).toEqual([])
     const sizes = rounds.flatMap(one => one.sizes).sort((a, b) => a - b)
@@ -36,7 +39,7 @@ describe('every linearizability witness is minimal and reproduces its violation'
   })
 
   test('detects an invariant that retains too little history', () => {
-    const claim = anyClaim('register', null, {
+    const invariant = genericInvariant('register', null, {
       waiting: 512,
       configurations: 1_024,
       unanswered: 256,
@@ -44,7 +47,7 @@ describe('every linearizability witness is minimal and reproduces its violation'
       kept: 2,
     })
     const events = roundOf('register', 1, { ...classRound, clients: 3, keys: 1, lostPercent: 0 }, 15)
-    expect(aloneOf(claim, events).complaints).not.toEqual([])
+    expect(aloneOf(invariant, events).complaints).not.toEqual([])
   })
 })
 
@@ -117,12 +120,12 @@ describe('reports the effects of one fault once', () => {
       1,
     ],
   ])('a lost update: %s', (type, init, steps, breaches) => {
-    expect(aloneOf(anyClaim(type, init), inTurn(type, steps)).sentences).toHaveLength(breaches)
+    expect(aloneOf(genericInvariant(type, init), inTurn(type, steps)).sentences).toHaveLength(breaches)
   })
 
   test('reports a second lost write, and a value that reappears, separately', () => {
     const { sentences, complaints } = aloneOf(
-      anyClaim('register', 0),
+      genericInvariant('register', 0),
       inTurn('register', [
         ['write', 1],
         ...many(['read', null, 0] as const),

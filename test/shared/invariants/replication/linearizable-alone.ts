@@ -1,5 +1,5 @@
 import type { Operation } from '#shared/consistency/history.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import type { OnlineLimits } from '#shared/consistency/online/state.ts'
@@ -17,14 +17,14 @@ interface Any extends Shape {
 }
 
 /** Creates the linearizability invariant for clients that send a model's operations directly. */
-export function anyClaim(type: string, init: Json, limits: OnlineLimits = ONLINE_LIMITS): Claim {
+export function genericInvariant(type: string, init: Json, limits: OnlineLimits = ONLINE_LIMITS): Invariant {
   const spec: HistorySpec<Any> = {
     model: type,
     init,
     call: ({ asked }) => asked,
     answer: (_operation, { told }) => told,
   }
-  return linearizable(spec, {}, limits) as unknown as Claim
+  return linearizable(spec, {}, limits) as unknown as Invariant
 }
 
 /** Converts the events of a history to facts. */
@@ -58,13 +58,13 @@ function factsOf(events: readonly Event[]): Fact[] {
 
 /** Runs the invariant on the events. Returns the size of each witness, the contract errors, and the sentences. */
 export function aloneOf(
-  claim: Claim,
+  invariant: Invariant,
   events: readonly Event[],
 ): { sizes: number[]; complaints: string[]; sentences: string[] } {
   const told: Told = { cluster: { nodes: ['A'], timings: {}, majority: 1 }, facts: factsOf(events) }
-  const said = judged(claim, told.cluster, told.facts, 0)
+  const said = judged(invariant, told.cluster, told.facts, 0)
   const complaints = said.flatMap(({ key, atMs, witness, values }) =>
-    ofBreach(claim, told, {
+    ofBreach(invariant, told, {
       kind: 'breached',
       n: told.facts.length,
       atMs,

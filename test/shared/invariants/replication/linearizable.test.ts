@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
@@ -36,8 +36,8 @@ const spec: HistorySpec<Store> = {
     result: reply.kind === 'value' ? reply.value : undefined,
   }),
 }
-const claim = linearizable(spec)
-const mission = { ...probe, claims: { linearizable: claim } } as unknown as Mission
+const invariant = linearizable(spec)
+const mission = { ...probe, invariants: { linearizable: invariant } } as unknown as Mission
 
 /** Returns helpers that feed requests and their outcomes to the invariant. */
 function requests(court: Court) {
@@ -218,7 +218,7 @@ describe('linearizable', () => {
   test('reports nothing for an object that exceeded a limit', () => {
     const small = {
       ...probe,
-      claims: {
+      invariants: {
         linearizable: linearizable(spec, {}, { waiting: 2, configurations: 9, unanswered: 9, steps: 99, kept: 9 }),
       },
     } as unknown as Mission
@@ -343,7 +343,7 @@ function copies(primary: boolean): Partial<Mission> {
   }
   const base = probe as unknown as Mission
   return {
-    claims: { linearizable: linearizable(own) as unknown as Claim },
+    invariants: { linearizable: linearizable(own) as unknown as Invariant },
     arrive(self, _from, message) {
       ;(self.disk as { value: number }).value = Number((message as unknown as { text: string }).text)
     },
@@ -383,7 +383,7 @@ function copies(primary: boolean): Partial<Mission> {
 describe('a round of a register with three replicas', () => {
   const play = (
     primary: boolean,
-  ): { facts: Fact[]; breaches: FactOf<'breached'>[]; claim: Claim<LinearizableState> } => {
+  ): { facts: Fact[]; breaches: FactOf<'breached'>[]; invariant: Invariant<LinearizableState> } => {
     const mission = copies(primary)
     const one = bench({
       by: 'bot',
@@ -397,7 +397,7 @@ describe('a round of a register with three replicas', () => {
     return {
       facts: one.facts,
       breaches: one.of('breached'),
-      claim: mission.claims!['linearizable'] as unknown as Claim<LinearizableState>,
+      invariant: mission.invariants!['linearizable'] as unknown as Invariant<LinearizableState>,
     }
   }
   const stale = play(false)
@@ -424,8 +424,8 @@ describe('a round of a register with three replicas', () => {
         checkAt: () => undefined,
       }
       const cluster = { nodes: ['A', 'B', 'C'], timings: {}, majority: 2 }
-      const state = stale.claim.init(cluster, judge)
-      for (const n of because) foldInto(stale.claim, state, stale.facts[n]!, judge)
+      const state = stale.invariant.init(cluster, judge)
+      for (const n of because) foldInto(stale.invariant, state, stale.facts[n]!, judge)
       expect(keys).toEqual([key])
     }
   })
@@ -444,19 +444,19 @@ describe('a round of a register with three replicas', () => {
       },
       checkAt: () => undefined,
     }
-    let state = stale.claim.init({ nodes: ['A', 'B', 'C'], timings: {}, majority: 2 }, judge)
+    let state = stale.invariant.init({ nodes: ['A', 'B', 'C'], timings: {}, majority: 2 }, judge)
     for (const fact of stale.facts) {
       state = cloneJson(state)
-      foldInto(stale.claim, state, fact, judge)
+      foldInto(stale.invariant, state, fact, judge)
     }
     expect(found).toEqual(stale.breaches.map(({ key, because }) => `${key}: ${because.join(' ')}`))
   })
 })
 
-type Judge = Parameters<Claim['init']>[1]
+type Judge = Parameters<Invariant['init']>[1]
 
-function foldInto(claim: Claim<LinearizableState>, state: LinearizableState, fact: Fact, judge: Judge): void {
-  const fold = claim.folds[fact.kind] as
+function foldInto(invariant: Invariant<LinearizableState>, state: LinearizableState, fact: Fact, judge: Judge): void {
+  const fold = invariant.folds[fact.kind] as
     | ((state: LinearizableState, fact: Fact, judge: Judge, cluster: unknown) => void)
     | undefined
   fold?.(state, fact, judge, {})

@@ -48,14 +48,14 @@ describe('quorum-before-ack', () => {
 
   test('accepts an entry named constructor, and counts a disk that later lost the entry', () => {
     type Entry = { name: string; written: number }
-    const claim = quorumBeforeAck<Entry>(
+    const invariant = quorumBeforeAck<Entry>(
       {
         disks: { stored: fact => fact.disk as unknown as { node: string; entries: Entry[] } },
         nameOf: entry => entry.name,
       },
       { replied: fact => ({ node: fact.node, rests: (fact.reply as unknown as { rests: string }).rests }) },
     )
-    const one = court({ ...mission, claims: { ack: claim } } as unknown as Mission, 'ack', 3)
+    const one = court({ ...mission, invariants: { ack: invariant } } as unknown as Mission, 'ack', 3)
     const stores = (node: string, ...names: string[]): void => {
       one.lay(0, {
         kind: 'stored',

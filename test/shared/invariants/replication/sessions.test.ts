@@ -2,25 +2,25 @@ import { describe, expect, test } from 'vitest'
 import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } from '#shared/invariants/index.ts'
 import { compareVersions } from '#shared/invariants/replication/session-step.ts'
 import type { SessionStep, Version } from '#shared/invariants/replication/session-step.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import { chance } from '../../consistency/oracles/small.ts'
 import { complaints, judged } from '../contract.ts'
 import { laid, shown } from '../laid.ts'
 
-const claims = {
+const invariants = {
   'read-your-writes': readYourWrites,
   'monotonic-reads': monotonicReads,
   'monotonic-writes': monotonicWrites,
   'writes-follow-reads': writesFollowReads,
 }
-type Id = keyof typeof claims
+type Id = keyof typeof invariants
 const kinds: { readonly [I in Id]: readonly [first: SessionStep['kind'], then: SessionStep['kind']] } = {
   'read-your-writes': ['wrote', 'read'],
   'monotonic-reads': ['read', 'read'],
   'monotonic-writes': ['wrote', 'wrote'],
   'writes-follow-reads': ['read', 'wrote'],
 }
-const claimOf = (id: Id): Claim => claims[id](shown()) as unknown as Claim
+const invariantOf = (id: Id): Invariant => invariants[id](shown()) as unknown as Invariant
 const step = (session: string, kind: SessionStep['kind'], version: Version, key = 'x'): SessionStep => ({
   session,
   kind,
@@ -30,7 +30,7 @@ const step = (session: string, kind: SessionStep['kind'], version: Version, key 
 const told = (id: Id, steps: readonly SessionStep[]) =>
   laid(
     id,
-    claimOf(id),
+    invariantOf(id),
     steps.map((event, at) => ({ atMs: 1_000 * (at + 1), node: 'A', event })),
   )
 const breaches = (id: Id, steps: readonly SessionStep[]): string[] =>
@@ -84,7 +84,7 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
     ]) {
       const steps = order.map(at => chain[at]!)
       expect(breaches(id, steps)).toEqual(['ben x 1 after y 1'])
-      expect(complaints(id, claimOf(id), told(id, steps))).toEqual([])
+      expect(complaints(id, invariantOf(id), told(id, steps))).toEqual([])
     }
   })
 
@@ -96,7 +96,7 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
   })
 })
 
-describe.each(Object.keys(claims) as Id[])('%s', id => {
+describe.each(Object.keys(invariants) as Id[])('%s', id => {
   const [first, then] = kinds[id]
   const steps = [
     step('customer c1', first, [3, 'c1/1']),
@@ -109,8 +109,8 @@ describe.each(Object.keys(claims) as Id[])('%s', id => {
     const round = told(id, steps)
     const breached = round.facts.filter(fact => fact.kind === 'breached')
     expect(breached.map(({ key, because }) => [key, because])).toEqual([['customer c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
-    expect(complaints(id, claimOf(id), round)).toEqual([])
-    expect(judged(claimOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence).toMatch(
+    expect(complaints(id, invariantOf(id), round)).toEqual([])
+    expect(judged(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence).toMatch(
       /^Customer c1 (wrote|read) version 3-c1\/1 of x at 1 s and then (wrote|read) the older version 2-c9\/1 at 4 s\.$/,
     )
   })
@@ -128,7 +128,7 @@ describe.each(Object.keys(claims) as Id[])('%s', id => {
   test('uses the first of equal versions as the witness, despite an older one in between', () => {
     const round = told(id, [step('s', first, 5), step('s', first, 5), step('s', first, 4), step('s', then, 3)])
     expect(round.facts.findLast(fact => fact.kind === 'breached')?.because).toEqual([0, 3])
-    expect(complaints(id, claimOf(id), round)).toEqual([])
+    expect(complaints(id, invariantOf(id), round)).toEqual([])
   })
 
   test('agrees with the definition on 1,000 random runs', () => {
@@ -162,7 +162,7 @@ describe.each(Object.keys(claims) as Id[])('%s', id => {
       expect(breached.length > 0, `seed ${seed}`).toBe(
         wrong.length > 0 || (then === 'wrote' && breaksAcross(round, first)),
       )
-      expect(complaints(id, claimOf(id), facts), `seed ${seed}`).toEqual([])
+      expect(complaints(id, invariantOf(id), facts), `seed ${seed}`).toEqual([])
       if (wrong.length > 0) broken++
     }
     expect(broken).toBeGreaterThan(100)

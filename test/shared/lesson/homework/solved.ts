@@ -2,7 +2,7 @@ import type { Exercise } from '#shared/classroom/exercises.ts'
 import { simulatedMs } from '#shared/classroom/round-length.ts'
 import { checkSteps } from '#shared/lesson/homework/check.ts'
 import type { Checked } from '#shared/lesson/homework/check.ts'
-import { claimOf } from '#shared/lesson/homework/code/solution.ts'
+import { reportedResultOf } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution, Task } from '#shared/lesson/homework/code/solution.ts'
 import { movesIn, seatIn } from '#shared/lesson/homework/play.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
@@ -51,7 +51,7 @@ export function solve(
     name: 'Ana Muñoz',
     pass: 0xffff_ffff,
     madeAtMs: DUE_AT_MS - 3_600_000,
-    claimed: claimOf({ digest, earned: earned.result(durationMs).total }),
+    claimed: reportedResultOf({ digest, earned: earned.result(durationMs).total }),
     sheets: [],
   }
   return { solution, recording, digest }

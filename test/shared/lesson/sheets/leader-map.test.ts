@@ -49,9 +49,9 @@ describe('leader moments', () => {
     const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60, durationMs: 200_000 })
     const broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
     const { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
-    const claims = moments.flatMap(moment => ('claim' in moment ? [moment.claim] : []))
-    expect(claims).toEqual([...broken].slice(0, claims.length))
-    expect([claims.length > 0, claims.length < broken.size, moments.length]).toEqual([true, true, 5])
+    const invariants = moments.flatMap(moment => ('invariant' in moment ? [moment.invariant] : []))
+    expect(invariants).toEqual([...broken].slice(0, invariants.length))
+    expect([invariants.length > 0, invariants.length < broken.size, moments.length]).toEqual([true, true, 5])
     expect(moments.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['two-leaders', 'expired']))
   })
 

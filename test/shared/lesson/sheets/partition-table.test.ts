@@ -82,7 +82,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
         (stored.findLast(fact => fact.node === node)?.disk as QuorumStore['disk'] | undefined)?.copies[state.key] ?? [],
     )
     .toSorted(({ version: a }, { version: b }) => b[0] - a[0] || b[1].localeCompare(a[1]))
-  const claims: [RegExp, (...found: string[]) => boolean][] = [
+  const assertions: [RegExp, (...found: string[]) => boolean][] = [
     [/^(?:So far only|Only) (.+) had (\d+)$/, (who, value) => having(value) === nodeIdsIn(who)],
     [
       /^(.+) had (\d+); (.+) (?:did not yet|still did not)$/,
@@ -141,7 +141,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
       .split(/\. ?/)
       .slice(0, -1)
       .every(sentence => {
-        const [pattern, isTrue] = claims.find(([one]) => one.test(sentence)) ?? []
+        const [pattern, isTrue] = assertions.find(([one]) => one.test(sentence)) ?? []
         return isTrue?.(...(pattern?.exec(sentence)?.slice(1) ?? [])) === true
       })
   )

@@ -12,7 +12,7 @@ const causes = { before: [], because: [] }
 const asking = { ...causes, request: 'c0/1', customer: 0, deadlineAtMs: 90_000 }
 const post: Post = { id: '1-1', author: 0, parent: null, thread: '1-1', topic: 0, depth: 0 }
 
-const before = (claim: string): Court => court(cap as unknown as Mission, claim, 3)
+const before = (invariant: string): Court => court(cap as unknown as Mission, invariant, 3)
 const said = ({ verdicts }: Court): string[] => verdicts.map(({ sentence }) => sentence)
 const answers = (one: Court, atMs: number, node: NodeId, reply: Reply): number => one.answers(atMs, node, reply)
 const asks = (one: Court, atMs: number, node: NodeId, operation: Operation): number =>

@@ -44,7 +44,10 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
             if (fact.kind === 'breached' && trials.standing(fact.claim, fact.atMs).state === 'untried')
               throw new Error(`${fact.claim} broke, and nothing had tried it`)
             trials.take(fact)
-            if (fact.kind === 'breached' && !(mission.claims[fact.claim]?.sentence(fact.values) ?? '').endsWith('.'))
+            if (
+              fact.kind === 'breached' &&
+              !(mission.invariants[fact.claim]?.sentence(fact.values) ?? '').endsWith('.')
+            )
               throw new Error(`no sentence for ${JSON.stringify(fact)}`)
             if (fact.kind === 'stored')
               freezeSettled(

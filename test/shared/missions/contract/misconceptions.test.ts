@@ -6,7 +6,7 @@ import { startOf } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { eachTries } from '#shared/invariants/common/trials.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws } from '../../../draws.ts'
@@ -30,14 +30,14 @@ const WHOLE_EVERY = draws({ test: 4, soak: 20 })
 const plansOf = (mission: Mission): RoundPlan[] =>
   Object.entries({ good: { breaks: [] }, ...mission.misconceptions }).flatMap(([rules, { breaks }]) => [
     ...Array.from({ length: SEEDS }, (_, seed) => wrongPlan(mission, rules, seed + 1)),
-    ...breaks.map(claim => planKept(mission.id, rules, claim)),
+    ...breaks.map(invariant => planKept(mission.id, rules, invariant)),
   ])
 
 /** What the contract of claims has against a round. Where nothing broke only the state can be wrong. */
-const claimsAgainst = ({ claims }: Mission, told: Told, whole: boolean): string[] => {
+const invariantsAgainst = ({ invariants }: Mission, told: Told, whole: boolean): string[] => {
   const broken = new Set(told.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
-  return Object.entries(claims).flatMap(([id, claim]) =>
-    broken.has(id) || whole ? complaints(id, claim, told).map(one => `${id}: ${one}`) : [],
+  return Object.entries(invariants).flatMap(([id, invariant]) =>
+    broken.has(id) || whole ? complaints(id, invariant, told).map(one => `${id}: ${one}`) : [],
   )
 }
 
@@ -58,7 +58,7 @@ function untranslated(fact: Fact, english: Mission, spanish: Mission): string | 
 }
 
 interface Seen {
-  claims: string[]
+  invariants: string[]
   words: Set<string>
   broken: Set<string>
   kinds: Set<string>
@@ -67,11 +67,11 @@ interface Seen {
 }
 
 function look(mission: Mission, spanish: Mission): Seen {
-  const seen: Seen = { claims: [], words: new Set(), broken: new Set(), kinds: new Set(), unexercised: [] }
+  const seen: Seen = { invariants: [], words: new Set(), broken: new Set(), kinds: new Set(), unexercised: [] }
   for (const [at, plan] of plansOf(mission).entries()) {
     const told = toldBy(mission, plan)
-    for (const one of claimsAgainst(mission, told, at % WHOLE_EVERY === 0))
-      seen.claims.push(`${one}\n${repeat(mission.id, plan)}`)
+    for (const one of invariantsAgainst(mission, told, at % WHOLE_EVERY === 0))
+      seen.invariants.push(`${one}\n${repeat(mission.id, plan)}`)
     const trials = watchTrials(mission, startOf(plan))
     for (const fact of told.facts) {
       if (fact.kind === 'breached' && trials.standing(fact.claim, 0).state === 'untried')
@@ -91,7 +91,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', m
   const seen = (): Seen => (known ??= look(mission, inSpanish[mission.id]!))
 
   test('every breach keeps the contract of claims', () => {
-    expect(seen().claims).toEqual([])
+    expect(seen().invariants).toEqual([])
     expect([...seen().broken]).toEqual(
       expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ breaks }) => breaks)),
     )
@@ -110,10 +110,10 @@ describe('in as many rounds is found', () => {
   const election = scenarios['election']!
 
   test('a claim that forgets the first fact of its witnesses', () => {
-    const forgetful = (claim: Claim): Claim => ({
-      ...claim,
+    const forgetful = (invariant: Invariant): Invariant => ({
+      ...invariant,
       folds: Object.fromEntries(
-        Object.entries(claim.folds).map(([kind, fold]) => [
+        Object.entries(invariant.folds).map(([kind, fold]) => [
           kind,
           (state: never, fact: never, judge: Parameters<typeof fold>[2], cluster: never) =>
             fold(
@@ -129,13 +129,15 @@ describe('in as many rounds is found', () => {
         ]),
       ),
     })
-    const claims = Object.fromEntries(Object.entries(election.claims).map(([id, claim]) => [id, forgetful(claim)]))
-    const wrong = { ...election, claims }
-    expect(plansOf(wrong).some(plan => claimsAgainst(wrong, toldBy(wrong, plan), false).length > 0)).toBe(true)
+    const invariants = Object.fromEntries(
+      Object.entries(election.invariants).map(([id, invariant]) => [id, forgetful(invariant)]),
+    )
+    const wrong = { ...election, invariants }
+    expect(plansOf(wrong).some(plan => invariantsAgainst(wrong, toldBy(wrong, plan), false).length > 0)).toBe(true)
   })
 
   test('a mission whose breaches have no Spanish', () => {
-    const half = { ...inSpanish['election']!, claims: election.claims }
+    const half = { ...inSpanish['election']!, invariants: election.invariants }
     const isFound = (plan: RoundPlan): boolean =>
       toldBy(election, plan).facts.some(fact => untranslated(fact, election, half) !== null)
     expect(plansOf(election).some(isFound)).toBe(true)
@@ -144,7 +146,7 @@ describe('in as many rounds is found', () => {
 
 test('stories made by hand are held to it too: a court throws when a witness alone shows nothing', () => {
   const [first] = Object.values(scenarios)
-  const forgetful: Claim<{ seen: number }> = {
+  const forgetful: Invariant<{ seen: number }> = {
     words: 'No node crashes twice.',
     severity: 'minor',
     concept: 'crashes',
@@ -158,7 +160,10 @@ test('stories made by hand are held to it too: a court throws when a witness alo
     trials: eachTries<string>({ crashed: ({ node }) => node }),
     sentence: () => 'A node crashed twice.',
   }
-  const one = court({ ...(first as Mission), claims: { forgetful: forgetful as unknown as Claim } }, 'forgetful')
+  const one = court(
+    { ...(first as Mission), invariants: { forgetful: forgetful as unknown as Invariant } },
+    'forgetful',
+  )
   one.crashes(1_000, 'A')
   expect(() => one.crashes(2_000, 'A')).toThrow('alone does not break it')
 })

@@ -25,13 +25,13 @@ export function wrongPlan(mission: Mission, rules: string, seed: Seed): RoundPla
  * Plays a round up to the first breach that its misconception is to cause; null if there is none. `factsMax`: give up
  * after so many.
  */
-export function firstBreach(mission: Mission, plan: RoundPlan, claim: string, factsMax = Infinity): Fact[] | null {
+export function firstBreach(mission: Mission, plan: RoundPlan, invariant: string, factsMax = Infinity): Fact[] | null {
   const facts: Fact[] = []
   let found = false
   playRound(mission, plan, fact => {
     if (found || facts.length >= factsMax) return
     facts.push(fact)
-    if (fact.kind === 'breached' && fact.claim === claim) found = true
+    if (fact.kind === 'breached' && fact.claim === invariant) found = true
   })
   return found ? facts : null
 }
@@ -79,11 +79,15 @@ function shortestMissUnder(
 }
 
 /** The breach of a claim that takes the fewest facts, of all seeds up to `SEEDS_MAX`. */
-export function shortest(mission: Mission, rules: string, claim: string): { plan: RoundPlan; facts: Fact[] } | null {
+export function shortest(
+  mission: Mission,
+  rules: string,
+  invariant: string,
+): { plan: RoundPlan; facts: Fact[] } | null {
   let best: { plan: RoundPlan; facts: Fact[] } | null = null
   for (let seed = 1; seed <= SEEDS_MAX; seed++) {
     const plan = wrongPlan(mission, rules, seed)
-    const facts = firstBreach(mission, plan, claim, best?.facts.length)
+    const facts = firstBreach(mission, plan, invariant, best?.facts.length)
     if (facts !== null && facts.length < (best?.facts.length ?? Infinity)) best = { plan, facts }
   }
   return best

@@ -84,5 +84,5 @@ export function playWatched(id: string, plan: RoundPlan): Outcome {
 
 /** What a breach says, for a failure. */
 export function inWords(id: string, breach: FactOf<'breached'>): string {
-  return `${breach.claim}: ${missionOf(id).claims[breach.claim]?.sentence(breach.values) ?? breach.key}`
+  return `${breach.claim}: ${missionOf(id).invariants[breach.claim]?.sentence(breach.values) ?? breach.key}`
 }

@@ -44,7 +44,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
       for (const row of table?.rows ?? []) expect(row).toHaveLength(width)
     }
     expect(questions.length).toBeGreaterThanOrEqual(3)
-    const known = [...Object.keys(mission.claims), ...Object.keys(mission.figures)]
+    const known = [...Object.keys(mission.invariants), ...Object.keys(mission.figures)]
     for (const question of questions) expect(known).toContain(question.facts)
     // Put to a class, a question is asked at once: nobody types answers while forty wait.
     for (const answers of [
@@ -60,8 +60,8 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
   })
 
   test('tells its claims, rules and misconceptions in sentences, and every breach how it would have been prevented', () => {
-    for (const claim of Object.values(mission.claims))
-      for (const text of [claim.words, claim.prevention]) expect(text).toMatch(isSentence)
+    for (const invariant of Object.values(mission.invariants))
+      for (const text of [invariant.words, invariant.prevention]) expect(text).toMatch(isSentence)
     for (const rule of Object.values(mission.rules)) expect(saidAt(rule.sentence, mission, 'L2')).toMatch(isSentence)
     for (const one of Object.values(mission.misconceptions)) expect(one.idea).toMatch(isSentence)
   })
@@ -70,7 +70,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     const kinds = Object.keys(mission.messages)
     for (const level of LEVELS) for (const rule of mission.levels[level]) expect(mission.rules).toHaveProperty([rule])
     for (const one of Object.values(mission.misconceptions)) {
-      for (const claim of one.breaks) expect(mission.claims).toHaveProperty([claim])
+      for (const invariant of one.breaks) expect(mission.invariants).toHaveProperty([invariant])
       expect(Object.keys(mission.figures)).toContain(one.misses ?? Object.keys(mission.figures)[0])
     }
     for (const rule of Object.values(mission.rules)) {

@@ -36,7 +36,7 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
     const differ = Object.keys(usual)
       .filter(name => usual[name] !== slow[name])
       .map(name => [inS(usual[name]), `${inS(usual[name])} (${inS(slow[name])} ${byHand})`] as const)
-    const wrong = Object.values(mission.claims)
+    const wrong = Object.values(mission.invariants)
       .flatMap(({ words, prevention }) => [words, prevention])
       .filter(text =>
         (text.match(written) ?? []).some(named => {

@@ -5,7 +5,7 @@ import { eachTries } from '#shared/invariants/common/trials.ts'
 import { playRound, startOf } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
@@ -27,7 +27,7 @@ const election = scenarios['election'] as Mission
 function watched(
   mission: Mission,
   plan: RoundPlan,
-  onBreach: (claim: string, trials: TrialsWatch) => void = () => {},
+  onBreach: (invariant: string, trials: TrialsWatch) => void = () => {},
 ): TrialsWatch {
   const trials = watchTrials(mission, startOf(plan))
   playRound(mission, plan, fact => {
@@ -43,15 +43,15 @@ const brokeUntried = (mission: Mission): string[] =>
     seedsTo(WRONG_NIGHTS).flatMap(seed => {
       const found: string[] = []
       const plan = wrongPlan(mission, rules, seed)
-      watched(mission, plan, (claim, trials) => {
-        if (trials.standing(claim, 0).state === 'untried') found.push(`${claim}: ${rules}, seed ${seed}`)
+      watched(mission, plan, (invariant, trials) => {
+        if (trials.standing(invariant, 0).state === 'untried') found.push(`${invariant}: ${rules}, seed ${seed}`)
       })
       return found
     }),
   )
 
-const needsKeys = ({ id }: Mission, claim: string, level: 'L0' | 'L2'): boolean =>
-  level === 'L0' || !thresholds.invariantsHeldWithoutStudents(id).includes(claim)
+const needsKeys = ({ id }: Mission, invariant: string, level: 'L0' | 'L2'): boolean =>
+  level === 'L0' || !thresholds.invariantsHeldWithoutStudents(id).includes(invariant)
 
 /** Claims that a class of students who touch no key is said to have kept. */
 const keptAsleep = (mission: Mission): string[] =>
@@ -67,13 +67,16 @@ const keptAsleep = (mission: Mission): string[] =>
         level,
       }
       const trials = watched(playedBy(mission, 'idle', level), plan)
-      const states = Object.keys(mission.claims).map(claim => ({ claim, ...trials.standing(claim, NIGHT_MS) }))
+      const states = Object.keys(mission.invariants).map(invariant => ({
+        invariant,
+        ...trials.standing(invariant, NIGHT_MS),
+      }))
       const isUnsafe = states.some(
-        ({ claim, state }) => state === 'broken' && mission.claims[claim]?.severity !== 'liveness',
+        ({ invariant, state }) => state === 'broken' && mission.invariants[invariant]?.severity !== 'liveness',
       )
       return [
-        ...states.flatMap(({ claim, state }) =>
-          state === 'kept' && needsKeys(mission, claim, level) ? [`${claim}: ${level}, seed ${seed}`] : [],
+        ...states.flatMap(({ invariant, state }) =>
+          state === 'kept' && needsKeys(mission, invariant, level) ? [`${invariant}: ${level}, seed ${seed}`] : [],
         ),
         ...(trials.isSafetyTried() === isUnsafe ? [] : [`safety: ${level}, seed ${seed}`]),
       ]
@@ -85,8 +88,8 @@ function neverTried(mission: Mission): string[] {
   const nights = seedsTo(NIGHTS).map(seed =>
     watched(mission, { seed, nodes: mission.nodes.usual, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }),
   )
-  return Object.keys(mission.claims).filter(claim =>
-    nights.every(trials => trials.standing(claim, NIGHT_MS).state !== 'kept'),
+  return Object.keys(mission.invariants).filter(invariant =>
+    nights.every(trials => trials.standing(invariant, NIGHT_MS).state !== 'kept'),
   )
 }
 
@@ -99,9 +102,9 @@ function leftBy(mission: Mission): { facts: Fact[]; digest: string } {
 }
 
 /** The mission with one claim of it changed. */
-const withClaim = (mission: Mission, id: string, change: Partial<Claim>): Mission => ({
+const withInvariant = (mission: Mission, id: string, change: Partial<Invariant>): Mission => ({
   ...mission,
-  claims: { ...mission.claims, [id]: { ...(mission.claims[id] as Claim), ...change } },
+  invariants: { ...mission.invariants, [id]: { ...(mission.invariants[id] as Invariant), ...change } },
 })
 
 describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) => {
@@ -117,11 +120,11 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
     const never = (): never => {
       throw new Error('the simulation looked at trials')
     }
-    const claims = Object.entries(mission.claims).map(([id, claim]) => [
+    const invariants = Object.entries(mission.invariants).map(([id, invariant]) => [
       id,
-      { ...claim, trials: { init: never, folds: { sent: never, acted: never }, open: never } },
+      { ...invariant, trials: { init: never, folds: { sent: never, acted: never }, open: never } },
     ])
-    const alone = leftBy({ ...mission, claims: Object.fromEntries(claims) as Mission['claims'] })
+    const alone = leftBy({ ...mission, invariants: Object.fromEntries(invariants) as Mission['invariants'] })
     expect(alone.digest).toBe(digest)
     const trials = watchTrials(mission, startOf({ seed: 1, nodes: 5 }))
     for (const fact of facts) trials.take(fact)
@@ -132,18 +135,18 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
 
 describe('in as many nights is found', () => {
   test('a claim of which nobody says what tries it', () => {
-    const silent = withClaim(election, 'quorum-to-lead', { trials: eachTries({}) })
+    const silent = withInvariant(election, 'quorum-to-lead', { trials: eachTries({}) })
     expect(brokeUntried(silent).join()).toContain('quorum-to-lead: eager')
     expect(neverTried(silent)).toEqual(['quorum-to-lead'])
   })
   test('a claim that customers try who get no answer, and one that time tries', () => {
-    const asking = withClaim(election, 'no-stale-serve', { trials: eachTries({ requested: ({ node }) => node }) })
+    const asking = withInvariant(election, 'no-stale-serve', { trials: eachTries({ requested: ({ node }) => node }) })
     expect(keptAsleep(asking).join()).toContain('no-stale-serve: L2')
-    const ageing = withClaim(election, 'one-vote', { trials: eachTries({ timer: ({ node }) => node }) })
+    const ageing = withInvariant(election, 'one-vote', { trials: eachTries({ timer: ({ node }) => node }) })
     expect(keptAsleep(ageing).join()).toContain('one-vote: L2')
   })
   test('a claim that tells its trials as facts', () => {
-    const telling = withClaim(election, 'one-vote', {
+    const telling = withInvariant(election, 'one-vote', {
       folds: { sent: (_state, fact, judge) => judge.breach(String(fact.n), [fact.n], {}) },
     })
     expect(leftBy(telling).digest).not.toBe(leftBy(election).digest)

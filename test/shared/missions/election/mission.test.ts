@@ -190,7 +190,7 @@ describe('by hand', () => {
       click: (atMs, seat, action) => sim.submit({ kind: 'act', atMs, seat, action }),
       breaches: () =>
         facts.flatMap(fact =>
-          fact.kind === 'breached' ? [mission.claims[fact.claim]?.sentence(fact.values) ?? ''] : [],
+          fact.kind === 'breached' ? [mission.invariants[fact.claim]?.sentence(fact.values) ?? ''] : [],
         ),
     }
   }

@@ -5,7 +5,7 @@ import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
 /** A is the bank. */
-const before = (claim: string): Court => court(scenarios['exactly-once']!, claim)
+const before = (invariant: string): Court => court(scenarios['exactly-once']!, invariant)
 const charge = (purchase: string, key = purchase, till = 'B'): Charge => ({
   key,
   till,

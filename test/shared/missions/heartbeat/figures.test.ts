@@ -109,7 +109,7 @@ test('detection: a crash that one node did not notice in time is not hidden by t
   const late = {
     kind: 'breached',
     node: null,
-    claim: 'strong-completeness',
+    invariant: 'strong-completeness',
     key: 'B C 0',
     severity: 'severe',
     values: { node: 'B', peer: 'C', crashMs: 10_000, heardMs: null, withinMs: 30_000 },
@@ -133,7 +133,7 @@ test('detection: in whole rounds no crash that was noticed too late leaves the o
       replay(recordRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
       heartbeat,
     )
-    return breaches.some(({ claim }) => claim === 'strong-completeness')
+    return breaches.some(({ invariant }) => invariant === 'strong-completeness')
       ? [mission.find(({ id }) => id === 'detection')?.met]
       : []
   })

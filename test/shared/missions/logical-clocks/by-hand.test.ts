@@ -19,8 +19,8 @@ test(`in ${ROUNDS} rounds of stamps typed by hand each right one is the true one
 })
 
 /** The mission with one claim changed. */
-const judgedBy = (id: string, claim: object): Mission =>
-  ({ ...mission, claims: { ...mission.claims, [id]: { ...mission.claims[id], ...claim } } }) as Mission
+const judgedBy = (id: string, invariant: object): Mission =>
+  ({ ...mission, invariants: { ...mission.invariants, [id]: { ...mission.invariants[id], ...invariant } } }) as Mission
 const isFoundOut = (mission: Mission, says: RegExp): boolean =>
   Array.from({ length: ROUNDS }, (_, seed) => seed + 1).some(seed =>
     playByHand(seed, mission).complaints.some(one => says.test(one)),

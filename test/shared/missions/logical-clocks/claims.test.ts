@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
 import { answerRule } from '#shared/missions/logical-clocks/rules.ts'
 import type { Relation, Stamp } from '#shared/missions/logical-clocks/types.ts'
-import type { Claim } from '#shared/sim/model/claim.ts'
+import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { complaints } from '../../invariants/contract.ts'
@@ -222,7 +222,7 @@ describe('right-answer', () => {
       for (let seed = 1; seed <= 2; seed++) {
         const told = toldBy(always, { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'default' })
         breaches += told.facts.filter(fact => fact.kind === 'breached' && fact.claim === 'right-answer').length
-        expect(complaints('right-answer', always.claims['right-answer'] as Claim, told)).toEqual([])
+        expect(complaints('right-answer', always.invariants['right-answer'] as Invariant, told)).toEqual([])
       }
       expect(breaches).toBeGreaterThan(5)
     },

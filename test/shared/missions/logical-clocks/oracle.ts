@@ -12,8 +12,8 @@ export interface Happened {
   past: ReadonlySet<number>
   edges: readonly number[]
 }
-export const CLAIMS = ['clock-condition', 'vector-exactness'] as const
-export type Judged = (typeof CLAIMS)[number]
+export const INVARIANTS = ['clock-condition', 'vector-exactness'] as const
+export type Judged = (typeof INVARIANTS)[number]
 
 /** The vector of the first is nowhere above that of the second, and they are not the same. */
 const below = (first: readonly number[], second: readonly number[]): boolean =>
@@ -111,13 +111,13 @@ export class History {
   }
 
   /** Earlier events that together with this one break a claim, by the words of its definition. */
-  broken(claim: Judged, place: number): number[] {
+  broken(invariant: Judged, place: number): number[] {
     const f = this.all[place]
     if (f === undefined) throw new Error(`no event ${place}`)
     return this.all.slice(0, place).flatMap((e, at) => {
       const before = f.past.has(at)
       const isBroken =
-        claim === 'clock-condition'
+        invariant === 'clock-condition'
           ? before && (e.stamp[0] ?? 0) >= (f.stamp[0] ?? 0)
           : below(e.stamp, f.stamp) !== before || below(f.stamp, e.stamp)
       return isBroken ? [at] : []

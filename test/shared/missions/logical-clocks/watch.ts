@@ -1,6 +1,6 @@
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
-import { CLAIMS, History } from './oracle.ts'
+import { INVARIANTS, History } from './oracle.ts'
 import type { Judged } from './oracle.ts'
 
 /**
@@ -41,20 +41,20 @@ export function watch(nodes: readonly NodeId[]): Watcher {
   /** The newest event, until another fact than a breach follows. */
   let newest: { place: number; named: { [C in Judged]: number[] } } | null = null
 
-  const breached = (fact: FactOf<'breached'>, claim: Judged): void => {
+  const breached = (fact: FactOf<'breached'>, invariant: Judged): void => {
     const { because } = fact
     const places = because.map((n: FactNo) => history.all.findIndex(one => one.fact === n))
     const [early, late] = places
-    const says = `${claim} named ${because.join(' and ')}`
+    const says = `${invariant} named ${because.join(' and ')}`
     if (newest === null || places.length !== 2 || early === undefined || late !== newest.place) {
       complaints.push(`${says}, which is not what just happened and one before it.`)
       return
     }
-    newest.named[claim].push(early, late)
-    if (!history.broken(claim, late).includes(early)) complaints.push(`${says}, which do not break it.`)
+    newest.named[invariant].push(early, late)
+    if (!history.broken(invariant, late).includes(early)) complaints.push(`${says}, which do not break it.`)
     if (!tainted.has(early) && !tainted.has(late))
       complaints.push(`${says}, which have right stamps and know of no wrong one.`)
-    if (claim === 'clock-condition' && late !== wrong)
+    if (invariant === 'clock-condition' && late !== wrong)
       complaints.push(`${says}, of which the wrong stamp is not the later one.`)
   }
 
@@ -62,11 +62,11 @@ export function watch(nodes: readonly NodeId[]): Watcher {
     if (newest === null) return
     const { place, named } = newest
     newest = null
-    for (const claim of CLAIMS) {
-      if (first[claim] !== undefined || history.broken(claim, place).length === 0) continue
-      first[claim] = { place: place === wrong ? 'own' : 'later', shown: named[claim].includes(wrong) }
-      if (named[claim].length === 0)
-        complaints.push(`${claim} broke with fact ${history.all[place]?.fact}, and nobody said so.`)
+    for (const invariant of INVARIANTS) {
+      if (first[invariant] !== undefined || history.broken(invariant, place).length === 0) continue
+      first[invariant] = { place: place === wrong ? 'own' : 'later', shown: named[invariant].includes(wrong) }
+      if (named[invariant].length === 0)
+        complaints.push(`${invariant} broke with fact ${history.all[place]?.fact}, and nobody said so.`)
     }
   }
 
@@ -89,8 +89,8 @@ export function watch(nodes: readonly NodeId[]): Watcher {
     history,
     take(fact) {
       if (fact.kind === 'breached') {
-        const claim = CLAIMS.find(one => one === fact.claim)
-        if (claim !== undefined) breached(fact, claim)
+        const invariant = INVARIANTS.find(one => one === fact.claim)
+        if (invariant !== undefined) breached(fact, invariant)
         return
       }
       settle()

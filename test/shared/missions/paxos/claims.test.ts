@@ -8,8 +8,8 @@ import { court } from '../court.ts'
 const under = (number: number, gate: Gate): Report => ({ number, gate })
 
 /** A claim among five nodes, and facts about flight 7. What is on disk at time 0 is a start position's. */
-function trial(claim: string, atMs = 1) {
-  const one = court(scenarios['paxos']!, claim)
+function trial(invariant: string, atMs = 1) {
+  const one = court(scenarios['paxos']!, invariant)
   const cause = { before: [], because: [] }
   const writes = (nodes: string, promised: number, accepted: Report, flight = 7): void => {
     for (const node of nodes)

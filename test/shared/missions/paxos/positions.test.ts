@@ -59,7 +59,9 @@ test('in late-letter a student meets a proposal after a crash, which only the pr
 
 describe('a second gate', () => {
   const { recording, facts } = playedFrom(erring, 'two-gates', 1)
-  const breach = facts.filter(fact => fact.kind === 'breached').find(({ claim }) => claim === 'agreement')!
+  const breach = facts
+    .filter(fact => fact.kind === 'breached')
+    .find(({ claim: invariant }) => invariant === 'agreement')!
 
   test('is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
     const reveal = runThrough(revealSteps(mission, recording, 0))

@@ -32,16 +32,16 @@ function breachesOf(rules: string, chaos: RoundPlan['chaos'], seeds: number): Fa
 
 describe('quorums', () => {
   test('R + W not above N breaks linearizability under a partition; with R = W = 3 of 5 the same rounds break nothing', () => {
-    expect(breachesOf('no-overlap', cut, 20).map(({ claim }) => claim)).toContain('linearizable')
+    expect(breachesOf('no-overlap', cut, 20).map(({ claim: invariant }) => invariant)).toContain('linearizable')
     expect(breachesOf('good', cut, 20)).toEqual([])
   })
 
   test('R + W above N without write-back: a read of something new, and after it one of something old, is the witness', () => {
     const shown = breachesOf('no-write-back', 'monkey', 70).filter(
-      ({ claim, values }) => claim === 'linearizable' && values['shape'] === 'new-old-inversion',
+      ({ claim: invariant, values }) => invariant === 'linearizable' && values['shape'] === 'new-old-inversion',
     )
     expect(shown.length).toBeGreaterThan(0)
-    expect(store.claims['linearizable']?.sentence(shown[0]?.values ?? {})).toMatch(
+    expect(store.invariants['linearizable']?.sentence(shown[0]?.values ?? {})).toMatch(
       /^Customer \d read "\d+" from ([xy]) .* and after that customer \d read "\d+" from \1/,
     )
   })
@@ -68,8 +68,8 @@ describe('quorums', () => {
     playRound(early, { seed: 2, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind === 'breached') found.push(fact)
     })
-    const one = found.find(({ claim }) => claim === 'quorum-before-ack')
-    expect(store.claims['quorum-before-ack']?.sentence(one?.values ?? {})).toMatch(
+    const one = found.find(({ claim: invariant }) => invariant === 'quorum-before-ack')
+    expect(store.invariants['quorum-before-ack']?.sentence(one?.values ?? {})).toMatch(
       /^[A-E] told a customer that version \d+ of [xy] was stored, when [012] of 5 disks had it\. W was 3\.$/,
     )
   })
@@ -91,7 +91,8 @@ describe('no-lost-write', () => {
     })),
   })
   const lost = (...types: ('crash' | 'power-cut')[]): number =>
-    breachesOf('ack-volatile', outages(...types), 5).filter(({ claim }) => claim === 'no-lost-write').length
+    breachesOf('ack-volatile', outages(...types), 5).filter(({ claim: invariant }) => invariant === 'no-lost-write')
+      .length
 
   test('a write that outlasted the death of every process is on the machines: a power cut after that loses nothing, and nobody is blamed', () => {
     expect(lost('power-cut')).toBeGreaterThan(0)

@@ -82,7 +82,7 @@ function written(acks: number): { round: Round; request: string } {
 const blames = ({ facts }: Round): string[] =>
   facts.flatMap(fact =>
     fact.kind === 'breached' && fact.claim === 'quorum-before-ack'
-      ? [store.claims[fact.claim]?.sentence(fact.values) ?? '']
+      ? [store.invariants[fact.claim]?.sentence(fact.values) ?? '']
       : [],
   )
 

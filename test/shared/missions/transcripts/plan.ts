@@ -26,5 +26,5 @@ export function planIn(text: string, rules: string): RoundPlan {
 }
 
 /** The plan of the round that was kept of how a misconception breaks a claim. */
-export const planKept = (mission: string, rules: string, claim: string): RoundPlan =>
-  planIn(readFileSync(`${folder}${nameOf(mission, rules, claim)}`, 'utf8'), rules)
+export const planKept = (mission: string, rules: string, invariant: string): RoundPlan =>
+  planIn(readFileSync(`${folder}${nameOf(mission, rules, invariant)}`, 'utf8'), rules)

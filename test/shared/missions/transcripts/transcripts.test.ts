@@ -36,11 +36,11 @@ function textOf(
   ].join('\n')
 }
 
-function breachText(mission: Mission, plan: RoundPlan, claim: string): string {
-  const facts = firstBreach(mission, plan, claim)
+function breachText(mission: Mission, plan: RoundPlan, invariant: string): string {
+  const facts = firstBreach(mission, plan, invariant)
   return facts === null
-    ? `${claim} is not broken by this plan any more.\n`
-    : textOf(mission, plan, `This breaks: ${mission.claims[claim]?.words ?? claim}`, facts)
+    ? `${invariant} is not broken by this plan any more.\n`
+    : textOf(mission, plan, `This breaks: ${mission.invariants[invariant]?.words ?? invariant}`, facts)
 }
 
 /** How much is told of a round in which the same happens over and over. */
@@ -84,17 +84,17 @@ const expected: string[] = []
 for (const [id, mission] of Object.entries(scenarios)) {
   describe(id, () => {
     for (const [rules, { breaks, misses }] of Object.entries(mission.misconceptions)) {
-      for (const claim of breaks) {
-        const name = nameOf(id, rules, claim)
+      for (const invariant of breaks) {
+        const name = nameOf(id, rules, invariant)
         expected.push(name)
         test(
-          `the story of how ${rules} breaks ${claim}`,
+          `the story of how ${rules} breaks ${invariant}`,
           () =>
             keep(
               name,
               rules,
-              () => shortest(mission, rules, claim),
-              plan => breachText(mission, plan, claim),
+              () => shortest(mission, rules, invariant),
+              plan => breachText(mission, plan, invariant),
             ),
           SEARCH_MS,
         )

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createWorld, wrongSettings } from '#shared/sim/create.ts'
-import type { Claim, ClusterInfo } from '#shared/sim/model/claim.ts'
+import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { bench, probe } from '../probe.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -18,7 +18,7 @@ const cast: NonNullable<Mission['cast']> = (nodes, turn) =>
 describe('a cluster', () => {
   test('draws its roles from the seed; each node knows its own, and invariants know all', () => {
     let told: ClusterInfo | null = null
-    const claim = {
+    const invariant = {
       words: '',
       severity: 'minor',
       concept: '',
@@ -30,9 +30,9 @@ describe('a cluster', () => {
       },
       folds: {},
       trials: { init: () => ({ tried: 0 }), folds: {} },
-    } as unknown as Claim
+    } as unknown as Invariant
     const dealt = (seed: number) =>
-      bench({ seed, mission: { cast, claims: { claim } } }).sim.world.nodes.map(({ self }) => self.role ?? '')
+      bench({ seed, mission: { cast, invariants: { invariant } } }).sim.world.nodes.map(({ self }) => self.role ?? '')
     expect(dealt(1).toSorted()).toEqual(['lock', 'worker', 'worker'])
     expect(told).toMatchObject({ roles: Object.fromEntries(dealt(1).map((role, at) => ['ABC'[at], role])) })
     expect(dealt(1)).toEqual(dealt(1))

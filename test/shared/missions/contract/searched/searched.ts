@@ -44,7 +44,9 @@ export function crewOfFile(threads: number): Crew {
 export async function searchGood(crew: Crew, id: string, seeds: number): Promise<void> {
   const plan = planOf(id, 'good')
   const totals = await playSeeds(crew, missionOf(id), plan, seeds)
-  const first = [...totals.claims.values()].flatMap(claim => claim.first ?? []).toSorted((a, b) => a.seed - b.seed)[0]
+  const first = [...totals.invariants.values()]
+    .flatMap(invariant => invariant.first ?? [])
+    .toSorted((a, b) => a.seed - b.seed)[0]
   if (first !== undefined)
     expect.fail(`${inWords(id, first.breach)}\nRepeat: ${repeat(id, { ...plan, seed: first.seed })}`)
   for (const { seed, message } of totals.errors) expect.fail(`${message}\nRepeat: ${repeat(id, { ...plan, seed })}`)
@@ -60,7 +62,7 @@ export interface Hunted {
 }
 
 const firstSeed = (totals: Totals, { kind, id }: Failure): Seed | null =>
-  kind === 'claim' ? (totals.claims.get(id)?.first?.seed ?? null) : (totals.found?.seed ?? null)
+  kind === 'claim' ? (totals.invariants.get(id)?.first?.seed ?? null) : (totals.found?.seed ?? null)
 
 /**
  * Where several faults must meet to do harm, a round shrinks to no fewer than those: up to six and the end of the
