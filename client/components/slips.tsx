@@ -94,7 +94,7 @@ export function RequestTicket({ command, secondsLeft, secondsTotal, hold, hot, o
   )
 }
 
-export interface BreachItemProps {
+export interface ViolationItemProps {
   invariant: string
   severity: string
   time: string
@@ -105,7 +105,7 @@ export interface BreachItemProps {
 }
 
 /** A violation in the feed: time, description and a link to its witness. */
-export function BreachItem({ invariant, severity, time, sentence, witnessWords, onWitness }: BreachItemProps) {
+export function ViolationItem({ invariant, severity, time, sentence, witnessWords, onWitness }: ViolationItemProps) {
   return (
     <article class="breach">
       <header>

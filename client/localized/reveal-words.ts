@@ -1,5 +1,5 @@
 import { texts } from '../texts/reveal.ts'
-import { breachSentence } from './fact-words.ts'
+import { describeViolation } from './fact-words.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { PeerSight, Sight } from '#shared/reveal/sight.ts'
@@ -80,6 +80,6 @@ export function momentWords(moment: Moment, mission: Mission): [what: string, wh
     case 'slump':
       return [say.slump(clockText(moment.untilMs, 'm:ss'), moment.points), say.unserved(moment.unserved, moment.here)]
     case 'breach':
-      return [breachSentence(moment.breach, mission), broke]
+      return [describeViolation(moment.violation, mission), broke]
   }
 }

@@ -22,21 +22,21 @@ export function bandRows(bands: readonly Pick<TimeBand, 'fromMs' | 'toMs'>[]): n
 }
 
 /** Groups markers that would overlap. Nothing is grouped while `widthPx` is 0 (not measured yet). */
-export function breachGroups<B extends { atMs: number }>(
-  breaches: readonly B[],
+export function groupViolationMarkers<B extends { atMs: number }>(
+  violations: readonly B[],
   durationMs: number,
   widthPx: number,
 ): { first: B; more: number }[] {
   const groups: { first: B; more: number }[] = []
-  for (const breach of breaches) {
+  for (const violation of violations) {
     const last = groups.at(-1)
     if (
       last !== undefined &&
       widthPx > 0 &&
-      ((breach.atMs - last.first.atMs) / Math.max(1, durationMs)) * widthPx < markPx
+      ((violation.atMs - last.first.atMs) / Math.max(1, durationMs)) * widthPx < markPx
     )
       last.more++
-    else groups.push({ first: breach, more: 0 })
+    else groups.push({ first: violation, more: 0 })
   }
   return groups
 }

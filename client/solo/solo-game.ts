@@ -44,7 +44,7 @@ export interface Solo extends Readonly<LocalGame> {
   readonly seat: number
   readonly over: ReadonlySignal<boolean>
   score(): Score
-  readonly breaches: readonly FactOf<'breached'>[]
+  readonly violations: readonly FactOf<'breached'>[]
   /** Returns the student's decision quality. */
   quality(): QualityTold | null
   /** Returns the recording so far. It has no digests, so it needs no replay. */
@@ -100,7 +100,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
   const score = newScore(ids)
   const earned = watchEarned(mission, { seed, settings })
   const trials = watchTrials(mission, { seed, settings })
-  const breaches: FactOf<'breached'>[] = []
+  const violations: FactOf<'breached'>[] = []
   const over = signal(false)
   const own = localGame(
     {
@@ -117,7 +117,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
       foldScore(score, fact, mission)
       earned.take(fact)
       trials.take(fact)
-      if (fact.kind === 'breached') breaches.push(fact)
+      if (fact.kind === 'breached') violations.push(fact)
       if (fact.kind === 'ended') over.value = true
     },
   )
@@ -128,7 +128,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     diaries: diaries.entries,
     seat,
     over,
-    breaches,
+    violations,
     score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs), trials.isSafetyTried()),
     quality: () => toldAt(watch, seat),
     soFar: () => ({

@@ -86,7 +86,7 @@ export const english = {
     stuck: (cluster: string, seconds: number): string => `${cluster}: nobody leads, ${seconds} s`,
     idle: (cluster: string, count: number): string => `${cluster}: ${count} idle`,
     leaders: (cluster: string, count: number): string => `${cluster}: ${count === 2 ? 'two' : count} leaders`,
-    breach: (cluster: string): string => `${cluster}: a guarantee broke`,
+    violation: (cluster: string): string => `${cluster}: a guarantee broke`,
     awaits: (cluster: string): string => `${cluster}: the plan waits`,
     heldUp: (students: string): string => `Idle: ${students}.`,
     until: (milestone: string): string => `Until ${milestone} is reached.`,
@@ -128,7 +128,7 @@ export const english = {
   tiles: {
     label: 'Clusters',
     earned: (total: number): string => `earned ${total}`,
-    breaches: (count: number): string => `${count} ${count === 1 ? 'breach' : 'breaches'}`,
+    violations: (count: number): string => `${count} ${count === 1 ? 'breach' : 'breaches'}`,
     nobody: 'nobody leads',
     calm: 'nothing is broken',
     leads: (node: string, term: string): string => `${node} in ${term} leads`,

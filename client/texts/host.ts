@@ -184,7 +184,7 @@ export const english = {
       after: (seconds: string, fault: string): string =>
         seconds === '0' ? `when ${fault} is over` : `${seconds} s after the end of ${fault}`,
       reached: (milestone: string): string => `when ${milestone} is reached`,
-      breach: (invariant: string | null): string => `when ${invariant ?? 'a claim'} breaks`,
+      violation: (invariant: string | null): string => `when ${invariant ?? 'a claim'} breaks`,
     },
     monkeyTitle: (seed: number): string => `Monkey ${seed}`,
     savedTitle: (title: string, round: number, cluster: string): string => `${title}, round ${round}, ${cluster}`,

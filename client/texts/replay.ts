@@ -47,14 +47,14 @@ export const english = {
     mark: (clock: string, text: string): string =>
       text === '' ? `Bookmark at ${clock}` : `Bookmark at ${clock}: ${text}`,
     asked: (clock: string, question: string): string => `Asked at ${clock}: ${question}`,
-    overview: (breaches: number): string =>
-      `The whole round: how much happened, faults, and ${breaches === 1 ? 'one breach' : `${breaches} breaches`}`,
+    overview: (violations: number): string =>
+      `The whole round: how much happened, faults, and ${violations === 1 ? 'one breach' : `${violations} breaches`}`,
     broke: (invariant: string, clock: string): string => `${invariant} broke at ${clock}`,
   },
   walk: {
     tryRule: 'Try this rule',
     label: 'Broken claims',
-    head: (breaches: number): string => (breaches === 1 ? 'One claim broke' : `${breaches} times a claim broke`),
+    head: (violations: number): string => (violations === 1 ? 'One claim broke' : `${violations} times a claim broke`),
     key: 'B for the next',
     how: (invariant: string): [string, string, string] => ['How', invariant, 'broke'],
     facts: (facts: number): string => `${facts} ${facts === 1 ? 'fact shows' : 'facts show'} it`,
@@ -300,9 +300,9 @@ export const english = {
   noState: 'Only the facts of this round were kept: what a node knew cannot be shown.',
   unfinished: 'This round was not brought to its end.',
   factsLeft: 'Before the first fact.',
-  noBreach: 'No claim is broken.',
+  noViolation: 'No claim is broken.',
   untried: 'Nothing tried a claim.',
-  noBreachWords: 'Step through the facts, or pick a node to see what it knew.',
+  noViolationHint: 'Step through the facts, or pick a node to see what it knew.',
   ask: 'Ask the class',
   pickNode: 'Pick a node to see what it knew at this moment.',
   crashed: 'Crashed. Its memory is gone.',

@@ -26,7 +26,7 @@ export const english = {
   cluster: 'The cluster',
   watch: 'Watch the replay',
   watchIt: 'Watch it',
-  watchBreach: (invariant: string, clock: string): string => `Watch it: ${invariant} at ${clock}`,
+  watchViolation: (invariant: string, clock: string): string => `Watch it: ${invariant} at ${clock}`,
   untrusted: 'The recording is damaged or does not replay to the same facts. Do not rely on these figures.',
   damaged: (damage: string): string => `The recording is damaged. What precedes the damage is reported. ${damage}`,
   factsOnly: (made: string, here: string): string =>
@@ -66,8 +66,8 @@ export const english = {
   strip: 'How soon customers were answered.',
   stripNote: 'A stroke is an answer, the further right the later.',
   figures: 'The figures',
-  breaches: 'Broken claims',
-  noBreach: 'No claim broke.',
+  violations: 'Broken claims',
+  noViolation: 'No claim broke.',
   untried: 'Nothing tried a claim. One is kept only when something could have broken it.',
   more: (count: number): string => `And ${count} more. The CSV has them all.`,
   prevention: 'A rule that would have prevented it:',
@@ -112,7 +112,7 @@ export const english = {
     messages: 'Letters handled',
     requests: 'Requests answered',
     up: 'Up',
-    breaches: 'Breaches',
+    violations: 'Breaches',
   },
   nothing: 'none',
 }

@@ -99,7 +99,7 @@ export const english = {
     at: (time: string): string => `at ${time}`,
     clustersOf: (some: number, all: number): string => `${some} of ${all} clusters:`,
     broke: 'A guarantee broke',
-    askBreach: 'How could this happen? Look at the marked nodes.',
+    violationQuestion: 'How could this happen? Look at the marked nodes.',
     leaderless: (time: string): string => `${time} without a leader`,
     askLeaderless: 'No guarantee broke. What did the wait cost?',
     waited: (since: string, unserved: number, sent: number): string =>

@@ -1,4 +1,4 @@
-import { breachSentence, factWords } from '#shared/describe/facts.ts'
+import { describeViolation, factWords } from '#shared/describe/facts.ts'
 import { isVouched, versionsOf } from '#shared/recording/replay.ts'
 import type { Replayed, Versions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -36,7 +36,7 @@ export function notesOf(done: Replayed): string[] {
 }
 
 /** A violation, prepared for printing. */
-export interface BreachReport {
+export interface ViolationReport {
   fact: number
   atMs: number
   invariant: string
@@ -48,15 +48,19 @@ export interface BreachReport {
 }
 
 /** Describes a violation and its witness. `facts` is indexed by fact number and must include at least the witness. */
-export function reportBreach(breach: FactOf<'breached'>, facts: readonly Fact[], mission: Mission): BreachReport {
+export function describeReportedViolation(
+  violation: FactOf<'breached'>,
+  facts: readonly Fact[],
+  mission: Mission,
+): ViolationReport {
   return {
-    fact: breach.n,
-    atMs: breach.atMs,
-    invariant: breach.claim,
-    severity: breach.severity,
-    sentence: breachSentence(breach, mission),
-    prevention: mission.invariants[breach.claim]?.prevention ?? '',
-    witness: breach.because.flatMap(n => {
+    fact: violation.n,
+    atMs: violation.atMs,
+    invariant: violation.claim,
+    severity: violation.severity,
+    sentence: describeViolation(violation, mission),
+    prevention: mission.invariants[violation.claim]?.prevention ?? '',
+    witness: violation.because.flatMap(n => {
       const fact = facts[n]
       return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, words: factWords(fact, mission) }]
     }),
@@ -64,14 +68,14 @@ export function reportBreach(breach: FactOf<'breached'>, facts: readonly Fact[],
 }
 
 /** Formats violations as text, each with its witness. */
-export function breachLines(breaches: readonly BreachReport[]): string[] {
-  return breaches.flatMap((breach, at) => [
+export function formatViolations(violations: readonly ViolationReport[]): string[] {
+  return violations.flatMap((violation, at) => [
     ...(at === 0 ? [] : ['']),
-    `${clockText(breach.atMs)}  ${breach.invariant} (${breach.severity})`,
+    `${clockText(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
     ...indented([
-      breach.sentence,
-      ...table(breach.witness.map(one => [clockText(one.atMs), `fact ${one.fact}`, one.words])),
-      `Prevented by: ${breach.prevention}`,
+      violation.sentence,
+      ...table(violation.witness.map(one => [clockText(one.atMs), `fact ${one.fact}`, one.words])),
+      `Prevented by: ${violation.prevention}`,
     ]),
   ])
 }

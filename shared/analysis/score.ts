@@ -47,7 +47,7 @@ export interface ScoreState {
   excused: number
   /** Histogram of reply latencies. */
   took: Steps
-  breaches: { [S in Severity]: number }
+  violations: { [S in Severity]: number }
 }
 
 export interface Score {
@@ -61,7 +61,7 @@ export interface Score {
   missed: number
   /** Unserved requests that do not count, because the contacted node was partitioned, crashed or paused. */
   excused: number
-  breaches: number
+  violations: number
 }
 
 export function newScore(nodes: readonly NodeId[]): ScoreState {
@@ -74,7 +74,7 @@ export function newScore(nodes: readonly NodeId[]): ScoreState {
     missed: 0,
     excused: 0,
     took: newSteps(),
-    breaches: { severe: 0, minor: 0, liveness: 0 },
+    violations: { severe: 0, minor: 0, liveness: 0 },
   }
 }
 
@@ -143,7 +143,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 
       return
     }
     case 'breached':
-      state.breaches[fact.severity]++
+      state.violations[fact.severity]++
       return
     default:
   }
@@ -219,9 +219,9 @@ export const inTimePercent = (share: number | null): number | null =>
 
 /** Returns the score so far. `isExercised` says whether any safety invariant was exercised. */
 export function scoreOf(state: ScoreState, isTried: boolean): Score {
-  const { served, missed, excused, breaches } = state
+  const { served, missed, excused, violations } = state
   const cost = (Object.keys(SAFETY_COST) as Severity[]).reduce(
-    (sum, severity) => sum + breaches[severity] * SAFETY_COST[severity],
+    (sum, severity) => sum + violations[severity] * SAFETY_COST[severity],
     0,
   )
   return {
@@ -231,7 +231,7 @@ export function scoreOf(state: ScoreState, isTried: boolean): Score {
     served,
     missed,
     excused,
-    breaches: breaches.severe + breaches.minor + breaches.liveness,
+    violations: violations.severe + violations.minor + violations.liveness,
   }
 }
 

@@ -45,7 +45,7 @@ export function watchTrials(mission: Mission, round: RoundStart): TrialsWatch {
     get nowMs() {
       return factMs
     },
-    breach: () => undefined,
+    reportViolation: () => undefined,
     checkAt: () => undefined,
   }
   for (const [id, { trials, severity }] of Object.entries(mission.invariants)) {

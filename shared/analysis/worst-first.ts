@@ -10,9 +10,11 @@ import { SAFETY_COST } from './score.ts'
  * includes the main event. The input must be in chronological order.
  */
 export function worstFirst<T extends { readonly severity: Severity; readonly atMs: SimMs }>(
-  breaches: readonly T[],
+  violations: readonly T[],
 ): T[] {
-  return breaches.toReversed().toSorted((a, b) => SAFETY_COST[b.severity] - SAFETY_COST[a.severity] || b.atMs - a.atMs)
+  return violations
+    .toReversed()
+    .toSorted((a, b) => SAFETY_COST[b.severity] - SAFETY_COST[a.severity] || b.atMs - a.atMs)
 }
 
 /**
@@ -20,18 +22,18 @@ export function worstFirst<T extends { readonly severity: Severity; readonly atM
  * witness. Later violations are symptoms. Returns null if there is none. `factAt` returns null for an unavailable fact.
  */
 export function firstCause<T extends { readonly atMs: SimMs; readonly witness: readonly FactNo[] }>(
-  [breach]: readonly T[],
+  [violation]: readonly T[],
   factAt: (n: FactNo) => Pick<Fact, 'kind' | 'atMs'> | null,
-): { breach: T; atMs: SimMs } | null {
-  if (breach === undefined) return null
-  const deed = breach.witness.map(factAt).find(fact => fact?.kind === 'acted')
-  return { breach, atMs: (deed ?? breach).atMs }
+): { violation: T; atMs: SimMs } | null {
+  if (violation === undefined) return null
+  const deed = violation.witness.map(factAt).find(fact => fact?.kind === 'acted')
+  return { violation, atMs: (deed ?? violation).atMs }
 }
 
 /** The outcome of one cluster's round, for `pickReplay`. */
 export interface Played {
   cluster: number
-  breaches: readonly { n: FactNo; atMs: SimMs; severity: Severity }[]
+  violations: readonly { n: FactNo; atMs: SimMs; severity: Severity }[]
   /** The longest period without a leader, or null if there was none. */
   leaderless: Leaderless | null
   /** Points above the bots' reference score. Null until that is known. */
@@ -52,7 +54,7 @@ export type WorthShowing = { cluster: number; atMs: SimMs } & (
 export function worthShowing(all: readonly Played[]): WorthShowing | null {
   const [worst] = worstFirst(
     all
-      .flatMap(({ cluster, breaches }) => breaches.map(({ n, atMs, severity }) => ({ cluster, n, atMs, severity })))
+      .flatMap(({ cluster, violations }) => violations.map(({ n, atMs, severity }) => ({ cluster, n, atMs, severity })))
       .toSorted((a, b) => a.atMs - b.atMs),
   )
   if (worst !== undefined) return { cluster: worst.cluster, atMs: worst.atMs, why: 'breach', n: worst.n }

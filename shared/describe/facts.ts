@@ -99,9 +99,9 @@ export type FactCatalogue = Words<typeof english>
 /** Formatters for facts in one language. */
 export interface Telling {
   /** Describes a fact with the mission's own text if it has any, otherwise with the generic text. */
-  factWords(fact: Fact, mission: Mission, breach?: FactOf<'breached'>): string
+  factWords(fact: Fact, mission: Mission, violation?: FactOf<'breached'>): string
   /** Explains a violation, using the values recorded in the fact. */
-  breachSentence(fact: Pick<FactOf<'breached'>, 'claim' | 'values'>, mission: Mission): string
+  describeViolation(fact: Pick<FactOf<'breached'>, 'claim' | 'values'>, mission: Mission): string
   /** Returns the title of a fault type, as shown in the fault palette. */
   faultTitle(type: string): string
 }
@@ -120,7 +120,7 @@ const operationWords = (mission: Mission, operation: FactOf<'requested'>['operat
 export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusing: Refusing): Telling {
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
-  const breachSentence: Telling['breachSentence'] = (fact, mission) =>
+  const describeViolation: Telling['describeViolation'] = (fact, mission) =>
     mission.invariants[fact.claim]?.sentence(fact.values) ?? words.broke(fact.claim)
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ??
@@ -200,7 +200,7 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
       case 'level-changed':
         return words.level(fact.node, fact.level)
       case 'breached':
-        return breachSentence(fact, mission)
+        return describeViolation(fact, mission)
       case 'ended':
         return words.ends
       default:
@@ -210,9 +210,9 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
 
   return {
     faultTitle,
-    breachSentence,
-    factWords(fact, mission, breach) {
-      const said = mission.tellFact?.(fact, breach) ?? general(fact, mission)
+    describeViolation,
+    factWords(fact, mission, violation) {
+      const said = mission.tellFact?.(fact, violation) ?? general(fact, mission)
       return fact.kind === 'delivered' && fact.copy > 0 ? `${said} ${words.secondCopy}` : said
     },
   }
@@ -223,4 +223,4 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
  *
  * @public The client loads this module as a whole, which knip cannot follow.
  */
-export const { factWords, breachSentence, faultTitle } = tellingIn(english, faults, refusals)
+export const { factWords, describeViolation, faultTitle } = tellingIn(english, faults, refusals)

@@ -72,7 +72,7 @@ export function fromCache(recording: Recording, damage: string | null, facts: re
     recording,
     facts,
     damage,
-    breaches: facts.filter((one): one is FactOf<'breached'> => one.kind === 'breached'),
+    violations: facts.filter((one): one is FactOf<'breached'> => one.kind === 'breached'),
     checkpoints: [],
     fromCache: true,
     digest: running.hex,

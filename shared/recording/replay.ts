@@ -31,7 +31,7 @@ const SLICE_MS = 1_000
 export interface Replayed {
   recording: Recording
   facts: readonly Fact[]
-  breaches: readonly FactOf<'breached'>[]
+  violations: readonly FactOf<'breached'>[]
   /** The digest of all facts. `digestOk` is true if every compared digest matched the recording's. */
   digest: string
   digestOk: boolean
@@ -166,7 +166,7 @@ export class Digests {
 export function* replaySteps(recording: Recording, damage: string | null = null): Generator<number, Replayed, void> {
   const { header, entries } = recording
   const facts: Fact[] = []
-  const breaches: FactOf<'breached'>[] = []
+  const violations: FactOf<'breached'>[] = []
   let checkpoints: Checkpoint[] = []
   const digests = new Digests(entries)
   const mission = missionOf(header)
@@ -179,7 +179,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
         // Checked for each fact and not for each slice, because any number of facts can occur at one instant.
         if (facts.length >= REPLAY_FACTS_MAX) throw new AssertionFailed(`it has more than ${REPLAY_FACTS_MAX} facts`)
         facts.push(fact)
-        if (fact.kind === 'breached') breaches.push(fact)
+        if (fact.kind === 'breached') violations.push(fact)
         digests.see(fact.n, () => sim.digest())
       },
     },
@@ -252,7 +252,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
   return {
     recording,
     facts,
-    breaches,
+    violations,
     checkpoints,
     damage,
     closed,

@@ -30,7 +30,7 @@ export function reportCsv(
   const rows = {
     clusters: () => clusterRows(all, title, words),
     seats: () => seatRows(all, words),
-    breaches: () => breachRows(all, words, dialect),
+    breaches: () => violationRows(all, words, dialect),
   }
   return csvParts(rows[table](), dialect)
 }
@@ -109,7 +109,7 @@ function seatRows(all: readonly Named[], words: ReportWords): Row[] {
   ]
 }
 
-function breachRows(all: readonly Named[], words: ReportWords, { point }: Dialect): Row[] {
+function violationRows(all: readonly Named[], words: ReportWords, { point }: Dialect): Row[] {
   const { head } = words
   const hasParts = !all.some(isStudents)
   return [
@@ -124,18 +124,18 @@ function breachRows(all: readonly Named[], words: ReportWords, { point }: Dialec
       ...(hasParts ? [head.part] : []),
     ],
     ...all.flatMap(({ report }) =>
-      report.breaches.map(breach => [
+      report.violations.map(violation => [
         report.cluster,
-        clockText(breach.atMs).replace('.', point),
-        breach.atMs,
-        breach.invariant,
-        words.severities[breach.severity],
-        breach.sentence,
-        breach.prevention,
+        clockText(violation.atMs).replace('.', point),
+        violation.atMs,
+        violation.invariant,
+        words.severities[violation.severity],
+        violation.sentence,
+        violation.prevention,
         ...(hasParts
           ? [
               report.seats
-                .filter(({ breaches }) => breaches.some(({ fact }) => fact === breach.fact))
+                .filter(({ violations }) => violations.some(({ fact }) => fact === violation.fact))
                 .map(({ node }) => node)
                 .join(' '),
             ]

@@ -1,4 +1,4 @@
-import { breachSentence } from '../describe/facts.ts'
+import { describeViolation } from '../describe/facts.ts'
 import type { Telling } from '../describe/facts.ts'
 import { figureFolds, foldFigures, meets } from '../analysis/figures.ts'
 import { qualitySteps, toldOf } from '../analysis/decisions/decision-quality.ts'
@@ -13,7 +13,7 @@ import { runThrough } from '../recording/run-steps.ts'
 import { watchBurdens } from './burdens.ts'
 import { watchPower } from './power.ts'
 import { REPORT_FORMAT } from './report.ts'
-import type { BreachTold, MissionFigure, Report, SeatReport } from './report.ts'
+import type { ReportedViolation, MissionFigure, Report, SeatReport } from './report.ts'
 import { watchRequests } from './requests.ts'
 import { watchSeats } from './seats.ts'
 import { watchSkew } from './skew.ts'
@@ -22,7 +22,7 @@ import { watchSkew } from './skew.ts'
 const FACTS_PER_SLICE = 2_000
 
 /** Formats violations. The default is English. */
-type Words = Pick<Telling, 'breachSentence'>
+type Words = Pick<Telling, 'describeViolation'>
 
 /**
  * Builds the report of a replayed round incrementally. `missionMetrics` must be localised to the report's language. A replay
@@ -31,7 +31,7 @@ type Words = Pick<Telling, 'breachSentence'>
 export function* reportSteps(
   replayed: Replayed,
   mission: Mission,
-  words: Words = { breachSentence },
+  words: Words = { describeViolation },
 ): Generator<void, Report, void> {
   const { recording, facts, endMs, fromCache } = replayed
   const { header } = recording
@@ -95,14 +95,14 @@ export function* reportSteps(
     },
     missionMetrics,
     promises: Object.keys(mission.invariants).map(invariant => ({ invariant, ...trials.standing(invariant, endMs) })),
-    breaches: worstFirst(replayed.breaches).map((breach): BreachTold => ({
-      fact: breach.n,
-      atMs: breach.atMs,
-      invariant: breach.claim,
-      severity: breach.severity,
-      witness: breach.because,
-      sentence: words.breachSentence(breach, mission),
-      prevention: mission.invariants[breach.claim]?.prevention ?? '',
+    violations: worstFirst(replayed.violations).map((violation): ReportedViolation => ({
+      fact: violation.n,
+      atMs: violation.atMs,
+      invariant: violation.claim,
+      severity: violation.severity,
+      witness: violation.because,
+      sentence: words.describeViolation(violation, mission),
+      prevention: mission.invariants[violation.claim]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
       const did = doings[node]

@@ -107,7 +107,7 @@ export function figureGroups(reports: readonly Report[], words: ReportWords): Li
       ...SEVERITIES.map(severity =>
         line(
           severity,
-          reports.reduce((sum, { breaches }) => sum + breaches.filter(one => one.severity === severity).length, 0),
+          reports.reduce((sum, { violations }) => sum + violations.filter(one => one.severity === severity).length, 0),
         ),
       ),
     ]),
@@ -161,7 +161,7 @@ export function seatLines(seat: SeatReport, report: Report, words: ReportWords):
     copies(line('behindMean', behind?.mean ?? null, 'count', why.notReplicated)),
     line('missedBeats', seat.missedBeats, 'count', why.noBeats),
     line('offset', seat.offsetMs, 'ms'),
-    line('breaches', seat.breaches.length),
+    line('breaches', seat.violations.length),
   ]
 }
 

@@ -38,7 +38,7 @@ export interface Report {
   /** The outcome of each invariant. */
   promises: readonly ({ invariant: string } & Standing)[]
   /** Most severe first. */
-  breaches: readonly BreachTold[]
+  violations: readonly ReportedViolation[]
   seats: readonly SeatReport[]
 }
 
@@ -103,7 +103,7 @@ export interface MissionFigure {
   met: boolean | null
 }
 
-export interface BreachTold {
+export interface ReportedViolation {
   fact: FactNo
   atMs: SimMs
   invariant: string
@@ -155,5 +155,5 @@ export interface SeatReport {
   /** The largest offset of its clock from true time, with its sign. */
   offsetMs: number
   /** Violations whose witness includes something that this node did, with those facts. */
-  breaches: readonly { fact: FactNo; did: readonly FactNo[] }[]
+  violations: readonly { fact: FactNo; did: readonly FactNo[] }[]
 }

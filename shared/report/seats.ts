@@ -7,7 +7,7 @@ import type { Watch } from './watch.ts'
 /** What the players of a seat did. */
 export type Doings = Pick<
   SeatReport,
-  'spans' | 'playedBy' | 'level' | 'belief' | 'decided' | 'byRule' | 'refused' | 'messages' | 'breaches'
+  'spans' | 'playedBy' | 'level' | 'belief' | 'decided' | 'byRule' | 'refused' | 'messages' | 'violations'
 >
 type Span = SeatReport['spans'][number]
 
@@ -39,7 +39,7 @@ export function watchSeats({ header, entries }: Recording, facts: readonly Fact[
     handled: 0,
     inbox: new Set<number>(),
     spans: [{ playedBy: settings.playedBy[seat] ?? 'bot', fromMs: 0, toMs: 0 }] as Span[],
-    breaches: [] as { fact: FactNo; did: FactNo[] }[],
+    violations: [] as { fact: FactNo; did: FactNo[] }[],
   }))
   const byNode = new Map(seats.map(one => [one.node, one]))
   return {
@@ -50,7 +50,7 @@ export function watchSeats({ header, entries }: Recording, facts: readonly Fact[
             const one = facts[n]
             return one !== undefined && one.node === seat.node && isDeed(one)
           })
-          if (did.length > 0) seat.breaches.push({ fact: fact.n, did })
+          if (did.length > 0) seat.violations.push({ fact: fact.n, did })
         }
         return
       }
@@ -86,7 +86,7 @@ export function watchSeats({ header, entries }: Recording, facts: readonly Fact[
     },
     result: endMs =>
       Object.fromEntries(
-        seats.map(({ node, spans, level, decided, byRule, refused, received, handled, breaches }, seat) => {
+        seats.map(({ node, spans, level, decided, byRule, refused, received, handled, violations }, seat) => {
           const whole = spans.map((span, at) => (at === spans.length - 1 ? { ...span, toMs: endMs } : span))
           const took = whole.filter(({ fromMs, toMs }) => toMs > fromMs)
           const shown = took.length === 0 ? whole.slice(-1) : took
@@ -102,7 +102,7 @@ export function watchSeats({ header, entries }: Recording, facts: readonly Fact[
               byRule,
               refused,
               messages: { received, handled },
-              breaches,
+              violations,
             } satisfies Doings,
           ]
         }),

@@ -26,7 +26,7 @@ interface Arrow {
 const ARROWS_MAX = 6
 
 export type Highlight = { map: TrueMap } & (
-  | { why: 'breach'; breach: FactOf<'breached'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
+  | { why: 'breach'; violation: FactOf<'breached'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
   | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
   /** No violation and no leaderless period: the node whose beliefs were furthest from the truth. */
   | { why: 'blind'; node: NodeId; sight: Sight }
@@ -85,7 +85,7 @@ export function* highlightSteps(
     for (const fact of facts) leaderless.take(fact)
     played.push({
       cluster,
-      breaches: facts.filter(fact => fact.kind === 'breached'),
+      violations: facts.filter(fact => fact.kind === 'breached'),
       leaderless: leaderless.longest(endOf(recording)),
       overPar: null,
     })
@@ -108,14 +108,14 @@ export function* highlightSteps(
       map: yield* mapAt(mission, recording, fromMs + Math.floor(forMs / 2)),
     }
   }
-  const breach = facts[worth.n]
-  assert(breach?.kind === 'breached', 'facts are numbered by their place')
-  const witness = breach.because.flatMap(n => facts[n] ?? [])
+  const violation = facts[worth.n]
+  assert(violation?.kind === 'breached', 'facts are numbered by their place')
+  const witness = violation.because.flatMap(n => facts[n] ?? [])
   return {
     why: 'breach',
-    breach,
+    violation,
     arrows: arrowsOf(witness, facts),
     witness,
-    map: yield* mapAt(mission, recording, breach.atMs),
+    map: yield* mapAt(mission, recording, violation.atMs),
   }
 }

@@ -43,7 +43,7 @@ export type Moment = {
    * this node.
    */
   | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; here: number }
-  | { kind: 'breach'; breach: FactOf<'breached'> }
+  | { kind: 'breach'; violation: FactOf<'breached'> }
 )
 
 /** Returns true if correct rules would have acted differently. */
@@ -170,15 +170,15 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
       .find(one => one.seat === seat)
       ?.decisions.filter(({ agreed }) => !agreed) ?? []
 
-  function takeBreach(breach: FactOf<'breached'>, cost: number): void {
-    const witnessMs = [...breach.before, ...breach.because].flatMap(n => timesMs.get(n) ?? [])
+  function onViolation(violation: FactOf<'breached'>, cost: number): void {
+    const witnessMs = [...violation.before, ...violation.because].flatMap(n => timesMs.get(n) ?? [])
     const cause = doubtful()
       .flatMap(({ fact }) => decided.get(fact) ?? [])
       .findLast(({ atMs }) => witnessMs.some(ms => ms >= atMs && ms - atMs <= FOLLOWS_MS))
-    if (cause === undefined) others.push({ kind: 'breach', atMs: breach.atMs, verdict: null, cost, breach })
+    if (cause === undefined) others.push({ kind: 'breach', atMs: violation.atMs, verdict: null, cost, violation })
     else {
       cause.cost += cost
-      cause.broke ??= breach.claim
+      cause.broke ??= violation.claim
     }
   }
   function takeOwn(fact: Fact, sim: Simulation, { level, playedBy }: NodeWorld): void {
@@ -220,7 +220,7 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
       earned.take(fact)
       if (fact.kind === 'breached') {
         const { wrong, wrongCosts } = earned.result(fact.atMs)
-        takeBreach(fact, (wrong - before) * wrongCosts)
+        onViolation(fact, (wrong - before) * wrongCosts)
       }
       const node = sim.world.nodes[seat]
       if (node !== undefined && fact.node === node.self.id) takeOwn(fact, sim, node)

@@ -47,7 +47,7 @@ function errorOf(
   self: Self,
   truth: Truth,
   cutForMs: number,
-  breaches: readonly FactOf<'breached'>[],
+  violations: readonly FactOf<'breached'>[],
 ): Blindness | null {
   const living = nodesWhere(truth, node => node.state === 'ok' && node.self.id !== self.id)
   const felt = cutForMs >= FELT_MS ? living : []
@@ -57,7 +57,7 @@ function errorOf(
     truth,
     node => node.state === 'crashed' && mission.view(self).peers[node.self.id]?.belief === 'alive',
   )
-  const own = mission.hindsight?.surprise(self, truth, breaches) ?? null
+  const own = mission.hindsight?.surprise(self, truth, violations) ?? null
   const all: Blindness[] = own === null || own.weight < ERROR_WEIGHT ? [] : [{ kind: 'mission', ...own }]
   if (hidden.length > 1 && hidden.length === living.length) all.push({ kind: 'alone', nodes: hidden, weight: 95 })
   else if (hidden.length > 0) all.push({ kind: 'hidden', nodes: hidden, weight: 50 })
@@ -105,11 +105,11 @@ export function watchSight(
   let worst: Sight | null = null
   let worstWorth = 0
   let cut: Sight['cut'] = null
-  const breaches: FactOf<'breached'>[] = []
+  const violations: FactOf<'breached'>[] = []
   return {
     take(fact, sim) {
       const id = sim.ids[seat] ?? ''
-      if (fact.kind === 'breached') breaches.push(fact)
+      if (fact.kind === 'breached') violations.push(fact)
       if (fact.kind === 'seat-changed' && fact.node === id && fact.reason === 'latecomer') worst = null
       if (fact.kind === 'lost' && fact.reason === 'cut' && cut !== null && (fact.from === id || fact.to === id))
         cut = { ...cut, lost: cut.lost + 1 }
@@ -132,7 +132,7 @@ export function watchSight(
         peer => truth.link(peer, self.id) !== 'open' || truth.link(self.id, peer) !== 'open',
       )
       cut = isCut ? (cut ?? { sinceMs: nowMs, lost: 0 }) : null
-      const error = runs ? errorOf(mission, self, truth, nowMs - (cut?.sinceMs ?? nowMs), breaches) : null
+      const error = runs ? errorOf(mission, self, truth, nowMs - (cut?.sinceMs ?? nowMs), violations) : null
       // Prefer errors made while the student played: one made by a stand-in bot would only confuse them.
       const worth = worthOf({ error, cut }) / (sim.world.nodes[seat]?.playedBy === 'student' ? 1 : 10)
       const isWorst =

@@ -87,7 +87,7 @@ export function wrongWith(mission: Mission, text: string, failure: Failure): str
   const inputs = inputsOf(read.recording)
   const shown =
     failure.kind === 'claim'
-      ? again.breaches.some(one => one.claim === failure.id)
+      ? again.violations.some(one => one.claim === failure.id)
       : shownIn(mission, { seed: header.seed, settings: header.settings, inputs }, failure) !== null
   return shown ? null : `does not show it`
 }

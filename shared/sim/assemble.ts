@@ -74,7 +74,7 @@ function judgeOf(run: Run, id: string, invariant: Invariant): Judge {
     get nowMs() {
       return world.nowMs
     },
-    breach(key, witness, values) {
+    reportViolation(key, witness, values) {
       const known = (world.broken[id] ??= [])
       if (known.includes(key)) return
       known.push(key)

@@ -21,7 +21,7 @@ const HOST_MS = 3_000
 const SLACK = 1.5
 const TEN_MINUTES_MS = 600_000
 /** Longest delay between a violation's cause and its display in the instructor view. */
-const BREACH_MS_MAX = 1_000
+const VIOLATION_MS_MAX = 1_000
 /** Longest permitted main-thread task. The page works in 15 ms slices; the rest is margin for the machine. */
 const STANDSTILL_MS_MAX = 500
 
@@ -93,7 +93,7 @@ describe.skipIf(needs('chromium'))('page latency', () => {
       .then(() => performance.now())
     const beganMs = performance.now()
     await done(students[0]!.act({ kind: 'lead' }))
-    expect((await told) - beganMs).toBeLessThan(BREACH_MS_MAX)
+    expect((await told) - beganMs).toBeLessThan(VIOLATION_MS_MAX)
   })
 
   test('replays a long round without blocking the main thread', async () => {

@@ -1,7 +1,7 @@
 import type { TimelineBand } from './timeline-band.tsx'
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import { bandRows, breachGroups } from '../../model/timeline.ts'
+import { bandRows, groupViolationMarkers } from '../../model/timeline.ts'
 import { texts } from '../../texts/common.ts'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
@@ -17,7 +17,7 @@ export interface TimelineProps {
   /** Bookmarked instants, each drawn as its icon. */
   marks?: readonly { key: string; atMs: number; label: string; icon: IconName }[]
   bands: readonly TimelineBand[]
-  breaches?: readonly { key: string; atMs: number; label: string }[]
+  violations?: readonly { key: string; atMs: number; label: string }[]
   cursorMs?: number | null
   /** The range that a detail view shows, drawn as a bracket. */
   window?: { fromMs: number; toMs: number } | null
@@ -28,14 +28,14 @@ export interface TimelineProps {
    * Called when a violation's marker is clicked. Defaults to seeking there. Without either handler the marker is not a
    * button.
    */
-  onBreach?: (key: string) => void
+  onViolation?: (key: string) => void
   label?: string
   /** Most rows of bands. Further overlapping bands share the last row. */
   rowsMost?: number
   children?: ComponentChildren
 }
 
-function BreachGlyph() {
+function ViolationGlyph() {
   return (
     <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
       <path
@@ -65,12 +65,12 @@ export function Timeline({
   endMs = fromMs + durationMs,
   marks = [],
   bands: allBands,
-  breaches: allBreaches = [],
+  violations: allViolations = [],
   cursorMs = null,
   window = null,
   ticks: allTicks = [],
   onSeek,
-  onBreach,
+  onViolation,
   label = texts.timeline,
   rowsMost = Infinity,
   children,
@@ -80,7 +80,7 @@ export function Timeline({
   const toMs = fromMs + durationMs
   const isIn = ({ atMs }: { atMs: number }) => atMs >= fromMs && atMs <= toMs
   const bands = allBands.filter(band => band.fromMs <= toMs && band.toMs >= fromMs)
-  const breaches = allBreaches.filter(isIn)
+  const violations = allViolations.filter(isIn)
   const ticks = readable(allTicks, durationMs / Math.max(1, width)).filter(isIn)
   const percent = (atMs: number) => `${Math.max(0, Math.min(1, (atMs - fromMs) / Math.max(1, durationMs))) * 100}%`
   const rows = bandRows(bands).map(row => Math.min(row, rowsMost - 1))
@@ -149,32 +149,32 @@ export function Timeline({
           }}
         />
       )}
-      {breachGroups(breaches, durationMs, width).map(({ first: breach, more }) => {
-        const words = more === 0 ? breach.label : texts.andMore(breach.label, more)
+      {groupViolationMarkers(violations, durationMs, width).map(({ first: violation, more }) => {
+        const words = more === 0 ? violation.label : texts.andMore(violation.label, more)
         const at = {
           class: 'breach-mark',
-          style: { left: percent(breach.atMs) },
+          style: { left: percent(violation.atMs) },
           'aria-label': words,
           title: words,
         }
-        if (!onBreach && !onSeek)
+        if (!onViolation && !onSeek)
           return (
-            <span {...at} key={breach.key} role="img">
-              <BreachGlyph />
+            <span {...at} key={violation.key} role="img">
+              <ViolationGlyph />
             </span>
           )
         return (
           <button
             {...at}
-            key={breach.key}
+            key={violation.key}
             type="button"
             onPointerDown={event => event.stopPropagation()}
             onClick={() => {
-              if (onBreach) onBreach(breach.key)
-              else onSeek?.(breach.atMs)
+              if (onViolation) onViolation(violation.key)
+              else onSeek?.(violation.atMs)
             }}
           >
-            <BreachGlyph />
+            <ViolationGlyph />
           </button>
         )
       })}

@@ -3,7 +3,7 @@ import type { Position } from '#shared/sim/model/shown/position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import type { ClusterSeen } from './cockpit.ts'
-import type { BreachSeen } from './observer.ts'
+import type { ObservedViolation } from './observer.ts'
 
 /** How long a condition must last before it is reported, in simulated ms. */
 const LASTS_MS = 10_000
@@ -25,7 +25,7 @@ export type Need = {
   | { kind: 'idle' | 'stood-in' }
   | { kind: 'away'; count: number }
   | { kind: 'leaders'; leaders: readonly NodeId[] }
-  | { kind: 'breach'; breach: BreachSeen }
+  | { kind: 'breach'; violation: ObservedViolation }
 )
 
 const ORDER: readonly Need['kind'][] = ['held-up', 'stuck', 'idle', 'leaders', 'breach', 'awaits', 'away', 'stood-in']
@@ -61,14 +61,14 @@ export function needsOf(
       }
       if (cluster.ended) return []
       const milestone = position === undefined ? null : cluster.awaited(position, atMs)
-      const breach = cluster.above.breaches.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
+      const violation = cluster.above.violations.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
       if (milestone !== null && own.idle.length > 0) return [{ ...own, kind: 'held-up', milestone }]
-      if (milestone !== null && breach === undefined) return [{ ...own, kind: 'awaits', milestone }]
+      if (milestone !== null && violation === undefined) return [{ ...own, kind: 'awaits', milestone }]
       if (cluster.led && leaders.length === 0 && forMs >= (own.idle.length > 0 ? LASTS_MS : soonMs))
         return [{ ...own, kind: 'stuck', forMs }]
       if (own.idle.length > 1 || longest(own.idle) >= ALONE_IDLE_MS) return [{ ...own, idle: here, kind: 'idle' }]
       if (leaders.length > 1 && forMs >= LASTS_MS) return [{ ...own, kind: 'leaders', leaders }]
-      if (breach !== undefined) return [{ ...own, kind: 'breach', breach }]
+      if (violation !== undefined) return [{ ...own, kind: 'breach', violation }]
       // Bots keep this cluster going, but its students learn nothing.
       const count = away[cluster.cluster] ?? 0
       if (count > 1) return [{ ...own, kind: 'away', count }]

@@ -23,7 +23,7 @@ import type { Figure } from '#shared/sim/model/figure.ts'
 import type { Level, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
 import type { CockpitCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
 import { above } from './observer.ts'
-import type { Above, BreachSeen } from './observer.ts'
+import type { Above, ObservedViolation } from './observer.ts'
 import { cockpitClock } from './cockpit-clock.ts'
 import type { CockpitClock } from './cockpit-clock.ts'
 import { isAsked } from './has-clients.ts'
@@ -49,7 +49,7 @@ export interface FigureSeen {
   objective: Figure['objective']
 }
 /** A violation and its cluster, for the class-wide feed. */
-export interface FeedItem extends BreachSeen {
+export interface FeedItem extends ObservedViolation {
   cluster: number
   clusterName: string
   sentence: string
@@ -182,16 +182,16 @@ export function cockpit(mission: Mission, level: Level): Cockpit {
       changed()
     },
     feed(most) {
-      const all = clusters.flatMap(({ cluster, name, above: { breaches } }) =>
-        breaches.map(breach => ({ ...breach, cluster, clusterName: name })),
+      const all = clusters.flatMap(({ cluster, name, above: { violations } }) =>
+        violations.map(violation => ({ ...violation, cluster, clusterName: name })),
       )
       return worstFirst(all)
         .slice(0, most)
-        .map((breach): FeedItem => {
-          const invariant = mission.invariants[breach.invariant]
+        .map((violation): FeedItem => {
+          const invariant = mission.invariants[violation.invariant]
           return {
-            ...breach,
-            sentence: invariant?.sentence(breach.values) ?? breach.invariant,
+            ...violation,
+            sentence: invariant?.sentence(violation.values) ?? violation.invariant,
             prevention: invariant?.prevention ?? '',
           }
         })

@@ -11,7 +11,7 @@ import type { FaultSeen, Measured } from './fault-effects.ts'
 import { flights } from './messages-in-flight.ts'
 
 /** A violation as the checker reported it. The invariant builds its description from `values`. */
-export interface BreachSeen {
+export interface ObservedViolation {
   n: FactNo
   atMs: SimMs
   invariant: string
@@ -45,7 +45,7 @@ export interface Look {
  * nodes, packets and partitions. Badges cannot be derived from facts, so the caller passes them in.
  */
 export interface Above {
-  readonly breaches: readonly BreachSeen[]
+  readonly violations: readonly ObservedViolation[]
   /** All faults so far, in start order. */
   readonly faults: readonly FaultSeen[]
   /** The periods in which links were partitioned. */
@@ -76,7 +76,7 @@ interface PowerChange {
 }
 
 /** Most violations stored per round. */
-const BREACHES_KEPT_MAX = 500
+const VIOLATIONS_MAX = 500
 /** The ring around a node is full when its student acts and empties over this time. */
 const ACTED_MS = 60_000
 /** Minimum interval between updates of a scene's labels. */
@@ -103,7 +103,7 @@ export function above(
   const broken = faultsSeen(nodes)
   const clocks = clocksSeen(nodes, clockOffsetsMs)
   const power = new Map<NodeId, PowerChange[]>(nodes.map(id => [id, [{ atMs: 0, power: 'ok', lostWrite: false }]]))
-  const breaches: BreachSeen[] = []
+  const violations: ObservedViolation[] = []
   let version = 0
   let forgottenMs = 0
   let last: { slot: number; version: number; badges: readonly Badge[]; look: Look; nodes: StageNode[] } | null = null
@@ -140,7 +140,7 @@ export function above(
         })
         return
       case 'breached':
-        if (breaches.length < BREACHES_KEPT_MAX) breaches.push(seenOf(fact))
+        if (violations.length < VIOLATIONS_MAX) violations.push(seenOf(fact))
         return
       default:
     }
@@ -193,7 +193,7 @@ export function above(
     })
 
   return {
-    breaches,
+    violations,
     faults: broken.all,
     cutSpans: broken.cutSpans,
     offsetMs: (node, nowMs) => clocks.offsetMs(node, nowMs),
@@ -261,7 +261,7 @@ function latest(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
   return changes[low - 1] ?? { atMs: 0, power: 'ok', lostWrite: false }
 }
 
-function seenOf(fact: FactOf<'breached'>): BreachSeen {
+function seenOf(fact: FactOf<'breached'>): ObservedViolation {
   return {
     n: fact.n,
     atMs: fact.atMs,

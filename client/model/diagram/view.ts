@@ -1,4 +1,4 @@
-import type { BreachWalk } from '../replay/replay.ts'
+import type { ViolationWalkthrough } from '../replay/replay.ts'
 import type { Axis } from './axis.ts'
 
 /** The visible range of an axis, in the axis's units. */
@@ -34,7 +34,7 @@ export function within(axis: Axis, view: View): View {
 }
 
 /** Returns the range that shows a violation with its witness or, without one, the page that contains the cursor. */
-export function fitted(axis: Axis, walk: BreachWalk | null, cursor: number): View {
+export function fitted(axis: Axis, walk: ViolationWalkthrough | null, cursor: number): View {
   const logical = axis.kind === 'logical'
   const page = logical ? PAGE_STEPS : PAGE_MS
   if (walk === null) {

@@ -1,4 +1,4 @@
-import { breachSentence, factWords } from '../../localized/fact-words.ts'
+import { describeViolation, factWords } from '../../localized/fact-words.ts'
 import { worstFirst } from '#shared/analysis/worst-first.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { watchTrials } from '#shared/analysis/trials.ts'
@@ -18,7 +18,7 @@ import { allMissions as missions } from '../../localized/all-missions.ts'
 import { texts as cockpitTexts } from '../../texts/cockpit.ts'
 
 /** A violation with the steps that explain it. */
-export interface BreachWalk {
+export interface ViolationWalkthrough {
   n: FactNo
   atMs: SimMs
   invariant: string
@@ -35,7 +35,7 @@ export interface Round {
   mission: Mission
   above: Above
   cursor: Cursor
-  breaches: readonly BreachWalk[]
+  violations: readonly ViolationWalkthrough[]
   /** Whether any safety invariant was exercised. If not, the absence of violations proves nothing. */
   isTried: boolean
   bands: readonly TimeBand[]
@@ -67,7 +67,7 @@ export function* roundSteps(replayed: Replayed): Generator<void, Round, void> {
     isTried: trials.isSafetyTried(),
     cursor: cursorOf(replayed, mission),
     endMs: replayed.endMs,
-    breaches: replayed.breaches.map(breach => walkOf(breach, replayed.facts, mission)),
+    violations: replayed.violations.map(violation => walkOf(violation, replayed.facts, mission)),
     bands: bandsOf(seen, replayed.endMs),
     ticks: ticksOf(replayed.endMs),
   }
@@ -83,17 +83,17 @@ export function leaderAt({ replayed, mission }: Round, atMs: SimMs): NodeId {
   return leaders.now()[0] ?? replayed.recording.header.nodes[0] ?? ''
 }
 
-function walkOf(breach: FactOf<'breached'>, facts: readonly Fact[], mission: Mission): BreachWalk {
+function walkOf(violation: FactOf<'breached'>, facts: readonly Fact[], mission: Mission): ViolationWalkthrough {
   return {
-    n: breach.n,
-    atMs: breach.atMs,
-    invariant: breach.claim,
-    severity: breach.severity,
-    sentence: breachSentence(breach, mission),
-    prevention: mission.invariants[breach.claim]?.prevention ?? '',
-    steps: breach.because.flatMap(n => {
+    n: violation.n,
+    atMs: violation.atMs,
+    invariant: violation.claim,
+    severity: violation.severity,
+    sentence: describeViolation(violation, mission),
+    prevention: mission.invariants[violation.claim]?.prevention ?? '',
+    steps: violation.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact, words: factWords(fact, mission, breach) }]
+      return fact === undefined ? [] : [{ fact, words: factWords(fact, mission, violation) }]
     }),
   }
 }
@@ -189,13 +189,13 @@ export function factsAround(
 }
 
 /** Returns indices into `violations`, most severe first. The list itself is in time order. */
-export const byWorst = ({ breaches }: Pick<Round, 'breaches'>): number[] =>
-  worstFirst(breaches.map(({ severity, atMs }, at) => ({ severity, atMs, at }))).map(({ at }) => at)
+export const byWorst = ({ violations }: Pick<Round, 'violations'>): number[] =>
+  worstFirst(violations.map(({ severity, atMs }, at) => ({ severity, atMs, at }))).map(({ at }) => at)
 
 /** Returns the index of the next violation after a fact, wrapping around, or null if there are none. */
-export function nextBreach(round: Pick<Round, 'breaches'>, afterFact: FactNo): number | null {
-  if (round.breaches.length === 0) return null
-  const next = round.breaches.findIndex(breach => breach.n > afterFact)
+export function nextViolation(round: Pick<Round, 'violations'>, afterFact: FactNo): number | null {
+  if (round.violations.length === 0) return null
+  const next = round.violations.findIndex(violation => violation.n > afterFact)
   return next === -1 ? 0 : next
 }
 
@@ -203,7 +203,11 @@ export function nextBreach(round: Pick<Round, 'breaches'>, afterFact: FactNo): n
  * Returns the next or previous step of a walkthrough, which runs through the witness to the violation. Stepping forward
  * wraps around; stepping back from the first step returns null.
  */
-export function witnessBeside({ n, steps }: Pick<BreachWalk, 'n' | 'steps'>, from: FactNo, by: 1 | -1): FactNo | null {
+export function witnessBeside(
+  { n, steps }: Pick<ViolationWalkthrough, 'n' | 'steps'>,
+  from: FactNo,
+  by: 1 | -1,
+): FactNo | null {
   const stops = [...steps.map(({ fact }) => fact.n), n]
   return by === 1
     ? (stops.find(stop => stop > from) ?? stops[0] ?? null)

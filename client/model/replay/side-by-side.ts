@@ -3,10 +3,10 @@ import { qualityTogether, valueText } from '#shared/report/lines.ts'
 import type { Line } from '#shared/report/lines.ts'
 import type { Report } from '#shared/report/report.ts'
 import { P99_ANSWERS_LEAST, inTimePercent } from '#shared/analysis/score.ts'
-import { breachSentence } from '../../localized/fact-words.ts'
+import { describeViolation } from '../../localized/fact-words.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { figureText } from '../cluster/figure-words.ts'
-import type { BreachWalk, Round } from './replay.ts'
+import type { ViolationWalkthrough, Round } from './replay.ts'
 
 const texts = all.compare
 
@@ -18,8 +18,8 @@ export function namesOf(round: Round, other: Round): readonly [string, string] {
 }
 
 /** Returns the first violation of each invariant, in time order. */
-export function firstBreaches({ breaches }: Pick<Round, 'breaches'>): BreachWalk[] {
-  return breaches.filter(({ invariant }, at) => breaches.findIndex(one => one.invariant === invariant) === at)
+export function firstViolations({ violations }: Pick<Round, 'violations'>): ViolationWalkthrough[] {
+  return violations.filter(({ invariant }, at) => violations.findIndex(one => one.invariant === invariant) === at)
 }
 
 /** One metric's formatted values in two rounds; null where a round has none. */
@@ -35,8 +35,8 @@ export interface FigureRow {
  */
 export function* figuresBeside(round: Round, other: Round): Generator<void, FigureRow[], void> {
   const reports = [
-    yield* reportSteps(round.replayed, round.mission, { breachSentence }),
-    yield* reportSteps(other.replayed, round.mission, { breachSentence }),
+    yield* reportSteps(round.replayed, round.mission, { describeViolation }),
+    yield* reportSteps(other.replayed, round.mission, { describeViolation }),
   ] as const
   const row = (key: string, label: string, valueOf: (report: Report) => string | null): FigureRow => ({
     key,
@@ -50,7 +50,7 @@ export function* figuresBeside(round: Round, other: Round): Generator<void, Figu
   ): FigureRow => row(key, texts.figures[key], report => valueText({ value: valueOf(report) ?? null, unit }))
   const few = reports.some(({ figures }) => (figures.clients?.answered ?? 0) < P99_ANSWERS_LEAST)
   return [
-    line('broke', 'count', ({ breaches }) => breaches.length),
+    line('broke', 'count', ({ violations }) => violations.length),
     line('inTime', 'percent', ({ figures }) => inTimePercent(figures.clients?.inTimeShare ?? null)),
     few
       ? line('slowest', 'ms', ({ figures }) => figures.clients?.tookMs.at(-1))

@@ -2,10 +2,10 @@ import type { ComponentChildren } from 'preact'
 import { figureGroups, qualityTogether, valueText } from '#shared/report/lines.ts'
 import { isStudents, namedSeats } from '#shared/report/names.ts'
 import type { Par } from '#shared/report/par.ts'
-import type { BreachTold, Report } from '#shared/report/report.ts'
+import type { ReportedViolation, Report } from '#shared/report/report.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { BreachItem, Lamp, Plate } from '../../components/index.ts'
+import { ViolationItem, Lamp, Plate } from '../../components/index.ts'
 import { safetyText, standingText } from '../../model/cluster/standing-words.ts'
 import { versionWords } from '../../model/replay/replay-words.ts'
 import { reportWords } from '../../localized/report-words.ts'
@@ -19,7 +19,7 @@ import { texts as common } from '../../texts/common.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /** Most violations listed. The CSV export has all of them. */
-const breachesMost = 60
+const VIOLATIONS_MAX = 60
 
 /** The report for one cluster. */
 export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node: NodeId) => void }) {
@@ -49,17 +49,17 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
       </section>
       <section>
         <h2>
-          {texts.breaches} <span class="quiet">{report.breaches.length === 0 ? '' : report.breaches.length}</span>
+          {texts.violations} <span class="quiet">{report.violations.length === 0 ? '' : report.violations.length}</span>
         </h2>
         <div class="report-lamps">
           {report.promises.map(({ invariant, ...standing }) => (
             <Lamp key={invariant} state={standing.state} invariant={invariant} note={standingText(standing, endMs)} />
           ))}
         </div>
-        <Breaches
-          breaches={report.breaches}
+        <ViolationList
+          violations={report.violations}
           id={id}
-          empty={report.figures.score.safety === null ? texts.untried : texts.noBreach}
+          empty={report.figures.score.safety === null ? texts.untried : texts.noViolation}
         />
       </section>
       <section>
@@ -144,7 +144,7 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
     return value === null ? null : { label, value, note }
   }
   const count = (key: string): number => lines.get(key)?.value ?? 0
-  const breaches = reports.reduce((sum, one) => sum + one.breaches.length, 0)
+  const violations = reports.reduce((sum, one) => sum + one.violations.length, 0)
   const items = [
     item(texts.earned, 'earned', par === null ? null : texts.par(par.total, par.low, par.high)),
     item(texts.inTime, 'inTime', texts.of(count('answered'), count('asked') - count('open') - count('excused'))),
@@ -154,7 +154,7 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
       'leaderless',
       valueText({ value: lines.get('leaderlessShare')?.value ?? null, unit: 'percent' }),
     ),
-    { label: texts.broke, value: String(breaches), note: null },
+    { label: texts.broke, value: String(violations), note: null },
     item(texts.quality, 'quality', quality === null ? null : texts.of(quality.agreed, quality.offered)),
     only !== undefined && reports.length === 1
       ? { label: texts.safety, value: safetyText(only.figures.score.safety), note: null }
@@ -168,13 +168,13 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
 }
 
 /** Lists violations with links to the replay. Each invariant's prevention rule is shown once. */
-export function Breaches({
-  breaches,
+export function ViolationList({
+  violations,
   id,
   empty,
-  most = breachesMost,
+  most = VIOLATIONS_MAX,
 }: {
-  breaches: readonly BreachTold[]
+  violations: readonly ReportedViolation[]
   id: string | null
   empty: string
   /** Most violations to list. */
@@ -182,17 +182,17 @@ export function Breaches({
 }) {
   return (
     <div class="report-breaches">
-      {breaches.length === 0 && <p class="quiet">{empty}</p>}
-      {breaches.slice(0, most).map((one, at) => (
+      {violations.length === 0 && <p class="quiet">{empty}</p>}
+      {violations.slice(0, most).map((one, at) => (
         <div key={one.fact} class="report-breach">
-          <BreachItem
+          <ViolationItem
             invariant={one.invariant}
             severity={reportWords.severities[one.severity]}
             time={clockText(one.atMs)}
             sentence={one.sentence}
           />
           <p class="quiet">
-            {breaches.findIndex(({ invariant }) => invariant === one.invariant) === at && (
+            {violations.findIndex(({ invariant }) => invariant === one.invariant) === at && (
               <>
                 {texts.prevention} {one.prevention}{' '}
               </>
@@ -203,7 +203,7 @@ export function Breaches({
                 href={pathTo(`/replay/${id}#breach=${one.fact}`)}
                 target="_blank"
                 rel="noreferrer"
-                aria-label={texts.watchBreach(one.invariant, clockText(one.atMs))}
+                aria-label={texts.watchViolation(one.invariant, clockText(one.atMs))}
               >
                 {texts.watchIt}
               </a>
@@ -211,7 +211,7 @@ export function Breaches({
           </p>
         </div>
       ))}
-      {breaches.length > most && <p class="quiet">{texts.more(breaches.length - most)}</p>}
+      {violations.length > most && <p class="quiet">{texts.more(violations.length - most)}</p>}
     </div>
   )
 }

@@ -5,7 +5,7 @@ import { parSteps } from '#shared/report/par.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
-import { breachSentence } from '../../localized/fact-words.ts'
+import { describeViolation } from '../../localized/fact-words.ts'
 import { askAbout } from '../../link/api/recording-info.ts'
 import { inSlices } from '../../model/what-if/in-slices.ts'
 import type { Round } from '../../model/replay/replay.ts'
@@ -59,7 +59,7 @@ export async function loadReport(
     tell({ state: 'waiting', words: texts.reckoning })
     const { round, name } = ready
     const report = await inSlices(
-      reportSteps(round.replayed, round.mission, { breachSentence }),
+      reportSteps(round.replayed, round.mission, { describeViolation }),
       signal,
       () => undefined,
     )

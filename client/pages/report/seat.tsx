@@ -4,13 +4,13 @@ import { NodeGlyph } from '../../components/index.ts'
 import { reportWords } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 import { Decisions } from '../play/decisions.tsx'
-import { Breaches, Warnings } from './cluster.tsx'
+import { ViolationList, Warnings } from './cluster.tsx'
 import { Lines } from './figures.tsx'
 import type { Loaded } from './load-report.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
 /** As many as fit on a printed page. */
-const breachesMost = 8
+const VIOLATIONS_MAX = 8
 
 /** The report for one seat, to hand to its student. */
 export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own: NamedSeat }) {
@@ -18,7 +18,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
   const { node, quality, spans } = seat
   const earned = report.figures.earned.seats[seat.seat]
   const parHere = par?.seats[seat.seat]
-  const breaches = report.breaches.filter(({ fact }) => seat.breaches.some(one => one.fact === fact))
+  const violations = report.violations.filter(({ fact }) => seat.violations.some(one => one.fact === fact))
   const who = (playedBy: 'student' | 'bot'): string => reportWords.playedBy[playedBy]
   return (
     <article class="report-seat">
@@ -65,7 +65,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
           )}
           <section>
             <h2>{texts.part}</h2>
-            <Breaches breaches={breaches} id={id} empty={texts.noPart} most={breachesMost} />
+            <ViolationList violations={violations} id={id} empty={texts.noPart} most={VIOLATIONS_MAX} />
           </section>
         </div>
         <section>

@@ -30,7 +30,7 @@ export function SeatTable({
     columns.messages,
     ...(asked ? [columns.requests] : []),
     columns.up,
-    columns.breaches,
+    columns.violations,
   ]
   return (
     <>
@@ -75,7 +75,7 @@ export function SeatTable({
               <td>{texts.of(seat.messages.handled, seat.messages.received)}</td>
               {asked && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}
               <td>{valueText({ value: seat.upShare * 100, unit: 'percent' })}</td>
-              <td>{seat.breaches.length}</td>
+              <td>{seat.violations.length}</td>
               {onSeat !== undefined && (
                 <td class="no-print">
                   <button type="button" class="link" onClick={() => onSeat(seat.node)}>

@@ -5,7 +5,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { MissionCards } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
-import { breachSentence } from '../../localized/fact-words.ts'
+import { describeViolation } from '../../localized/fact-words.ts'
 import { handOver } from '../../link/storage/hand-over.ts'
 import { openReplay } from '../../link/page/open-replay.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
@@ -55,7 +55,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
     if (failed !== null) setSaid(texts[failed])
   }
   const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text()], 'application/jsonl')
-  const broke = worstFirst(solo.breaches)
+  const broke = worstFirst(solo.violations)
   const violatedInvariants = [...new Set(broke.map(({ claim: invariant }) => invariant))]
   return (
     <div class="play solo-over">
@@ -104,7 +104,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                       <li key={invariant}>
                         <b>{mission.invariants[invariant]?.words}</b>{' '}
                         <span class="quiet">{texts.times(all.length)}</span>
-                        <p>{breachSentence(one, mission)}</p>
+                        <p>{describeViolation(one, mission)}</p>
                         <p class="quiet">{mission.invariants[invariant]?.prevention}</p>
                       </li>
                     )

@@ -1,5 +1,5 @@
 import {
-  BreachItem,
+  ViolationItem,
   Card,
   FaultChip,
   Icon,
@@ -87,7 +87,7 @@ export function Cards() {
           secondsTotal={45}
           onStop={nothing}
         />
-        <BreachItem
+        <ViolationItem
           invariant="no-stale-serve"
           severity="severe"
           time="Heron 02:36.2"

@@ -59,7 +59,7 @@ function Guide({ theme }: { theme: 'dark' | 'light' }) {
             cursorMs.value = value
           }}
           window={{ fromMs: 120_000, toMs: 165_000 }}
-          breaches={[{ key: 'one', atMs: 156_000, label: 'no-stale-serve broke at 02:36' }]}
+          violations={[{ key: 'one', atMs: 156_000, label: 'no-stale-serve broke at 02:36' }]}
           ticks={[
             { atMs: 60_000, label: '1:00' },
             { atMs: 180_000, label: '3:00' },

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
 import { texts } from '../../texts/reveal.ts'
-import { breachSentence, factWords } from '../../localized/fact-words.ts'
+import { describeViolation, factWords } from '../../localized/fact-words.ts'
 import type { Highlight } from '#shared/reveal/highlight.ts'
 import { TrueMapPicture } from '../../components/stage/true-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -22,12 +22,12 @@ export function highlightWords(
   const say = texts.wall
   switch (highlight.why) {
     case 'breach': {
-      const { breach } = highlight
+      const { violation } = highlight
       return {
         title: say.broke,
-        promise: mission.invariants[breach.claim]?.words ?? breach.claim,
-        question: say.askBreach,
-        answer: breachSentence(breach, mission),
+        promise: mission.invariants[violation.claim]?.words ?? violation.claim,
+        question: say.violationQuestion,
+        answer: describeViolation(violation, mission),
       }
     }
     case 'leaderless': {
@@ -66,7 +66,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
   const { width, height } = useSize(place)
   const { map } = highlight
   const spots = spotsOf(map, width, height)
-  const breach = highlight.why === 'breach' ? highlight.breach : undefined
+  const violation = highlight.why === 'breach' ? highlight.violation : undefined
   const witness = highlight.why === 'breach' ? highlight.witness : []
   const marked = highlight.why === 'blind' ? [highlight.node] : witness.flatMap(({ node }) => node ?? [])
   return (
@@ -108,11 +108,11 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
         const own = witness.filter(({ node }) => node === id)
         const deed =
           own.findLast(({ kind }) => kind === 'acted' || kind === 'replied') ??
-          own.findLast(fact => fact.kind === 'stored' && (mission.tellFact?.(fact, breach) ?? null) !== null)
+          own.findLast(fact => fact.kind === 'stored' && (mission.tellFact?.(fact, violation) ?? null) !== null)
         return (
           <b key={id} style={{ left: `${x}px`, top: `${y + r * 1.62}px` }}>
             {deed !== undefined ? (
-              factWords(deed, mission, breach)
+              factWords(deed, mission, violation)
             ) : state === 'ok' ? (
               <>
                 <span class="sr-only">{id}: </span>

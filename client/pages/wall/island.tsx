@@ -1,5 +1,5 @@
 import { LampGlyph } from '../../components/panels.tsx'
-import { breachSentence } from '../../localized/fact-words.ts'
+import { describeViolation } from '../../localized/fact-words.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { WallCluster } from '#shared/wire/messages.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -39,10 +39,10 @@ export function wrongIn(
   { broken, figures }: Pick<WallCluster, 'broken' | 'figures'>,
   mission: Mission | undefined,
 ): Said[] {
-  const breaches = broken.map((breach, at) => ({
+  const violations = broken.map((violation, at) => ({
     kind: 'is-breach' as const,
-    text: mission === undefined ? breach.claim : breachSentence(breach, mission),
-    again: broken.findIndex(({ claim: invariant }) => invariant === breach.claim) < at,
+    text: mission === undefined ? violation.claim : describeViolation(violation, mission),
+    again: broken.findIndex(({ claim: invariant }) => invariant === violation.claim) < at,
   }))
   const missed = Object.entries(mission?.figures ?? {}).flatMap(([id, figure]): Said[] => {
     const value = figures?.[id] ?? null
@@ -55,7 +55,7 @@ export function wrongIn(
         ]
       : []
   })
-  return [...breaches.filter(({ again }) => !again), ...missed, ...breaches.filter(({ again }) => again)]
+  return [...violations.filter(({ again }) => !again), ...missed, ...violations.filter(({ again }) => again)]
 }
 
 /** Shows as many problems as fit, and the number omitted. */

@@ -80,7 +80,7 @@ export const texts: Words<typeof english> = {
     stuck: (cluster, seconds) => `${cluster}: nadie lidera, ${seconds} s`,
     idle: (cluster, count) => `${cluster}: ${count} sin hacer nada`,
     leaders: (cluster, count) => `${cluster}: ${count === 2 ? 'dos' : count} líderes`,
-    breach: cluster => `${cluster}: garantía rota`,
+    violation: cluster => `${cluster}: garantía rota`,
     awaits: cluster => `${cluster}: el plan espera`,
     heldUp: students => `Sin hacer nada: ${students}.`,
     until: milestone => `Hasta llegar a ${milestone}.`,
@@ -120,7 +120,7 @@ export const texts: Words<typeof english> = {
   tiles: {
     label: 'Grupos',
     earned: total => `gana ${total}`,
-    breaches: count => plural(count, 'ruptura', 'rupturas'),
+    violations: count => plural(count, 'ruptura', 'rupturas'),
     nobody: 'no manda nadie',
     calm: 'nada está roto',
     leads: (node, term) => `${node} manda en ${term}`,

@@ -177,7 +177,7 @@ export const texts: Words<typeof english> = {
       after: (seconds, fault) =>
         seconds === '0' ? `cuando acabe ${fault}` : `${seconds} s después del fin de ${fault}`,
       reached: milestone => `al llegar a ${milestone}`,
-      breach: invariant => `cuando se rompa ${invariant ?? 'una garantía'}`,
+      violation: invariant => `cuando se rompa ${invariant ?? 'una garantía'}`,
     },
     monkeyTitle: seed => `Mono ${seed}`,
     savedTitle: (title, round, cluster) => `${title}, ronda ${round}, ${cluster}`,

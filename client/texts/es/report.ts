@@ -25,7 +25,7 @@ export const texts: Words<typeof english> = {
   cluster: 'El grupo',
   watch: 'Ver la repetición',
   watchIt: 'Ver cómo pasó',
-  watchBreach: (invariant, clock) => `Ver cómo pasó: ${invariant} en ${clock}`,
+  watchViolation: (invariant, clock) => `Ver cómo pasó: ${invariant} en ${clock}`,
   untrusted: 'La grabación está dañada o al repetirla no da los mismos hechos. No te fíes de estas cifras.',
   damaged: damage => `La grabación está dañada. Se informa de lo que hay antes del daño. ${damage}`,
   factsOnly: (made, here) =>
@@ -65,8 +65,8 @@ export const texts: Words<typeof english> = {
   strip: 'Cuánto tardaron las respuestas.',
   stripNote: 'Una raya es una respuesta; más a la derecha, más tarde.',
   figures: 'Las cifras',
-  breaches: 'Garantías rotas',
-  noBreach: 'No se rompió ninguna garantía.',
+  violations: 'Garantías rotas',
+  noViolation: 'No se rompió ninguna garantía.',
   untried: 'Nada puso a prueba ninguna garantía. Solo se cumple la que algo pudo romper.',
   more: count => `Y ${count} más. La tabla CSV las tiene todas.`,
   prevention: 'Una regla que lo habría evitado:',
@@ -111,7 +111,7 @@ export const texts: Words<typeof english> = {
     messages: 'Mensajes atendidos',
     requests: 'Respondidas',
     up: 'En pie',
-    breaches: 'Roturas',
+    violations: 'Roturas',
   },
   nothing: 'nada',
 }

@@ -97,7 +97,7 @@ export const texts: Words<typeof english> = {
     at: time => `en ${time}`,
     clustersOf: (some, all) => `${some} de ${all} grupos:`,
     broke: 'Se rompió una garantía',
-    askBreach: '¿Cómo pudo pasar? Mirad los nodos marcados.',
+    violationQuestion: '¿Cómo pudo pasar? Mirad los nodos marcados.',
     leaderless: time => `${time} sin líder`,
     askLeaderless: 'No se rompió ninguna garantía. ¿Qué costó la espera?',
     waited: (since, unserved, sent) =>

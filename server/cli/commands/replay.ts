@@ -4,8 +4,8 @@ import type { Replayed, Versions } from '#shared/recording/replay.ts'
 import { figureFolds, meets } from '#shared/analysis/figures.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readText } from '../files.ts'
-import { breachLines, objectiveText, reportBreach, versionLines } from '../judged.ts'
-import type { BreachReport } from '../judged.ts'
+import { formatViolations, objectiveText, describeReportedViolation, versionLines } from '../judged.ts'
+import type { ViolationReport } from '../judged.ts'
 import { count, figureText, grouped } from '../print.ts'
 import { parse, UsageError } from '../usage.ts'
 import { clockText } from '#shared/i18n/format.ts'
@@ -39,7 +39,7 @@ interface ReplayReport {
   digestsCompared: number
   divergedAtFact: number | null
   damage: string | null
-  breaches: BreachReport[]
+  violations: ViolationReport[]
   /** The values of the metrics that missed their objectives. */
   missed: { [figure: string]: number }
 }
@@ -55,9 +55,9 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
   const done = replay(read.recording, read.damage)
   const { header } = done.recording
   const mission = missionOf(header)
-  const breaches = done.breaches.map(breach => reportBreach(breach, done.facts, mission))
+  const violations = done.violations.map(violation => describeReportedViolation(violation, done.facts, mission))
   const missed = missedIn(done, mission)
-  const status = breaches.length > 0 || !done.digestOk || done.damage !== null ? 1 : 0
+  const status = violations.length > 0 || !done.digestOk || done.damage !== null ? 1 : 0
   if (values.json === true) {
     const report: ReplayReport = {
       mission: mission.id,
@@ -75,7 +75,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       digestsCompared: done.digestsCompared,
       divergedAtFact: done.divergedAtFact,
       damage: done.damage,
-      breaches,
+      violations,
       missed: Object.fromEntries(missed.map(({ id, value }) => [id, value])),
     }
     return { lines: [JSON.stringify(report)], status }
@@ -94,8 +94,8 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       digestLine(done),
       ...(done.damage === null ? [] : [`Damaged: ${done.damage}`]),
       '',
-      breaches.length === 0 ? 'No claim broke.' : `${count(breaches.length, 'breach', 'breaches')}:`,
-      ...breachLines(breaches),
+      violations.length === 0 ? 'No claim broke.' : `${count(violations.length, 'breach', 'breaches')}:`,
+      ...formatViolations(violations),
       ...missed.map(
         ({ figure, value }) => `Missed: ${figure.title} ${figureText(value, figure.unit)}, ${objectiveText(figure)}.`,
       ),

@@ -82,7 +82,7 @@ export function runReport(
     writeParts(to, parts)
     return {
       lines: [
-        `Report on ${count(report.nodes.length, 'node')} and ${count(report.breaches.length, 'breach', 'breaches')}, as ${form}, to ${to}`,
+        `Report on ${count(report.nodes.length, 'node')} and ${count(report.violations.length, 'breach', 'breaches')}, as ${form}, to ${to}`,
       ],
       notes,
       status,
@@ -130,10 +130,10 @@ function textLines(report: Report, mission: Mission): string[] {
       ]),
     ),
     '',
-    report.breaches.length === 0 ? 'No claim broke.' : `${count(report.breaches.length, 'breach', 'breaches')}:`,
-    ...report.breaches.flatMap(breach => [
-      `${clockText(breach.atMs)}  ${breach.invariant} (${breach.severity})`,
-      ...indented([breach.sentence, `Prevented by: ${breach.prevention}`]),
+    report.violations.length === 0 ? 'No claim broke.' : `${count(report.violations.length, 'breach', 'breaches')}:`,
+    ...report.violations.flatMap(violation => [
+      `${clockText(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
+      ...indented([violation.sentence, `Prevented by: ${violation.prevention}`]),
     ]),
   ]
 }

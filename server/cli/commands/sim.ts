@@ -5,7 +5,7 @@ import { watchTrials } from '#shared/analysis/trials.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { writeText } from '../files.ts'
-import { breachLines, missedText, objectiveText, reportBreach } from '../judged.ts'
+import { formatViolations, missedText, objectiveText, describeReportedViolation } from '../judged.ts'
 import { count, figureText, table } from '../print.ts'
 import { recordingText, requestOf, simHelp, titleOf } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
@@ -36,12 +36,12 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
     foldFigures(folds, fact)
   })
   const broken = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached')
-  const breaches = broken.map(breach => reportBreach(breach, facts, mission))
+  const violations = broken.map(violation => describeReportedViolation(violation, facts, mission))
   const figures = folds.map(({ id, figure, state }) => ({ id, figure, value: figure.value(state, plan.durationMs) }))
   const { safety, inTime, p99Ms, served, missed, excused } = scoreOf(score, trials.isSafetyTried())
   if (out !== null) writeText(out, recordingText(mission, plan))
   const exposed = exposedBy(mission, plan.rules, { seed: plan.seed, settings, inputs }, figures)
-  const status = breaches.length > 0 || exposed !== null ? 1 : 0
+  const status = violations.length > 0 || exposed !== null ? 1 : 0
   if (json) {
     return {
       status,
@@ -57,7 +57,7 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
           level,
           facts: facts.length,
           digest: sim.digest(),
-          breaches,
+          violations,
           figures: Object.fromEntries(
             figures.map(({ id, figure, value }) => [id, { value, unit: figure.unit, met: meets(figure, value) }]),
           ),
@@ -74,8 +74,8 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
       titleOf(request),
       `${count(facts.length, 'fact')}, digest ${sim.digest()}, ${count(faultLines.length, 'fault')}`,
       '',
-      breaches.length === 0 ? 'No claim broke.' : `${count(breaches.length, 'breach', 'breaches')}:`,
-      ...breachLines(breaches),
+      violations.length === 0 ? 'No claim broke.' : `${count(violations.length, 'breach', 'breaches')}:`,
+      ...formatViolations(violations),
       ...(exposed === null ? [] : [missedText(exposed)]),
       '',
       ...table(

@@ -1,4 +1,4 @@
-import { breachSentence } from '#shared/describe/facts.ts'
+import { describeViolation } from '#shared/describe/facts.ts'
 import type { Size } from '#shared/shrink/shrink.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { JobFailed } from './worker-pool.ts'
@@ -73,9 +73,9 @@ export async function keepFirst(
 
 function sentenceOf({ mission, invariants }: Totals, { failure }: FirstFailure): string {
   if (failure.kind === 'claim') {
-    const breach = invariants.get(failure.id)?.first?.breach
-    assert(breach !== undefined, `a claim ${failure.id} that broke has a first breach`)
-    return breachSentence(breach, mission)
+    const violation = invariants.get(failure.id)?.first?.violation
+    assert(violation !== undefined, `a claim ${failure.id} that broke has a first breach`)
+    return describeViolation(violation, mission)
   }
   const figure = mission.figures[failure.id]
   assert(figure !== undefined, `mission ${mission.id} has no figure ${failure.id}`)

@@ -54,8 +54,8 @@ export class Progress {
 export function progressLine(totals: Totals, seeds: number, elapsedMs: number): string {
   const perSecond = elapsedMs === 0 ? 0 : totals.seeds / (elapsedMs / 1_000)
   const broken = [...totals.invariants]
-    .filter(([, total]) => total.breaches > 0)
-    .map(([id, total]) => `${id} ${grouped(total.breaches)}`)
+    .filter(([, total]) => total.violations > 0)
+    .map(([id, total]) => `${id} ${grouped(total.violations)}`)
   return [
     `${totals.rules}: ${grouped(totals.seeds)} of ${count(seeds, 'seed')}`,
     `${grouped(Math.round(perSecond))} a second`,

@@ -65,9 +65,9 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
     failingSeeds: totals.failingSeeds,
     exposedSeeds: totals.exposedSeeds,
     invariants: Object.fromEntries(
-      [...totals.invariants].map(([id, { seeds, breaches, first, severity }]) => [
+      [...totals.invariants].map(([id, { seeds, violations, first, severity }]) => [
         id,
-        { severity, seeds, breaches, firstSeed: first?.seed ?? null },
+        { severity, seeds, violations, firstSeed: first?.seed ?? null },
       ]),
     ),
     figures: Object.fromEntries(
@@ -161,7 +161,7 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
     total.severity,
     grouped(total.seeds),
     percent(total.seeds, seeds),
-    grouped(total.breaches),
+    grouped(total.violations),
     total.first === null ? '-' : String(total.first.seed),
   ])
   const figureRows = [...totals.figures].map(([id, { values, met, judged }]) => {

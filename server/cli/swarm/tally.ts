@@ -12,7 +12,7 @@ import type { Figure } from '#shared/sim/model/figure.ts'
 export interface Tally {
   facts: number
   /** For each violated invariant, the first violation and the number of violations. */
-  broken: { first: FactOf<'breached'>; breaches: number }[]
+  broken: { first: FactOf<'breached'>; violations: number }[]
   /** The final values of the mission's metrics, in the order of their declaration. */
   values: (number | null)[]
   /** Whether the misconception missed its objective although the correct rules meet it. */
@@ -43,8 +43,8 @@ function played(mission: Mission, plan: RoundPlan): Tally {
     foldFigures(folds, fact)
     if (fact.kind !== 'breached') return
     const known = broken.find(({ first }) => first.claim === fact.claim)
-    if (known === undefined) broken.push({ first: fact, breaches: 1 })
-    else known.breaches++
+    if (known === undefined) broken.push({ first: fact, violations: 1 })
+    else known.violations++
   })
   const values = folds.map(({ figure, state }) => figure.value(state, plan.durationMs))
   const exposed =
@@ -82,8 +82,8 @@ export function exposedBy(
 export interface InvariantTotal {
   severity: Severity
   seeds: number
-  breaches: number
-  first: { seed: Seed; breach: FactOf<'breached'> } | null
+  violations: number
+  first: { seed: Seed; violation: FactOf<'breached'> } | null
 }
 /**
  * A metric's values over all seeds that had one. `evaluated` counts those compared with an objective, and `met` those
@@ -130,7 +130,7 @@ export class Totals {
     this.invariants = new Map(
       Object.entries(mission.invariants).map(([id, { severity }]) => [
         id,
-        { severity, seeds: 0, breaches: 0, first: null },
+        { severity, seeds: 0, violations: 0, first: null },
       ]),
     )
     this.figures = new Map(Object.keys(mission.figures).map(id => [id, { values: [], met: 0, judged: 0 }]))
@@ -142,12 +142,12 @@ export class Totals {
     if (error !== null) this.errors.push({ seed, message: error })
     if (broken.length > 0) this.failingSeeds++
     if (broken.length > 0 || exposed) this.shownSeeds++
-    for (const { first, breaches } of broken) {
+    for (const { first, violations } of broken) {
       const total = this.invariants.get(first.claim)
       if (total === undefined) continue
       total.seeds++
-      total.breaches += breaches
-      total.first ??= { seed, breach: first }
+      total.violations += violations
+      total.first ??= { seed, violation: first }
     }
     let at = 0
     for (const [id, total] of this.figures) {
@@ -185,7 +185,7 @@ export class Totals {
   #firstOf(invariants: readonly string[]): FirstFailure | null {
     const firsts = invariants.flatMap((id): FirstFailure[] => {
       const first = this.invariants.get(id)?.first ?? null
-      return first === null ? [] : [{ failure: { kind: 'claim', id }, seed: first.seed, atMs: first.breach.atMs }]
+      return first === null ? [] : [{ failure: { kind: 'claim', id }, seed: first.seed, atMs: first.violation.atMs }]
     })
     return firsts.toSorted((a, b) => a.seed - b.seed || (a.atMs ?? 0) - (b.atMs ?? 0))[0] ?? null
   }

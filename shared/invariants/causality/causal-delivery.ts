@@ -67,7 +67,7 @@ const foldsFor = (deliveries: Shows<Delivery>): Folds<State> =>
     if (applies) {
       if (made !== undefined) {
         const lacks = (one: { fact: FactNo; atMs: SimMs }, name: string): void =>
-          judge.breach(
+          judge.reportViolation(
             `${node} without ${name}`,
             made.fact === fact.n ? [one.fact, fact.n] : [one.fact, made.fact, fact.n],
             {

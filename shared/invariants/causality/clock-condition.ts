@@ -35,7 +35,7 @@ interface State {
 
 function edge(first: Mark, second: Mark, judge: Judge): void {
   if (first.clock < second.clock) return
-  judge.breach(`${first.name} before ${second.name}`, [first.fact, second.fact], {
+  judge.reportViolation(`${first.name} before ${second.name}`, [first.fact, second.fact], {
     first: first.name,
     firstNode: first.node,
     firstClock: first.clock,

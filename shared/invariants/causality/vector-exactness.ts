@@ -78,13 +78,13 @@ export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}
     if (seat < 0) return
     const log = entryAt(state.logs, node, () => [])
     const mark: Mark = { name, fact: fact.n, atMs: fact.atMs, vector, past: cluster.nodes.map(() => 0) }
-    const breach = (
+    const violation = (
       first: Mark,
       firstNode: NodeId,
       happened: 'before' | 'apart',
       below: 'first' | 'second' | 'neither',
     ): void =>
-      judge.breach(`${first.name}, ${name}`, [first.fact, mark.fact], {
+      judge.reportViolation(`${first.name}, ${name}`, [first.fact, mark.fact], {
         first: first.name,
         firstNode,
         firstMs: first.atMs,
@@ -100,7 +100,7 @@ export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}
       cause.past.forEach((count, at) => {
         mark.past[at] = Math.max(mark.past[at] as number, count)
       })
-      if (!vectorBelow(cause.vector, vector)) breach(cause, causeNode, 'before', 'neither')
+      if (!vectorBelow(cause.vector, vector)) violation(cause, causeNode, 'before', 'neither')
     }
     const previous = log[log.length - 1]
     if (previous !== undefined) follow(previous, node)
@@ -115,9 +115,9 @@ export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}
       const first = theirs[mark.past[at] as number]
       const last = theirs[theirs.length - 1]
       if (first === undefined || last === undefined) return
-      if (vectorBelow(first.vector, vector)) breach(first, other, 'apart', 'first')
+      if (vectorBelow(first.vector, vector)) violation(first, other, 'apart', 'first')
       if (vectorBelow(vector, last.vector))
-        breach(
+        violation(
           theirs.find((one, place) => place >= (mark.past[at] as number) && vectorBelow(vector, one.vector)) ?? last,
           other,
           'apart',

@@ -24,7 +24,7 @@ export const electionSafety = (leads: Shows<Leads>, votes: Shows<Votes>, own: Ow
   folds: foldsOf(leads, (state, { node, term }, fact, judge) => {
     const first = (state.leaders[term] ??= { node, fact: fact.n })
     if (first.node !== node)
-      judge.breach(`term ${term} ${node}`, [first.fact, fact.n], { term, first: first.node, second: node })
+      judge.reportViolation(`term ${term} ${node}`, [first.fact, fact.n], { term, first: first.node, second: node })
   }),
   trials: candidatesTry(votes, leads, 1),
   sentence: v => `${v['first']} and ${v['second']} both led term ${v['term']}.`,

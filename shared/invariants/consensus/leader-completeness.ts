@@ -36,7 +36,7 @@ interface State {
 function compare(state: State, commit: Commit, led: Led, judge: Judge): void {
   const instead = termAt(state.disks.tree, led.log, commit.index)
   if (instead === commit.term) return
-  judge.breach(
+  judge.reportViolation(
     `${led.node} term ${led.term} entry ${commit.index} term ${commit.term}`,
     inOrder(commit.leadFact, commit.fact, led.shown, led.fact),
     {

@@ -42,7 +42,7 @@ export const logMatching = (disks: Shows<DiskLog>, own: OwnWords = {}): Invarian
       const index = place + 1
       const first = (state.entries[`${index} ${term}`] ??= { command, before, node, fact: fact.n })
       if (first.before === before && sameJson(first.command, command)) continue
-      judge.breach(`entry ${index} term ${term} ${node}`, [first.fact, fact.n], {
+      judge.reportViolation(`entry ${index} term ${term} ${node}`, [first.fact, fact.n], {
         index,
         term,
         first: first.node,

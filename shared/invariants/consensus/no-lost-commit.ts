@@ -34,7 +34,7 @@ function lookForMajority(
   const needed = nodes.length - majority + 1
   if (without.length < needed) return
   const named = without.slice(0, needed)
-  judge.breach(
+  judge.reportViolation(
     `entry ${commit.index} term ${commit.term}`,
     inOrder(commit.fact, ...named.map(node => disks[node]?.fact ?? commit.fact)),
     {
@@ -81,7 +81,7 @@ export const noLostCommit = (
     foldsOf<State, Committed>(commits, (state, { node, index, term }, fact, judge, cluster) => {
       const first = (state.commits[index] ??= { node, index, term, fact: fact.n })
       if (first.term !== term) {
-        judge.breach(`entry ${index} term ${first.term} and ${term}`, [first.fact, fact.n], {
+        judge.reportViolation(`entry ${index} term ${first.term} and ${term}`, [first.fact, fact.n], {
           index,
           term: first.term,
           by: first.node,

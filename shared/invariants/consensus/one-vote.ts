@@ -60,7 +60,12 @@ export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: OwnWo
   folds: foldsOf(votes, (state, { node, term, to }, fact, judge) => {
     const first = ((state.given[node] ??= {})[term] ??= { to, fact: fact.n })
     if (first.to !== to)
-      judge.breach(`${node} term ${term} ${to}`, [first.fact, fact.n], { node, term, first: first.to, second: to })
+      judge.reportViolation(`${node} term ${term} ${to}`, [first.fact, fact.n], {
+        node,
+        term,
+        first: first.to,
+        second: to,
+      })
   }),
   trials: rivalsTry(votes, asked),
   sentence: v =>

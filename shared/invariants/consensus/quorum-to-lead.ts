@@ -46,7 +46,7 @@ export const quorumToLead = (
           .toSorted(),
       ]
       if (voters.length >= cluster.majority) return
-      judge.breach(`${node} term ${term}`, inOrder(...Object.values(votes), fact.n), {
+      judge.reportViolation(`${node} term ${term}`, inOrder(...Object.values(votes), fact.n), {
         node,
         term,
         count: voters.length,

@@ -34,7 +34,7 @@ export const stateMachineSafety = (applies: Applies, own: OwnWords = {}): Invari
   folds: eachOf<State>(applies, (state, { node, index, command }, fact, judge) => {
     const first = (state.first[index] ??= { command, node, fact: fact.n })
     if (sameJson(first.command, command)) return
-    judge.breach(`entry ${index} ${node}`, [first.fact, fact.n], {
+    judge.reportViolation(`entry ${index} ${node}`, [first.fact, fact.n], {
       index,
       first: first.node,
       firstCommand: first.command,

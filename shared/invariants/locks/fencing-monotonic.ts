@@ -41,7 +41,7 @@ export const fencingMonotonic = (writes: Shows<Fenced>, own: OwnWords = {}): Inv
     if (highest === undefined || token > highest.token)
       setEntry(state.highest, store, { token, fact: fact.n, atMs: fact.atMs })
     else if (accepted && token < highest.token) {
-      judge.breach(`${store} ${token} after ${highest.token}`, [highest.fact, fact.n], {
+      judge.reportViolation(`${store} ${token} after ${highest.token}`, [highest.fact, fact.n], {
         store,
         token,
         atMs: fact.atMs,

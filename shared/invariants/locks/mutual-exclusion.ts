@@ -71,7 +71,7 @@ export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Invaria
     const isReplaced = (one: Holder): boolean => one.holder === holder && (ask ?? Infinity) > (one.ask ?? -Infinity)
     const kept = holders.filter(one => !isReplaced(one) && (one.untilMs === null || one.untilMs > clockMs))
     for (const one of kept.filter(other => other.holder !== holder)) {
-      judge.breach(`${lock} ${one.holder} ${holder}${grant === null ? '' : ` ${grant}`}`, [one.fact, fact.n], {
+      judge.reportViolation(`${lock} ${one.holder} ${holder}${grant === null ? '' : ` ${grant}`}`, [one.fact, fact.n], {
         lock,
         first: one.holder,
         firstMs: one.atMs,
@@ -139,7 +139,7 @@ export const writesApart = (writes: Shows<Landed>, own: OwnWords = {}): Invarian
     const { latest } = place
     const before = entryOf(place.lastOf, String(grant))
     if (latest !== null && latest.grant !== grant && before !== undefined) {
-      judge.breach(`${resource} ${grant} around ${latest.grant}`, [before.fact, latest.fact, fact.n], {
+      judge.reportViolation(`${resource} ${grant} around ${latest.grant}`, [before.fact, latest.fact, fact.n], {
         resource,
         outer: holder,
         outerGrant: grant,

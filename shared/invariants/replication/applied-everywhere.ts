@@ -39,7 +39,7 @@ function look(state: State, updates: readonly Open[], withinMs: number, judge: J
     if (lacks === undefined) continue
     state.late[node] = true
     const waited = healed !== null && lacks.fact < healed
-    judge.breach(
+    judge.reportViolation(
       `${node} lacks ${lacks.operation} since ${waited ? healedMs : lacks.atMs}`,
       waited ? [lacks.fact, healed] : [lacks.fact],
       {

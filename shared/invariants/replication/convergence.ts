@@ -91,7 +91,7 @@ export const strongConvergence = (replicas: Shows<Replica>, own: OwnWords = {}):
       text: briefly(theirs),
     })
     if (first.state === digest) return
-    judge.breach(`${first.node}, ${node}`, [first.fact, fact.n], {
+    judge.reportViolation(`${first.node}, ${node}`, [first.fact, fact.n], {
       first: first.node,
       firstMs: first.atMs,
       firstState: first.text,

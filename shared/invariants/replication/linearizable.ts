@@ -166,7 +166,7 @@ function report(judge: Judge, type: string, model: Model, evidence: Evidence, li
   const shape = isShown ? explain(type, { operations, from, before: inTime }, words).shape : TOO_FAR
   const last = lastOf(operations)
   const witness = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b)
-  judge.breach(
+  judge.reportViolation(
     `${evidence.partition} ${last.id}`,
     witness,
     cloneJson({ object: evidence.partition, model: type, shape, operations, from }) as unknown as {

@@ -101,8 +101,8 @@ export const mergeLaws = (
   folds: foldsOf(shows, (state, { node, by, left, right }, fact, judge) => {
     const merge = Object.hasOwn(merges, by) ? merges[by] : undefined
     if (merge === undefined) return
-    const breach = ({ law, states, gave }: Broken, witness: readonly FactNo[]): void =>
-      judge.breach(`${by} ${law}`, witness, {
+    const violation = ({ law, states, gave }: Broken, witness: readonly FactNo[]): void =>
+      judge.reportViolation(`${by} ${law}`, witness, {
         by,
         law,
         node,
@@ -112,15 +112,15 @@ export const mergeLaws = (
         one: said(gave[0]),
         other: said(gave[1]),
       })
-    for (const one of lawsOfTwo(merge, left, right)) breach(one, [fact.n])
+    for (const one of lawsOfTwo(merge, left, right)) violation(one, [fact.n])
     const sample = entryAt(state.merges, by, () => ({ count: 0, kept: [] }))
     for (const third of [left, right]) {
       const broken = lawOfThree(merge, left, right, third)
-      if (broken !== null) breach(broken, [fact.n])
+      if (broken !== null) violation(broken, [fact.n])
     }
     for (const { state: third, fact: earlier } of sample.kept) {
       const broken = lawOfThree(merge, left, right, third)
-      if (broken !== null) breach(broken, [earlier, fact.n])
+      if (broken !== null) violation(broken, [earlier, fact.n])
     }
     // Vitter's Algorithm R ("Random sampling with a reservoir", 1985). The draws depend only on the count.
     const slot = sample.count < KEPT_MAX ? sample.count : drawBetween(0, 'merge laws', 0, sample.count, 0, sample.count)

@@ -60,7 +60,7 @@ export const quorumBeforeAck = <E extends Written>(
       const stored = entryOf(state.stored, rests) ?? {}
       const holders = Object.keys(stored).toSorted()
       if (holders.length >= cluster.majority) return
-      judge.breach(`${node} ${rests}`, inOrder(...Object.values(stored), fact.n), {
+      judge.reportViolation(`${node} ${rests}`, inOrder(...Object.values(stored), fact.n), {
         node,
         rests,
         count: holders.length,

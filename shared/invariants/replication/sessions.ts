@@ -32,7 +32,7 @@ function judgeChains(chains: readonly Chain[], judge: Judge): void {
   if (broken === undefined) return
   const { cause, write, readOfWrite, readOfCause } = broken
   const { session: reader, key, version, atMs } = readOfCause
-  judge.breach(
+  judge.reportViolation(
     `${reader} ${key} ${versionWords(version as Json)} after ${write.key} ${versionWords(write.version as Json)}`,
     [cause.fact, write.fact, readOfWrite.fact, readOfCause.fact].toSorted((a, b) => a - b),
     {
@@ -75,7 +75,7 @@ const guarantee =
       const newest = entryOf(state.newest, place)
       const ahead = newest === undefined ? -1 : compareVersions(newest.version, version)
       if (kind === then && newest !== undefined && (ahead > 0 || (ahead === 0 && kind === 'wrote'))) {
-        judge.breach(
+        judge.reportViolation(
           `${session} ${key} ${versionWords(version as Json)} after ${versionWords(newest.version as Json)}`,
           [newest.fact, fact.n],
           {

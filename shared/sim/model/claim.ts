@@ -8,7 +8,7 @@ export interface Judge {
    * Reports a violation, at most once per `key`. `witness` is the smallest set of facts found that still shows the
    * violation, in causal order. `values` are the arguments of the invariant's `sentence`.
    */
-  breach(key: string, witness: readonly FactNo[], values: { readonly [name: string]: Json }): void
+  reportViolation(key: string, witness: readonly FactNo[], values: { readonly [name: string]: Json }): void
   /**
    * Schedules a call of the invariant's `onCheckDue`. Needed when the mere passing of time can violate the invariant.
    */

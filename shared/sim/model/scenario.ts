@@ -370,7 +370,7 @@ export interface Mission<S extends Shape = Shape> {
     wrongCosts: number
     cascadeMs?: number
     figure?: string
-    payer?(breach: FactOf<'breached'>): NodeId | undefined
+    payer?(violation: FactOf<'breached'>): NodeId | undefined
     partners?: readonly string[]
     priceOf?(reply: S['reply'] | null, round: Timings): number
   }
@@ -417,10 +417,10 @@ export interface Mission<S extends Shape = Shape> {
   /** Describes an operation briefly, for views of the whole cluster. Default: the operation's fields. */
   tellOperation?(operation: S['operation']): string
   /**
-   * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. `breach` is the violation
+   * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. `violation` is the violation
    * whose witness contains the fact.
    */
-  tellFact?(fact: Fact, breach?: FactOf<'breached'>): string | null
+  tellFact?(fact: Fact, violation?: FactOf<'breached'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
   /**
    * The default fault plan. `chaosLimits` bounds random plans; if it omits `power-cut`, power failures are not allowed

@@ -17,7 +17,7 @@ const clusterSize = 5
 const report = z.object({
   digest: z.string(),
   digestOk: z.boolean(),
-  breaches: z.array(z.object({ invariant: z.string(), sentence: z.string() })),
+  violations: z.array(z.object({ invariant: z.string(), sentence: z.string() })),
 })
 
 describe.skipIf(needs('chromium'))('a full class session', () => {
@@ -116,7 +116,7 @@ describe.skipIf(needs('chromium'))('a full class session', () => {
     const program = spawnSync(process.execPath, ['server/cli.ts', 'replay', file, '--json'], { encoding: 'utf8' })
     const same = report.parse(JSON.parse(program.stdout))
     expect(same.digestOk).toBe(true)
-    expect(same.breaches.map(one => one.sentence)).toContain(sentence)
+    expect(same.violations.map(one => one.sentence)).toContain(sentence)
     expect(await digest.getAttribute('data-digest')).toBe(same.digest)
     expect(program.status).toBe(1)
   })

@@ -45,9 +45,9 @@ describe.skipIf(needs('chromium'))('comparing clusters', () => {
     await both.getByRole('row', { name: /^Claims broken 0 [1-9]/ }).waitFor()
     expect(await both.getByRole('columnheader').allTextContents()).toEqual(['Heron', 'Otter'])
     await both.getByText('Heron breaks no claim.').waitFor()
-    const breach = both.getByRole('button', { name: /one-vote A voted for/ })
-    const clock = await breach.locator('time').innerText()
-    await breach.focus()
+    const violation = both.getByRole('button', { name: /one-vote A voted for/ })
+    const clock = await violation.locator('time').innerText()
+    await violation.focus()
     await keyboard.press('Enter')
     await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clock)
     await page

@@ -33,8 +33,8 @@ const round = runThrough(
 const chart = chartOf(round, 'true')
 const logical = chartOf(round, 'logical')
 /** The B key jumps to the first violation, whereas the page opens at the worst. */
-const walk = round.breaches[0]!
-const worst = round.breaches[byWorst(round)[0]!]!
+const walk = round.violations[0]!
+const worst = round.violations[byWorst(round)[0]!]!
 
 describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const own = site('diagram')

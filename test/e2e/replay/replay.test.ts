@@ -27,7 +27,7 @@ const report = z.object({
   digest: z.string(),
   digestOk: z.boolean(),
   facts: z.number(),
-  breaches: z.array(
+  violations: z.array(
     z.object({
       invariant: z.string(),
       severity: z.enum(['severe', 'minor', 'liveness']),
@@ -102,7 +102,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   /** Returns the time of the first violation, formatted like the page's clock. */
-  const breachAt = (): string => clockText(replay(eager).breaches[0]?.atMs ?? -1)
+  const firstViolationTime = (): string => clockText(replay(eager).violations[0]?.atMs ?? -1)
   const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
   const digestOf = (page: Page): Promise<string | null> => page.locator('.replay-digest').getAttribute('data-digest')
   async function file(name: string, text: string): Promise<string> {
@@ -141,7 +141,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     expect(said.digestOk).toBe(true)
     await expect
       .poll(() => page.locator('.walk-list span').allTextContents())
-      .toEqual(worstFirst(said.breaches).map(breach => breach.sentence))
+      .toEqual(worstFirst(said.violations).map(violation => violation.sentence))
   })
 
   test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
@@ -176,40 +176,42 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
 
   test('jumps to a selected violation, and describes and highlights its witness', async () => {
     const page = await own.visit('/replay/recording-0')
-    const [breach] = replay(eager).breaches
-    if (breach === undefined) throw new Error('this round has no breach')
+    const [violation] = replay(eager).violations
+    if (violation === undefined) throw new Error('this round has no breach')
     await page.locator('.breach-mark').first().click()
-    await expect.poll(() => clock(page)).toBe(breachAt())
-    await expect.poll(() => page.locator('.scrub-fact').textContent()).toBe(`fact ${breach.n}`)
+    await expect.poll(() => clock(page)).toBe(firstViolationTime())
+    await expect.poll(() => page.locator('.scrub-fact').textContent()).toBe(`fact ${violation.n}`)
     const steps = page.locator('.walk-steps ol li')
-    await expect.poll(() => steps.count()).toBe(breach.because.length + 1)
+    await expect.poll(() => steps.count()).toBe(violation.because.length + 1)
     expect(await steps.first().textContent()).toMatch(/'s vote for term \d+ reaches [A-E]\./)
     await expect
       .poll(() => page.locator('.walk-rule').textContent())
       .toContain('lead only with more than half of all nodes')
-    await expect.poll(() => page.locator('.replay-stage .witness-mark').count()).toBe(breach.because.length)
+    await expect.poll(() => page.locator('.replay-stage .witness-mark').count()).toBe(violation.because.length)
     await page.getByRole('button', { name: 'Step before, of these facts' }).click()
-    await expect.poll(() => page.locator('.walk-steps .is-current i').textContent()).toBe(String(breach.because.length))
+    await expect
+      .poll(() => page.locator('.walk-steps .is-current i').textContent())
+      .toBe(String(violation.because.length))
     await expect.poll(() => page.locator('.replay-stage .witness-mark.is-current').count()).toBe(1)
   })
 
   test('opens at the violation named in the URL, and seeks on a click in the space-time diagram', async () => {
-    const [breach] = replay(eager).breaches
-    const page = await own.visit(`/replay/recording-0#breach=${breach?.n}`)
+    const [violation] = replay(eager).violations
+    const page = await own.visit(`/replay/recording-0#breach=${violation?.n}`)
     const diagram = page.locator('.diagram-plot')
     await diagram.waitFor()
-    await expect.poll(() => clock(page)).toBe(breachAt())
+    await expect.poll(() => clock(page)).toBe(firstViolationTime())
     await expect
       .poll(async () => Number(await page.locator('.diagram-lower').getAttribute('data-witness')))
       .toBeGreaterThan(0)
     await expect
       .poll(() => page.locator('.diagram-upper').getAttribute('data-marks'))
-      .toBe(String(breach?.because.length))
+      .toBe(String(violation?.because.length))
     const box = await diagram.boundingBox()
     if (box === null) throw new Error('no diagram')
     await page.mouse.click(box.x + box.width - 12, box.y + box.height - 32)
-    await expect.poll(() => clock(page)).not.toBe(breachAt())
-    await expect.poll(() => page.locator('.scrub-fact').textContent()).not.toBe(`fact ${breach?.n}`)
+    await expect.poll(() => clock(page)).not.toBe(firstViolationTime())
+    await expect.poll(() => page.locator('.scrub-fact').textContent()).not.toBe(`fact ${violation?.n}`)
   })
 
   test('supports Space, the arrow keys, Home, End and B as shortcuts', async () => {
@@ -227,10 +229,13 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     await page.keyboard.press('ArrowLeft')
     await expect.poll(() => fact.textContent()).toBe('fact 1')
     await page.keyboard.press('b')
-    await expect.poll(() => clock(page)).toBe(breachAt())
+    await expect.poll(() => clock(page)).toBe(firstViolationTime())
     await page.keyboard.press(' ')
     await page.getByRole('button', { name: 'Pause, Space' }).waitFor()
-    await page.waitForFunction(at => document.querySelector('.scrub-clock time')?.textContent !== at, breachAt())
+    await page.waitForFunction(
+      at => document.querySelector('.scrub-clock time')?.textContent !== at,
+      firstViolationTime(),
+    )
     await page.keyboard.press(' ')
     await page.getByRole('button', { name: 'Play, Space' }).waitFor()
   })
@@ -238,26 +243,26 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   test('cycles through a witness with . and , and changes speed with < and >', async () => {
     const page = await own.visit('/replay/recording-0')
     const { keyboard } = page
-    const [breach] = replay(eager).breaches
-    if (breach === undefined) throw new Error('this round has no breach')
+    const [violation] = replay(eager).violations
+    if (violation === undefined) throw new Error('this round has no breach')
     const fact = page.locator('.scrub-fact')
     const current = page.locator('.walk-steps .is-current')
     await page.locator('.scrub').waitFor()
     await keyboard.press('b')
-    await expect.poll(() => fact.textContent()).toBe(`fact ${breach.n}`)
-    for (const [at, n] of [...breach.because, breach.n, breach.because[0]].entries()) {
+    await expect.poll(() => fact.textContent()).toBe(`fact ${violation.n}`)
+    for (const [at, n] of [...violation.because, violation.n, violation.because[0]].entries()) {
       await keyboard.press('.')
       await expect.poll(() => fact.textContent()).toBe(`fact ${n}`)
       expect(await current.locator('i').allTextContents()).toEqual(
-        n === breach.n ? [] : [String((at % (breach.because.length + 1)) + 1)],
+        n === violation.n ? [] : [String((at % (violation.because.length + 1)) + 1)],
       )
     }
     await keyboard.press('.')
     await keyboard.press(',')
-    await expect.poll(() => fact.textContent()).toBe(`fact ${breach.because[0]}`)
+    await expect.poll(() => fact.textContent()).toBe(`fact ${violation.because[0]}`)
     // Stepping back stops at the first fact.
     await keyboard.press(',')
-    expect(await fact.textContent()).toBe(`fact ${breach.because[0]}`)
+    expect(await fact.textContent()).toBe(`fact ${violation.because[0]}`)
     expect(await page.getByRole('button', { name: 'Next step' }).getAttribute('title')).toContain('Key .')
     const speed = page.locator('.scrub-speed')
     for (const [key, shown] of [

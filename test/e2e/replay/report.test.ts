@@ -72,10 +72,10 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(
       await page.getByRole('img', { name: 'How soon customers were answered.' }).getAttribute('aria-label'),
     ).toContain(`p50: ${valueText({ value: heron.figures.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
-    const [breach] = heron.breaches
-    const link = page.getByRole('link', { name: `Watch it: ${breach?.invariant}` })
-    expect(await page.locator('.breach p').innerText()).toBe(breach?.sentence)
-    expect(await link.getAttribute('href')).toBe(`/replay/heron#breach=${breach?.fact}`)
+    const [violation] = heron.violations
+    const link = page.getByRole('link', { name: `Watch it: ${violation?.invariant}` })
+    expect(await page.locator('.breach p').innerText()).toBe(violation?.sentence)
+    expect(await link.getAttribute('href')).toBe(`/replay/heron#breach=${violation?.fact}`)
     expect(await names(page)).toEqual([ada, '', '', '', ''])
     expect(await barriers(page)).toEqual([])
     await page.getByRole('button', { name: 'Report on A' }).press('Enter')

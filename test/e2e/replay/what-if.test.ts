@@ -23,7 +23,7 @@ const election = scenarios['election']!
 const voted = (minutes: number) =>
   replay(play(election, { seed: 68, minutes, level: 'L1', who: 'double-voter' }).recording)
 const played = voted(1)
-const breach = played.breaches[0]!
+const violation = played.violations[0]!
 
 describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   const own = site('what-if')
@@ -231,7 +231,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
 
   test("matches the simulation's hundred futures, completes the curve and shows the point of no return", async () => {
     const page = await opened()
-    const atMs = breach.atMs - 15_000
+    const atMs = violation.atMs - 15_000
     await page.keyboard.press('b')
     await page.keyboard.press('w')
     await page.locator('.what-if').waitFor()
@@ -274,7 +274,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   test('shows when a node could first have known the current fact', async () => {
     const page = await opened()
     const knowledge = new Knowledge(played.facts, played.recording.header.nodes)
-    const fact = played.facts[breach.because.at(-1)!]!
+    const fact = played.facts[violation.because.at(-1)!]!
     await page.keyboard.press('b')
     await page
       .getByRole('button', { name: /A votes for/ })
@@ -303,11 +303,13 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     for (const [seat, node] of ['A', 'B', 'C', 'D', 'E'].entries()) {
       await page.keyboard.press(String(seat + 1))
       const says = page.getByRole('region', { name: `Could ${node} have known?` })
-      const all = knowledge.firstKnewAll(node, breach.because)!
+      const all = knowledge.firstKnewAll(node, violation.because)!
       const way = knowledge.wayTo(node, all.last)!
       await expect
         .poll(() => says.locator('p').innerText())
-        .toContain(`every fact that shows it ${all.at <= breach.n ? 'from' : 'at'} ${clockText(facts[all.at]!.atMs)}`)
+        .toContain(
+          `every fact that shows it ${all.at <= violation.n ? 'from' : 'at'} ${clockText(facts[all.at]!.atMs)}`,
+        )
       // The list includes every message on the path.
       expect(await says.getByRole('listitem').count()).toBeGreaterThan(
         way.filter(n => facts[n]!.kind === 'delivered').length,
@@ -337,7 +339,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
 
   test('shows that the preventing rule holds in all futures forked before the witness', async () => {
     const page = await opened()
-    const first = played.facts[breach.because[0]!]!
+    const first = played.facts[violation.because[0]!]!
     await page.keyboard.press('b')
     await page.getByRole('button', { name: 'Try this rule' }).click()
     await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clockText(first.atMs - 1))

@@ -11,12 +11,12 @@ import { readRecording } from '#shared/recording/replay.ts'
 import { netsplit, program } from './run.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), words: z.string() })).min(1)
-const breaches = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))
+const violations = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))
 const simReport = z.object({
   seed: z.number(),
   facts: z.number(),
   digest: z.string(),
-  breaches,
+  violations,
   figures: z.record(z.string(), z.object({ value: z.number().nullable() })),
 })
 const replayReport = z.object({
@@ -25,7 +25,7 @@ const replayReport = z.object({
   digestOk: z.boolean(),
   divergedAtFact: z.number().nullable(),
   damage: z.string().nullable(),
-  breaches,
+  violations,
 })
 const swarmReport = z.object({
   seeds: z.number(),
@@ -75,7 +75,7 @@ describe('netsplit sim', () => {
     const [one, two] = await Promise.all([netsplit([...eager, '--json']), program([...eager, '--json'])])
     expect(one.status).toBe(two.status)
     expect(one.out).toBe(two.out)
-    expect(simReport.parse(JSON.parse(one.out)).breaches[0]?.invariant).toBe('quorum-to-lead')
+    expect(simReport.parse(JSON.parse(one.out)).violations[0]?.invariant).toBe('quorum-to-lead')
   })
 
   test('with many seeds, counts violations, saves the first failure and prints how to reproduce it', async () => {
@@ -186,7 +186,7 @@ describe('netsplit replay', () => {
       digestOk: true,
       divergedAtFact: null,
       damage: null,
-      breaches: played.breaches,
+      violations: played.violations,
     })
   })
 

@@ -33,7 +33,7 @@ function own(): Report {
 describe('netsplit report', () => {
   test('prints all metrics, nodes and violations as tables, and exits 0 despite violations', async () => {
     const { status, out, err } = await reported('round.jsonl')
-    const { figures, seats, breaches } = own()
+    const { figures, seats, violations } = own()
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
     expect(out).toMatch(new RegExp(`Requests asked +${figures.clients?.asked}\n`))
@@ -42,7 +42,7 @@ describe('netsplit report', () => {
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Letters received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
     expect(out).toContain(
-      `04:20.2  quorum-to-lead (severe)\n  ${breaches[0]?.sentence}\n  Prevented by: ${breaches[0]?.prevention}\n`,
+      `04:20.2  quorum-to-lead (severe)\n  ${violations[0]?.sentence}\n  Prevented by: ${violations[0]?.prevention}\n`,
     )
     expect(
       Math.max(

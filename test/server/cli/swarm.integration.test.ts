@@ -30,7 +30,7 @@ const report = z.object({
   elapsedMs: z.number(),
   invariants: z.record(
     z.string(),
-    z.object({ seeds: z.number(), breaches: z.number(), firstSeed: z.number().nullable() }),
+    z.object({ seeds: z.number(), violations: z.number(), firstSeed: z.number().nullable() }),
   ),
   figures: z.record(z.string(), z.unknown()),
   first: z
@@ -48,7 +48,7 @@ const report = z.object({
 const replayed = z.object({
   digestOk: z.boolean(),
   damage: z.string().nullable(),
-  breaches: z.array(z.object({ invariant: z.string() })),
+  violations: z.array(z.object({ invariant: z.string() })),
   facts: z.number(),
   nodes: z.number(),
 })
@@ -138,7 +138,7 @@ describe('the first failure', () => {
     expect(again.status).toBe(1)
     const found = replayed.parse(JSON.parse(again.out))
     expect(found).toMatchObject({ digestOk: true, damage: null })
-    expect(found.breaches.map(({ invariant }) => invariant)).toContain('no-stale-serve')
+    expect(found.violations.map(({ invariant }) => invariant)).toContain('no-stale-serve')
   })
 
   test('is saved under a name with the mission, rules, invariant and seed', async () => {
@@ -264,7 +264,7 @@ describe('Ctrl-C', () => {
     const [, file = ''] = /The recording is in (\S+)\./.exec(out) ?? []
     expect(existsSync(join(folder, file))).toBe(true)
     const again = replayed.parse(JSON.parse((await netsplit(['replay', file, '--json'], folder)).out))
-    expect(again.breaches.map(({ invariant }) => invariant)).toContain('one-vote')
+    expect(again.violations.map(({ invariant }) => invariant)).toContain('one-vote')
   }, 180_000)
 
   test('exits immediately when pressed twice', async () => {
@@ -351,9 +351,9 @@ describe('progress', () => {
   test('reports the seeds done, the rate, the violations and the time left', () => {
     const totals = new Totals(election, 'eager')
     for (let seed = 1; seed <= 10; seed++) totals.add(seed, tallyOf(election, planOf('eager', seed)))
-    const breaches = totals.invariants.get('quorum-to-lead')?.breaches ?? 0
+    const violations = totals.invariants.get('quorum-to-lead')?.violations ?? 0
     expect(progressLine(totals, 1_010, 500)).toMatch(
-      new RegExp(`^eager: 10 of 1,010 seeds, 20 a second, .*quorum-to-lead ${breaches}.*, 50 s left$`),
+      new RegExp(`^eager: 10 of 1,010 seeds, 20 a second, .*quorum-to-lead ${violations}.*, 50 s left$`),
     )
     expect(progressLine(new Totals(election, 'good'), 5, 0)).toBe('good: 0 of 5 seeds, 0 a second, no breach')
   })

@@ -59,6 +59,6 @@ export function judgeOwnership(journals: readonly string[]): Ownership {
   }
   const steps = events.map(({ atMs, holding }): Step => ({ atMs, at: 'A', note: { shows: 'lock', ...holding } }))
   const invariant = oneHolder(noted<Holding>('lock'))
-  const { breaches } = script({ 'one-holder': invariant as unknown as Invariant }, steps, { nodes: 1 })
-  return { moves, broken: [...broken, ...breaches.map(({ values }) => invariant.sentence(values))] }
+  const { violations: allViolations } = script({ 'one-holder': invariant as unknown as Invariant }, steps, { nodes: 1 })
+  return { moves, broken: [...broken, ...allViolations.map(({ values }) => invariant.sentence(values))] }
 }

@@ -49,12 +49,12 @@ test('penalises a cascade of violations once, and never rewards a wrong answer',
   const log = scenarios['replicated-log'] as Mission
   const watch = watchEarned(log, { seed: 1, settings: { nodes: 3, level: 'L2' } })
   const { cascadeMs = 0 } = log.pay
-  const breach = { kind: 'breached', severity: 'severe' }
+  const violation = { kind: 'breached', severity: 'severe' }
   const facts = [
-    { ...breach, atMs: 0 },
+    { ...violation, atMs: 0 },
     { kind: 'replied', node: 'A', reply: { kind: 'done' }, atMs: 1 },
-    { ...breach, atMs: cascadeMs - 1, before: [1] },
-    { ...breach, atMs: cascadeMs },
+    { ...violation, atMs: cascadeMs - 1, before: [1] },
+    { ...violation, atMs: cascadeMs },
   ]
   facts.forEach((fact, n) => watch.take({ before: [], because: [], ...fact, n } as unknown as Fact))
   expect(watch.result(cascadeMs)).toMatchObject({ right: 0, wrong: 2 })
@@ -169,7 +169,7 @@ test('reference bots fix non-overlapping quorums, so doing nothing cannot beat t
       const settings = settingsFor(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })
       return replay(recordInputs(store, seed, settings, [{ kind: 'end', atMs: 300_000 }]))
     })
-    .find(({ breaches }) => breaches.length > 0)
+    .find(({ violations }) => violations.length > 0)
   if (replayed === undefined) throw new Error('R 1 and W 1 broke nothing')
   expect(parOf(seedsTo(5).map(parRounds(originOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
 })

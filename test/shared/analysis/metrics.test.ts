@@ -201,7 +201,7 @@ describe('time series metrics', () => {
       reply: {},
       tookMs: 60,
     } as unknown as Fact
-    const breach = (because: number[]): Fact =>
+    const violation = (because: number[]): Fact =>
       ({
         ...base,
         n: 6,
@@ -213,7 +213,7 @@ describe('time series metrics', () => {
         node: null,
         because,
       }) as unknown as Fact
-    expect(metricsOf(folded([answer, breach([5])], nodes), mission).errors.wrong).toEqual([1])
-    expect(metricsOf(folded([answer, breach([4])], nodes), mission).errors.wrong).toEqual([0])
+    expect(metricsOf(folded([answer, violation([5])], nodes), mission).errors.wrong).toEqual([1])
+    expect(metricsOf(folded([answer, violation([4])], nodes), mission).errors.wrong).toEqual([0])
   })
 })

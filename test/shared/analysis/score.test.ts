@@ -45,7 +45,7 @@ const cut = (atMs: number, side: string[], fault = 'f') =>
     links: ids.flatMap(from => ids.filter(to => side.includes(from) !== side.includes(to)).map(to => [from, to])),
   })
 const healed = (atMs: number, fault = 'f') => at(atMs, 'fault-ended', { fault, type: 'partition', healed: true })
-const breach = (severity: Severity) => at(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
+const violation = (severity: Severity) => at(1, 'breached', { invariant: 'c', key: 'k', severity, values: {} })
 
 /** A mission in which some replies are failures. */
 const mission: Pick<Mission, 'outcome' | 'needs'> = {
@@ -73,10 +73,11 @@ test('excuses a request to a partitioned node unless the nodes that it needs are
 describe('safety', () => {
   test('is 100 without violations', () => expect(score(replied(2, 1)).safety).toBe(100))
   test.each(['severe', 'minor', 'liveness'] as const)('deducts the cost of a %s violation', severity =>
-    expect(score(breach(severity)).safety).toBe(100 - SAFETY_COST[severity]),
+    expect(score(violation(severity)).safety).toBe(100 - SAFETY_COST[severity]),
   )
   test('is null if no safety invariant was exercised', () => expect(scoreOf(newScore(ids), false).safety).toBeNull())
-  test('never falls below 0', () => expect(score(...Array.from({ length: 40 }, () => breach('severe'))).safety).toBe(0))
+  test('never falls below 0', () =>
+    expect(score(...Array.from({ length: 40 }, () => violation('severe'))).safety).toBe(0))
 })
 
 describe('availability', () => {
@@ -210,7 +211,7 @@ test('over whole rounds, counts each request once and gives correct bots full sa
     expect(total.served + total.missed + total.excused).toBe(ends)
     expect(ended.size).toBe(ends)
     expect(total.served).toBeGreaterThan(5)
-    expect(total).toMatchObject({ safety: 100, breaches: 0 })
+    expect(total).toMatchObject({ safety: 100, violations: 0 })
     expect(JSON.parse(JSON.stringify(state))).toEqual(state)
     expect(Object.keys(state.waiting).length).toBeLessThanOrEqual(2)
   }

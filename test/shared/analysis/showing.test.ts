@@ -9,7 +9,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 
 const calm = (cluster: number, rest: Partial<Played> = {}): Played => ({
   cluster,
-  breaches: [],
+  violations: [],
   leaderless: null,
   overPar: null,
   ...rest,
@@ -20,8 +20,8 @@ describe('pickReplay', () => {
     const minor = { n: 9, atMs: 200_000, severity: 'minor' } as const
     expect(
       worthShowing([
-        calm(0, { breaches: [minor, minor, minor], overPar: -90 }),
-        calm(1, { breaches: [{ n: 412, atMs: 151_000, severity: 'severe' }] }),
+        calm(0, { violations: [minor, minor, minor], overPar: -90 }),
+        calm(1, { violations: [{ n: 412, atMs: 151_000, severity: 'severe' }] }),
         calm(2, { leaderless: { fromMs: 0, toMs: 290_000 } }),
       ]),
     ).toEqual({ cluster: 1, atMs: 151_000, why: 'breach', n: 412 })

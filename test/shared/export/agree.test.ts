@@ -221,7 +221,7 @@ describe('verdicts on a round agree', () => {
     const invariant = linearizable(spec)
     const judge: Judge = {
       nowMs: 0,
-      breach: key => {
+      reportViolation: key => {
         told.push(key)
       },
       checkAt: () => {},

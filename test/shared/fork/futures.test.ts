@@ -55,7 +55,7 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
 test('a violation before the fork persists in all futures, and an earlier fix prevents it', () => {
   const mission = scenarios['quorum-store']!
   const played = round('quorum-store', 'last-clock-wins', 36)
-  const first = played.breaches.find(({ claim: invariant }) => invariant === 'linearizable')!
+  const first = played.violations.find(({ claim: invariant }) => invariant === 'linearizable')!
   const sharesAt = (atMs: number, beliefs: boolean, of = FUTURES) =>
     numbers(of)
       .map(

@@ -101,7 +101,7 @@ const twice = (
       const { text } = fact.action as { kind: string; text?: string }
       const note = `${fact.node} ${text}`
       const first = (state.first[note] ??= fact.n)
-      if (first !== fact.n) judge.breach(note, witness(first, fact.n), { node: fact.node, text: text ?? '' })
+      if (first !== fact.n) judge.reportViolation(note, witness(first, fact.n), { node: fact.node, text: text ?? '' })
     },
   },
   trials: eachTries<string>({ acted: ({ node }) => node }),

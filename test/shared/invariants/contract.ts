@@ -34,7 +34,7 @@ export function judged(
     get nowMs() {
       return nowMs
     },
-    breach: (key, witness, values) => {
+    reportViolation: (key, witness, values) => {
       if (!said.some(one => one.key === key))
         said.push({ key, atMs: nowMs, witness, values, sentence: sentence(values) })
     },
@@ -75,9 +75,9 @@ const same = (a: Pick<Said, 'key' | 'sentence' | 'values'>, b: Pick<Said, 'key' 
   a.key === b.key && a.sentence === b.sentence && sameJson(a.values, b.values)
 
 /** Lists the errors in a violation's sentence. */
-function ofSentence(invariant: Invariant, breach: FactOf<'breached'>): string[] {
+function ofSentence(invariant: Invariant, violation: FactOf<'breached'>): string[] {
   const missing: string[] = []
-  const watched = new Proxy(breach.values, {
+  const watched = new Proxy(violation.values, {
     get: (values, name) => {
       if (typeof name === 'string' && values[name] === undefined) missing.push(name)
       return values[name as string]
@@ -88,7 +88,7 @@ function ofSentence(invariant: Invariant, breach: FactOf<'breached'>): string[] 
     ...missing.map(name => `its sentence uses the value ${name}, which is not there`),
     ...(/undefined|NaN|\[object/.test(text) ? [`its sentence says: ${text}`] : []),
     ...(/^\S.*\S\.$/.test(text) ? [] : [`its sentence is none: ${text}`]),
-    ...(text === invariant.sentence(cloneJson(breach.values)) ? [] : ['its values are no plain JSON']),
+    ...(text === invariant.sentence(cloneJson(violation.values)) ? [] : ['its values are no plain JSON']),
   ]
 }
 
@@ -96,17 +96,17 @@ function ofSentence(invariant: Invariant, breach: FactOf<'breached'>): string[] 
  * Lists the errors in a violation's witness. On its own it must reproduce the same violation, and it must not do so
  * without any one of its facts.
  */
-function ofWitness(invariant: Invariant, { cluster, facts }: Told, breach: FactOf<'breached'>): string[] {
-  const numbers = breach.because
+function ofWitness(invariant: Invariant, { cluster, facts }: Told, violation: FactOf<'breached'>): string[] {
+  const numbers = violation.because
   const witness = numbers.flatMap(n => facts[n] ?? [])
-  const sentence = invariant.sentence(breach.values)
+  const sentence = invariant.sentence(violation.values)
   const breaks = (some: readonly Fact[]): boolean =>
-    judged(invariant, cluster, some, breach.atMs).some(one => same(one, { ...breach, sentence }))
-  if (numbers.some((n, at) => n >= breach.n || (at > 0 && n <= (numbers[at - 1] as number))))
+    judged(invariant, cluster, some, violation.atMs).some(one => same(one, { ...violation, sentence }))
+  if (numbers.some((n, at) => n >= violation.n || (at > 0 && n <= (numbers[at - 1] as number))))
     return [`its witness ${numbers.join(', ')} is not in order`]
   if (witness.some(fact => fact.before.some(n => n >= fact.n))) return ['a fact of its witness comes before its causes']
   if (!breaks(witness)) {
-    const alone = judged(invariant, cluster, witness, breach.atMs).map(one => one.sentence)
+    const alone = judged(invariant, cluster, witness, violation.atMs).map(one => one.sentence)
     return [`its witness ${numbers.join(', ')} alone does not break it so, but gives: ${alone.join(' ') || 'nothing'}`]
   }
   return witness.flatMap((fact, at) =>
@@ -115,15 +115,17 @@ function ofWitness(invariant: Invariant, { cluster, facts }: Told, breach: FactO
 }
 
 /** Lists the errors in a violation's sentence and witness. */
-export const ofBreach = (invariant: Invariant, told: Told, breach: FactOf<'breached'>): string[] =>
-  [...ofSentence(invariant, breach), ...ofWitness(invariant, told, breach)].map(text => `breach ${breach.key}: ${text}`)
+export const violationErrors = (invariant: Invariant, told: Told, violation: FactOf<'breached'>): string[] =>
+  [...ofSentence(invariant, violation), ...ofWitness(invariant, told, violation)].map(
+    text => `breach ${violation.key}: ${text}`,
+  )
 
 /** Returns whether the invariant was exercised before the violation. */
-function wasTried({ trials: { init, folds, open } }: Invariant, { cluster, facts }: Told, breach: Fact): boolean {
+function wasTried({ trials: { init, folds, open } }: Invariant, { cluster, facts }: Told, violation: Fact): boolean {
   const state = init(cluster)
   for (const fact of facts) {
-    if (fact === breach) break
-    const judge: Judge = { nowMs: fact.atMs, breach: () => undefined, checkAt: () => undefined }
+    if (fact === violation) break
+    const judge: Judge = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
     ;(folds as { [kind: string]: ((...all: unknown[]) => void) | undefined })[fact.kind]?.(state, fact, judge, cluster)
   }
   return state.tried > 0 || (open?.(state, cluster) ?? []).length > 0
@@ -136,13 +138,13 @@ function wasTried({ trials: { init, folds, open } }: Invariant, { cluster, facts
  */
 export function complaints(id: string, invariant: Invariant, told: Told): string[] {
   const { cluster, facts } = told
-  const breaches = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached' && fact.claim === id)
+  const violations = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached' && fact.claim === id)
   const endMs = facts[facts.length - 1]?.atMs ?? 0
   // Compare without regard to key order, which a store may change.
   const asInRound = (kept?: (state: unknown) => unknown): boolean =>
     sameJson(
       judged(invariant, cluster, facts, endMs, kept).map(({ key, witness, values }) => [key, witness, values]),
-      breaches.map(({ key, because, values }) => [key, because, values]),
+      violations.map(({ key, because, values }) => [key, because, values]),
     )
   return [
     ...[invariant.words, invariant.prevention]
@@ -150,10 +152,10 @@ export function complaints(id: string, invariant: Invariant, told: Told): string
       .map(text => `this is no sentence: ${text}`),
     ...(asInRound() ? [] : ['a fresh claim says something else of these facts']),
     ...(asInRound(cloneJson) ? [] : ['its state is no plain JSON: copied, it judges otherwise']),
-    ...breaches.flatMap(breach => ofBreach(invariant, told, breach)),
-    ...breaches
+    ...violations.flatMap(violation => violationErrors(invariant, told, violation)),
+    ...violations
       .slice(0, 1)
-      .flatMap(breach => (wasTried(invariant, told, breach) ? [] : ['it broke, and nothing had tried it'])),
+      .flatMap(violation => (wasTried(invariant, told, violation) ? [] : ['it broke, and nothing had tried it'])),
   ]
 }
 

@@ -122,11 +122,11 @@ describe('writes-apart', () => {
       })),
     ]
     const copiesIn = (played: readonly Step[]): number[] => {
-      const { breaches, facts } = script(
+      const { violations, facts } = script(
         { 'writes-apart': writesApart(heard<Landed>('write')) as unknown as Invariant },
         played,
       )
-      return breaches
+      return violations
         .flatMap(({ because }) => because.map(n => facts[n]))
         .flatMap(fact => (fact?.kind === 'delivered' && fact.from === 'A' ? [fact.copy] : []))
     }

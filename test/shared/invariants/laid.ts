@@ -50,7 +50,7 @@ export function laid<E>(
         }
       : { ...base, kind: 'fault-ended', node: null, fault: 'f', type: 'partition', healed: true }
   })
-  const breaches = judged(invariant, cluster, facts, untilMs).map(({ key, atMs, witness, values }, at): Fact => ({
+  const violations = judged(invariant, cluster, facts, untilMs).map(({ key, atMs, witness, values }, at): Fact => ({
     kind: 'breached',
     n: facts.length + at,
     atMs,
@@ -66,8 +66,8 @@ export function laid<E>(
     cluster,
     facts: [
       ...facts,
-      ...breaches,
-      { kind: 'ended', n: facts.length + breaches.length, atMs: untilMs, node: null, before: [], because: [] },
+      ...violations,
+      { kind: 'ended', n: facts.length + violations.length, atMs: untilMs, node: null, before: [], because: [] },
     ],
   }
 }

@@ -71,7 +71,7 @@ export interface Stage {
 
 /** The result of running a script. */
 export interface Played extends Recorded {
-  breaches: readonly FactOf<'breached'>[]
+  violations: readonly FactOf<'breached'>[]
 }
 
 const textsOf = (steps: readonly Step[]): string[] => [
@@ -229,7 +229,7 @@ export function script(
   return {
     cluster: { nodes: ids, timings: mission.timings('L0'), majority: (nodes >> 1) + 1 },
     facts,
-    breaches: facts.filter(fact => fact.kind === 'breached'),
+    violations: facts.filter(fact => fact.kind === 'breached'),
     recording: recordInputs(mission, 1, settings, inputs),
     mission,
     steps,

@@ -3,7 +3,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { Draft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, Json, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
-import { ofBreach } from '../invariants/contract.ts'
+import { violationErrors } from '../invariants/contract.ts'
 
 interface Verdict {
   invariant: string
@@ -52,10 +52,10 @@ export function court(mission: Mission, id: string, nodes = 5): Court {
     get nowMs() {
       return nowMs
     },
-    breach(key: string, witness: readonly FactNo[], values: { readonly [name: string]: Json }) {
+    reportViolation(key: string, witness: readonly FactNo[], values: { readonly [name: string]: Json }) {
       if (verdicts.some(one => one.key === key)) return
       verdicts.push({ invariant: id, key, atMs: nowMs, witness, sentence: invariant.sentence(values) })
-      const [complaint] = ofBreach(
+      const [complaint] = violationErrors(
         invariant as unknown as Invariant,
         { cluster, facts },
         {

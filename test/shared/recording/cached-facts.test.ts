@@ -34,8 +34,8 @@ describe("replaying another version's recording from cached facts", () => {
       closed: true,
     })
     expect(shown.facts).toEqual(played.facts)
-    expect(shown.breaches.length).toBeGreaterThan(0)
-    expect(shown.breaches).toEqual(played.breaches)
+    expect(shown.violations.length).toBeGreaterThan(0)
+    expect(shown.violations).toEqual(played.violations)
   })
 
   test('reports a digest mismatch for altered or truncated facts', () => {

@@ -60,7 +60,7 @@ test('an old recording without refusals replays to the same digest', () => {
   const replayed = replay(opened(eager))
   expect(replayed.version).toBe('other')
   expect(isVouched(replayed)).toBe(true)
-  expect(replayed.breaches.length).toBeGreaterThan(0)
+  expect(replayed.violations.length).toBeGreaterThan(0)
 })
 
 test('old refusals are translated in a new replay, and shown as stored from cached facts', () => {

@@ -54,7 +54,7 @@ describe('a recording replays to the same facts', () => {
       endMs: 300_000,
     })
     expect(done.digestsCompared).toBe(1 + Math.floor(facts.length / 1_000))
-    expect(done.breaches).toEqual(facts.filter(fact => fact.kind === 'breached'))
+    expect(done.violations).toEqual(facts.filter(fact => fact.kind === 'breached'))
   })
 
   test('after encoding and parsing', () => {

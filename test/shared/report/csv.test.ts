@@ -50,7 +50,7 @@ describe('reportCsv', () => {
     expect(parts[2]?.[1]?.slice(0, 6)).toEqual([
       'Headless',
       '04:20.2',
-      String(report.breaches[0]?.atMs),
+      String(report.violations[0]?.atMs),
       'quorum-to-lead',
       'severe',
       'B led term 7 with 2 of 5 votes: B and E. It takes 3.',
@@ -174,14 +174,14 @@ describe('name visibility in a report', () => {
       ]).toEqual([node, true, node === 'B', false])
     expect((JSON.parse(told) as typeof judged).figures).toEqual((JSON.parse(all) as typeof judged).figures)
     const tables = (named: Named): string[][][] => files([named]).map(file => readCsv(file))
-    const [clusters = [], seats = [], breaches = []] = tables(own)
-    const [allClusters = [], allSeats = [], allBreaches = []] = tables(teacher)
+    const [clusters = [], seats = [], violations = []] = tables(own)
+    const [allClusters = [], allSeats = [], allViolations = []] = tables(teacher)
     // The cluster's row has the combined decision quality of all five.
     expect(clusters.slice(0, 2)).toEqual(allClusters.slice(0, 2))
     expect([seats.length, allSeats.length, seats[1]?.[1]]).toEqual([2, 6, 'B'])
     expect([
-      breaches[0]?.includes('Nodes with a part in it'),
-      allBreaches[0]?.includes('Nodes with a part in it'),
+      violations[0]?.includes('Nodes with a part in it'),
+      allViolations[0]?.includes('Nodes with a part in it'),
     ]).toEqual([false, true])
   })
 })

@@ -153,8 +153,8 @@ test('counts a wrong answer for each violation that cites a reply, however old',
   const replayed = replay(
     recordRound(fullMission, { seed: 5, nodes: 5, durationMs: 600_000, rules: 'ack-volatile', chaos: 'default' }),
   )
-  const { facts, breaches } = replayed
-  const wrong = breaches.filter(({ before, because }) =>
+  const { facts, violations } = replayed
+  const wrong = violations.filter(({ before, because }) =>
     [...before, ...because].some(n => facts[n]?.kind === 'replied'),
   )
   expect(reportOf(replayed, fullMission).figures.errors.wrong).toBe(wrong.length)

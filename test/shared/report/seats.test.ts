@@ -93,12 +93,14 @@ describe('seat reports', () => {
       replay(recordRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
       mission,
     )
-    expect(wrong.breaches.map(({ invariant, sentence }) => [invariant, sentence])).toEqual([
+    expect(wrong.violations.map(({ invariant, sentence }) => [invariant, sentence])).toEqual([
       ['quorum-to-lead', 'B led term 4 with 2 of 5 votes: B and D. It takes 3.'],
     ])
-    expect(wrong.seats.map(({ node, belief, breaches }) => [node, belief, breaches.map(({ fact }) => fact)])).toEqual([
+    expect(
+      wrong.seats.map(({ node, belief, violations }) => [node, belief, violations.map(({ fact }) => fact)]),
+    ).toEqual([
       ['A', null, []],
-      ['B', 'eager', [wrong.breaches[0]?.fact]],
+      ['B', 'eager', [wrong.violations[0]?.fact]],
       ['C', null, []],
       ['D', null, []],
       ['E', null, []],
@@ -117,10 +119,12 @@ describe('seat reports', () => {
       scenarios['heartbeat']!,
     )
     expect([
-      missed.breaches.map(({ invariant }) => invariant),
-      missed.seats.flatMap(({ breaches }) => breaches),
+      missed.violations.map(({ invariant }) => invariant),
+      missed.seats.flatMap(({ violations }) => violations),
     ]).toEqual([['strong-completeness'], []])
-    expect(wrong.breaches[0]?.witness).toEqual(expect.arrayContaining([...(wrong.seats[1]?.breaches[0]?.did ?? [-1])]))
+    expect(wrong.violations[0]?.witness).toEqual(
+      expect.arrayContaining([...(wrong.seats[1]?.violations[0]?.did ?? [-1])]),
+    )
   })
 
   test('are the same from cached facts, except for decision quality', () => {

@@ -21,7 +21,7 @@ function Moment({ given: { atMs, what, node, was, heard }, words }: { given: Giv
         <p>{words.left(what.at)}</p>
       ) : (
         <p>
-          {words.breach} <b>{missionNow(what.mission)?.invariants[what.invariant]?.words ?? what.invariant}</b>
+          {words.violation} <b>{missionNow(what.mission)?.invariants[what.invariant]?.words ?? what.invariant}</b>
         </p>
       )}
       <p class="quiet">{words.was[was](node)}</p>

@@ -1,6 +1,6 @@
 import { firstCause, worthShowing } from '#shared/analysis/worst-first.ts'
 import type { Par } from '#shared/report/par.ts'
-import { BreachItem, Button, Icon, Verdict } from '../../../components/index.ts'
+import { ViolationItem, Button, Icon, Verdict } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { evidence } from '../../../model/replay/evidence.ts'
@@ -28,7 +28,7 @@ import { missionNow } from '../../../localized/missions.ts'
 const words = hostTexts.debrief
 const askTexts = directTexts.ask
 /** Maximum number of violations listed. The replay has all of them. */
-const breachesMost = 60
+const VIOLATIONS_MAX = 60
 
 /** The debrief page: violations, metrics, replay links, discussion questions, and the setup of the next round. */
 export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView }) {
@@ -164,8 +164,8 @@ interface Kept {
 
 function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
   const seen = session.cockpit.value
-  const feed = seen?.feed(breachesMost) ?? []
-  const broken = seen?.clusters.reduce((sum, one) => sum + one.score().breaches, 0) ?? 0
+  const feed = seen?.feed(VIOLATIONS_MAX) ?? []
+  const broken = seen?.clusters.reduce((sum, one) => sum + one.score().violations, 0) ?? 0
   return (
     <>
       <h2>
@@ -179,7 +179,7 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
           const id = replayOf(item.cluster)
           return (
             <div key={`${item.cluster} ${item.n}`} class="debrief-breach">
-              <BreachItem
+              <ViolationItem
                 invariant={item.invariant}
                 severity={texts.judge.severities[item.severity]}
                 time={`${item.clusterName} ${clockText(item.atMs)}`}
@@ -212,7 +212,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
       const leaderless = one.leaderless(nowMs(one))
       return {
         cluster: one.cluster,
-        breaches: one.above.breaches,
+        violations: one.above.violations,
         // A start position can begin with a leader whose election appears in no fact.
         leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
         overPar: par === undefined ? null : one.earned(nowMs(one)).total - par.total,
@@ -222,13 +222,13 @@ function WatchThis({ session, replayOf, pars }: Kept) {
   const cluster = seen?.clusters.find(one => one.cluster === found?.cluster)
   const id = found === null ? null : replayOf(found.cluster)
   if (found === null || cluster === undefined || id === null) return null
-  const cause = isAtPosition ? firstCause(cluster.above.breaches, n => cluster.fact(n)) : null
+  const cause = isAtPosition ? firstCause(cluster.above.violations, n => cluster.fact(n)) : null
   const { atMs } = cause ?? found
-  const breach =
-    cause?.breach ?? (found.why === 'breach' ? cluster.above.breaches.find(({ n }) => n === found.n) : undefined)
+  const violation =
+    cause?.violation ?? (found.why === 'breach' ? cluster.above.violations.find(({ n }) => n === found.n) : undefined)
   const why =
     found.why === 'breach'
-      ? (session.mission()?.invariants[breach?.invariant ?? '']?.sentence(breach?.values ?? {}) ?? '')
+      ? (session.mission()?.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
       : found.why === 'leaderless'
         ? words.noLeader(secondsText(found.forMs, 'running'))
         : words.offPar(found.overPar)

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { BreachItem, Lamp } from '../../../components/index.ts'
+import { ViolationItem, Lamp } from '../../../components/index.ts'
 import type { FeedItem, Lamp as LampSeen, ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { isTried, standingText } from '../../../model/cluster/standing-words.ts'
 import { play } from '../../../sound/index.ts'
@@ -24,7 +24,7 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
   const [shown, setShown] = useState<FeedItem | null>(null)
   const place = useRef<HTMLElement>(null)
   const feed = seen?.feed(feedMost) ?? []
-  const total = seen?.clusters.reduce((sum, one) => sum + one.score().breaches, 0) ?? 0
+  const total = seen?.clusters.reduce((sum, one) => sum + one.score().violations, 0) ?? 0
   const heard = useRef(total)
   useEffect(() => {
     if (total > heard.current) play('glass')
@@ -58,7 +58,7 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
             const facts = witnessOf(session, item).length
             return (
               <div key={keyOf(item)} data-breach={keyOf(item)}>
-                <BreachItem
+                <ViolationItem
                   invariant={item.invariant}
                   severity={texts.severities[item.severity]}
                   time={`${item.clusterName} ${clockText(item.atMs)}`}

@@ -38,7 +38,7 @@ function Numbers({ session, cluster }: { session: Session; cluster: ClusterSeen 
     {
       label: texts.safety,
       value: safetyText(score.safety),
-      note: score.breaches === 0 ? null : texts.broken(score.breaches),
+      note: score.violations === 0 ? null : texts.broken(score.violations),
     },
     ...(!cluster.asked
       ? []

@@ -19,7 +19,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
   const mission = session.mission()
   const facts = witnessOf(session, item)
   const list = useRef<HTMLOListElement>(null)
-  const breach = cluster?.fact(item.n)
+  const violation = cluster?.fact(item.n)
   const [at, setAt] = useState(0)
   const shown = cluster?.fact(facts[at] ?? -1) ?? null
   useEffect(() => {
@@ -76,7 +76,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
                   ) : (
                     <>
                       <time class="mono">{clockText(fact.atMs)}</time>
-                      <span>{factWords(fact, mission, breach?.kind === 'breached' ? breach : undefined)}</span>
+                      <span>{factWords(fact, mission, violation?.kind === 'breached' ? violation : undefined)}</span>
                     </>
                   )}
                 </button>
@@ -113,6 +113,6 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
 
 /** Returns the numbers of the facts that a violation cites, in ascending order. */
 export function witnessOf(session: Session, item: FeedItem): number[] {
-  const breach = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster)?.fact(item.n) ?? null
-  return breach === null ? [] : [...new Set([...breach.because, ...breach.before])].toSorted((a, b) => a - b)
+  const violation = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster)?.fact(item.n) ?? null
+  return violation === null ? [] : [...new Set([...violation.because, ...violation.before])].toSorted((a, b) => a - b)
 }

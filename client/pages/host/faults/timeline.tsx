@@ -29,7 +29,7 @@ const lowPx = 690
 const rowsMost = 3
 /** Maximum number of bands for faults that have started. Older ones are in the replay. */
 const bandsMost = 24
-const breachesMost = 40
+const VIOLATIONS_MAX = 40
 
 interface ScriptProps {
   session: Session
@@ -203,7 +203,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
             bandOf(step, `loaded ${at}`, nowMs + step.atMs, lobby.durationMs),
           ),
         ]}
-        breaches={cluster.above.breaches.slice(-breachesMost).map(one => ({
+        violations={cluster.above.violations.slice(-VIOLATIONS_MAX).map(one => ({
           key: `${one.n}`,
           atMs: one.atMs,
           label: texts.plans.broke(one.invariant, clockText(one.atMs)),
@@ -264,7 +264,7 @@ export function waitsFor(when: PlanCondition): string {
     case 'reached':
       return waits.reached(when.milestone)
     case 'breach':
-      return waits.breach(when.claim)
+      return waits.violation(when.claim)
   }
 }
 

@@ -52,10 +52,10 @@ export function TheirRound({ from }: { from: Origin | null }) {
   )
 }
 
-function Summary({ report: { seats, figures, breaches }, node }: { report: Report; node: string }) {
+function Summary({ report: { seats, figures, violations }, node }: { report: Report; node: string }) {
   const seat = seats.find(one => one.node === node)
   const quality = seat?.quality ?? null
-  const [worst] = breaches
+  const [worst] = violations
   return (
     <>
       <p>
@@ -63,7 +63,7 @@ function Summary({ report: { seats, figures, breaches }, node }: { report: Repor
         {quality !== null && quality.offered > 0 && texts.decided(quality.agreed, quality.offered)}
       </p>
       <p class="quiet">
-        {worst === undefined ? texts.noBreach : `${texts.breaches(breaches.length)} ${worst.sentence}`}
+        {worst === undefined ? texts.noViolation : `${texts.violations(violations.length)} ${worst.sentence}`}
       </p>
     </>
   )

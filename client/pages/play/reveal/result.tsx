@@ -31,7 +31,7 @@ export function Result({
   const say = texts.number
   const paid = mission.figures[mission.pay.figure ?? '']
   const ownCost = moments
-    .filter(one => one.kind !== 'breach' || mission.pay.payer?.(one.breach) === node)
+    .filter(one => one.kind !== 'breach' || mission.pay.payer?.(one.violation) === node)
     .reduce((sum, { cost }) => sum + cost, 0)
   const missed = Object.entries(mission.figures).flatMap(([id, figure]) =>
     meets(figure, figures?.[id] ?? null) === false

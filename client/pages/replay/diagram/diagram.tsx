@@ -15,7 +15,7 @@ import { litBy } from '../../../model/diagram/lit.ts'
 import { matchBeside } from '../../../model/diagram/search.ts'
 import { fitted, panned, whole, zoomed } from '../../../model/diagram/view.ts'
 import { hopsOf } from '../../../model/diagram/way.ts'
-import type { BreachWalk, Round } from '../../../model/replay/replay.ts'
+import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.ts'
 import { readPalette } from '../../../stage/palette.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { DiagramBar } from './bar.tsx'
@@ -50,7 +50,7 @@ export interface DiagramProps {
   round: Round
   knowledge: Knowledge
   /** The violation whose witness is marked, or null. */
-  walk: BreachWalk | null
+  walk: ViolationWalkthrough | null
   index: FactNo
   nowMs: SimMs
   playing: boolean

@@ -5,7 +5,7 @@ import type { Axis, AxisKind } from '../../../model/diagram/axis.ts'
 import type { Line } from '../../../model/diagram/lines.ts'
 import { fitted, following } from '../../../model/diagram/view.ts'
 import type { View } from '../../../model/diagram/view.ts'
-import type { BreachWalk, Round } from '../../../model/replay/replay.ts'
+import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import type { KnownTo } from './picture.ts'
@@ -26,8 +26,8 @@ export function useChart(round: Round, kind: AxisKind, lines: readonly Line[]): 
 }
 
 /** Holds the visible range. It resets for a new violation or axis, and pages to follow the cursor. */
-export function useView(chart: Chart, walk: BreachWalk | null, place: number): [View, (view: View) => void] {
-  const held = useRef<{ chart: Chart; walk: BreachWalk | null; place: number; view: View } | null>(null)
+export function useView(chart: Chart, walk: ViolationWalkthrough | null, place: number): [View, (view: View) => void] {
+  const held = useRef<{ chart: Chart; walk: ViolationWalkthrough | null; place: number; view: View } | null>(null)
   const [, drawAgain] = useState(0)
   const before = held.current
   if (before === null || before.chart !== chart || before.walk !== walk)

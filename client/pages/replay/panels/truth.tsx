@@ -7,7 +7,7 @@ import { HeldTable } from '../../../components/stage/held-table.tsx'
 import { PacketLegend } from '../../../components/stage/packet-legend.tsx'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import type { Player } from '../../../model/replay/player.ts'
-import type { BreachWalk, Round } from '../../../model/replay/replay.ts'
+import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.ts'
 import type { StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/replay.ts'
 import { Witness } from './witness.tsx'
@@ -24,7 +24,7 @@ export interface TruthProps {
   badges: ReadonlySignal<readonly Badge[]> | null
   /** The node whose knowledge decides what is greyed out, or null. */
   greyFor: NodeId | null
-  walk: BreachWalk | null
+  walk: ViolationWalkthrough | null
   index: FactNo
   nowMs: SimMs
   playing: boolean

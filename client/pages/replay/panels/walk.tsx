@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { Button, Icon, LampGlyph } from '../../../components/index.ts'
 import { byWorst, witnessBeside } from '../../../model/replay/replay.ts'
-import type { BreachWalk, Round } from '../../../model/replay/replay.ts'
+import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
@@ -11,7 +11,7 @@ export interface WalkProps {
   round: Round
   chosen: number | null
   index: FactNo
-  onChoose: (breach: number) => void
+  onChoose: (violation: number) => void
   onFact: (fact: FactNo) => void
   /** Opens the what-if in which every node follows the rules; null if the round cannot be forked. */
   onTry: (() => void) | null
@@ -20,26 +20,26 @@ export interface WalkProps {
 
 /** Lists the round's violations, and steps through the witness of the selected one. */
 export function Walk({ round, chosen, index, onChoose, onFact, onTry, children }: WalkProps) {
-  const { breaches } = round
-  const walk = chosen === null ? undefined : breaches[chosen]
+  const { violations } = round
+  const walk = chosen === null ? undefined : violations[chosen]
   // Memoised because there may be hundreds, and the panel re-renders ten times a second during playback.
   const choose = useRef(onChoose)
   choose.current = onChoose
   const list = useMemo(
     () =>
       byWorst(round).map(at => {
-        const breach = breaches[at]
-        return breach === undefined ? null : (
-          <li key={breach.n}>
+        const violation = violations[at]
+        return violation === undefined ? null : (
+          <li key={violation.n}>
             <button type="button" aria-current={at === chosen} onClick={() => choose.current(at)}>
-              <time class="mono">{clockText(breach.atMs)}</time>
-              <b class="mono">{breach.invariant}</b>
-              <span>{breach.sentence}</span>
+              <time class="mono">{clockText(violation.atMs)}</time>
+              <b class="mono">{violation.invariant}</b>
+              <span>{violation.sentence}</span>
             </button>
           </li>
         )
       }),
-    [breaches, chosen],
+    [violations, chosen],
   )
   return (
     <aside class="walk" aria-label={texts.walk.label}>
@@ -48,8 +48,8 @@ export function Walk({ round, chosen, index, onChoose, onFact, onTry, children }
           <div class="walk-none">
             <LampGlyph state={round.isTried ? 'kept' : 'untried'} sizePx={24} />
             <div>
-              <h2>{round.isTried ? texts.noBreach : texts.untried}</h2>
-              <p class="quiet">{texts.noBreachWords}</p>
+              <h2>{round.isTried ? texts.noViolation : texts.untried}</h2>
+              <p class="quiet">{texts.noViolationHint}</p>
             </div>
           </div>
           <div class="walk-rule">
@@ -64,7 +64,7 @@ export function Walk({ round, chosen, index, onChoose, onFact, onTry, children }
       ) : (
         <>
           <h2 class="walk-head">
-            {texts.walk.head(breaches.length)}
+            {texts.walk.head(violations.length)}
             <span>{texts.walk.key}</span>
           </h2>
           <ul class="walk-list">{list}</ul>
@@ -81,7 +81,7 @@ function Steps({
   index,
   onFact,
   onTry,
-}: Omit<WalkProps, 'round' | 'chosen' | 'onChoose' | 'children'> & { walk: BreachWalk }) {
+}: Omit<WalkProps, 'round' | 'chosen' | 'onChoose' | 'children'> & { walk: ViolationWalkthrough }) {
   const { steps } = walk
   const how = texts.walk.how(walk.invariant)
   const current = steps.findIndex(one => one.fact.n === index)

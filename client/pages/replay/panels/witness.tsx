@@ -3,7 +3,7 @@ import { useSize } from '../../../components/hooks/use-size.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { nodesOf } from '../../../model/replay/replay.ts'
-import type { BreachWalk, Round } from '../../../model/replay/replay.ts'
+import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.ts'
 import { flightAt } from '../../../stage/flight.ts'
 import { layoutNodes } from '../../../stage/layout.ts'
 import type { Spot, StagePacket } from '../../../stage/scene.ts'
@@ -25,7 +25,7 @@ export function Witness({
 }: {
   round: Round
   bare: boolean
-  walk: BreachWalk
+  walk: ViolationWalkthrough
   index: FactNo
   now: () => SimMs
   playing: boolean

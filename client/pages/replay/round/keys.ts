@@ -7,7 +7,7 @@ export interface ReplayKeys {
   step(by: 1 | -1): void
   home(): void
   end(): void
-  breach(): void
+  nextViolation(): void
   walk(by: 1 | -1): void
   whatIf(): void
   open(): void
@@ -111,7 +111,7 @@ export function useReplayKeys(keys: ReplayKeys): void {
           break
         case 'b':
         case 'B':
-          latest.current.breach()
+          latest.current.nextViolation()
           break
         case '.':
           latest.current.walk(1)

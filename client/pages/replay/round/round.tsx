@@ -54,7 +54,7 @@ export function RoundPage({
         onSeek={seek}
         onToggle={cursor.toggle}
         onStep={cursor.step}
-        onBreach={page.choose}
+        onViolation={page.choose}
         moments={page.moments}
         partsMs={page.parts?.atMs ?? null}
         onMoments={() => setSheet('moments')}

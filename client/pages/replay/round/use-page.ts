@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { byWorst, nextBreach, witnessBeside } from '../../../model/replay/replay.ts'
+import { byWorst, nextViolation, witnessBeside } from '../../../model/replay/replay.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { ALL_GOOD } from '../../../model/what-if/alternatives.ts'
 import { useBranches } from '../what-if/use-branches.ts'
@@ -15,13 +15,13 @@ import { useWall } from './wall.tsx'
 export type Page = ReturnType<typeof usePage>
 
 export function usePage(round: Round) {
-  const { replayed, breaches } = round
+  const { replayed, violations } = round
   const { header } = replayed.recording
   const [picked, setPicked] = useState<NodeId | null>(null)
   const cursor = useCursor(round, picked)
   const { nowMs, index, seek, goTo } = cursor
   const [walk, setWalk] = useState<number | null>(() => byWorst(round)[0] ?? null)
-  const chosen = walk === null ? null : (breaches[walk] ?? null)
+  const chosen = walk === null ? null : (violations[walk] ?? null)
   const [below, setBelow] = useState<'facts' | 'whatIf'>('facts')
   const [view, setView] = useState<View>(location.hash === '#above' ? 'stage' : 'diagram')
   const [wall, toggleWall] = useWall()
@@ -31,10 +31,10 @@ export function usePage(round: Round) {
   const { branch, setBranch } = branches
   const moments = useMoments(round)
 
-  const choose = (breach: number): void => {
-    const one = breaches[breach]
+  const choose = (violationIndex: number): void => {
+    const one = violations[violationIndex]
     if (one === undefined) return
-    setWalk(breach)
+    setWalk(violationIndex)
     goTo(one.n)
   }
   // The URL's hash may select a violation by its fact number, a time in ms (`#t=61500`), or a time with the what-if
@@ -44,8 +44,8 @@ export function usePage(round: Round) {
     const atMs = /^#(?:t|what-if)=(\d{1,9})$/.exec(location.hash)?.[1]
     if (atMs !== undefined) seek(Number(atMs))
     if (location.hash.startsWith('#what-if=')) setBelow('whatIf')
-    const breach = asked === undefined ? -1 : breaches.findIndex(one => one.n === Number(asked))
-    if (breach >= 0) choose(breach)
+    const violationIndex = asked === undefined ? -1 : violations.findIndex(one => one.n === Number(asked))
+    if (violationIndex >= 0) choose(violationIndex)
   }, [round])
   const parts = branch?.firstDifference ?? null
   const toParting = (): void => {
@@ -80,8 +80,8 @@ export function usePage(round: Round) {
     step: cursor.step,
     home: () => seek(0),
     end: () => seek(round.endMs),
-    breach: () => {
-      const next = nextBreach(round, index)
+    nextViolation: () => {
+      const next = nextViolation(round, index)
       if (next !== null) choose(next)
     },
     walk: by => {

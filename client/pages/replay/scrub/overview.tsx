@@ -68,7 +68,7 @@ export function Overview({
       class="overview"
       ref={place}
       role="img"
-      aria-label={texts.overview(round.breaches.length)}
+      aria-label={texts.overview(round.violations.length)}
       onPointerDown={event => {
         event.currentTarget.setPointerCapture(event.pointerId)
         seek(event)
@@ -85,7 +85,7 @@ export function Overview({
           style={{ left: percent(band.fromMs), width: `calc(${percent(band.toMs)} - ${percent(band.fromMs)})` }}
         />
       ))}
-      {round.breaches.map(({ n, atMs }) => (
+      {round.violations.map(({ n, atMs }) => (
         <i key={n} class="overview-breach" style={{ left: percent(atMs) }} />
       ))}
       {marks.map(ms => (

@@ -21,7 +21,7 @@ export interface ScrubProps {
   onSeek: (ms: SimMs) => void
   onToggle: () => void
   onStep: (by: 1 | -1) => void
-  onBreach: (breach: number) => void
+  onViolation: (violation: number) => void
   moments: MomentsHeld
   /** When the open comparison diverges from the round, or null. */
   partsMs: SimMs | null
@@ -43,7 +43,7 @@ export function Scrub({
   onSeek,
   onToggle,
   onStep,
-  onBreach,
+  onViolation,
   moments,
   partsMs,
   onMoments,
@@ -104,12 +104,12 @@ export function Scrub({
         marks={marks}
         rowsMost={BAND_ROWS_MAX}
         onSeek={onSeek}
-        breaches={round.breaches.map((breach, at) => ({
+        violations={round.violations.map((violation, at) => ({
           key: String(at),
-          atMs: breach.atMs,
-          label: texts.broke(breach.invariant, clockText(breach.atMs)),
+          atMs: violation.atMs,
+          label: texts.broke(violation.invariant, clockText(violation.atMs)),
         }))}
-        onBreach={key => onBreach(Number(key))}
+        onViolation={key => onViolation(Number(key))}
       >
         <Activity round={round} fromMs={part.fromMs} toMs={part.toMs} />
         {partsMs !== null && partsMs >= part.fromMs && partsMs <= part.toMs && (

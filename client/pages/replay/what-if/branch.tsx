@@ -6,7 +6,7 @@ import { saveFile } from '../../../link/storage/save-file.ts'
 import type { Beside } from '../../../model/what-if/fork-view.ts'
 import { factIndexAt } from '../../../model/replay/replay.ts'
 import type { Round } from '../../../model/replay/replay.ts'
-import { firstBreaches, namesOf } from '../../../model/replay/side-by-side.ts'
+import { firstViolations, namesOf } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
 import { clockText } from '#shared/i18n/format.ts'
@@ -102,7 +102,7 @@ export function BranchPanel({
               </button>
             )}
           </p>
-          <FirstBreaches round={branch.round} name={null} onSeek={onSeek} />
+          <FirstViolations round={branch.round} name={null} onSeek={onSeek} />
           {fork.taken.length > 0 && (
             <p>
               {texts.taken(fork.taken.join(' '))} {texts.kept(fork.kept)}
@@ -128,7 +128,7 @@ export function BranchPanel({
 }
 
 /** Lists the first violation of each invariant, as links. `name` is the cluster's, or null for a fork. */
-export function FirstBreaches({
+export function FirstViolations({
   round,
   name,
   onSeek,
@@ -137,7 +137,7 @@ export function FirstBreaches({
   name: string | null
   onSeek: (ms: SimMs) => void
 }) {
-  const first = firstBreaches(round)
+  const first = firstViolations(round)
   return (
     <section class="branch-breaches">
       <h3>{first.length === 0 ? texts.breaksNone(name) : texts.breaks(name)}</h3>

@@ -7,7 +7,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { figuresBeside, namesOf } from '../../../model/replay/side-by-side.ts'
 import type { FigureRow } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { FirstBreaches } from './branch.tsx'
+import { FirstViolations } from './branch.tsx'
 import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.compare
@@ -50,8 +50,8 @@ export function Compared({ round, branch, onSeek, onParting, onClose }: Compared
         </p>
       )}
       <Figures round={round} other={branch.round} names={names} />
-      <FirstBreaches round={round} name={names[0]} onSeek={onSeek} />
-      <FirstBreaches round={branch.round} name={names[1]} onSeek={onSeek} />
+      <FirstViolations round={round} name={names[0]} onSeek={onSeek} />
+      <FirstViolations round={branch.round} name={names[1]} onSeek={onSeek} />
     </section>
   )
 }

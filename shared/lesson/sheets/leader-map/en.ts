@@ -70,7 +70,7 @@ export const words = {
   crashed: ({ node, term }: Reign) => `${node} led term ${term}, and crashed.`,
   expired: (times: number) =>
     times === 1 ? 'A customer waited in vain.' : `A customer waited in vain. That happened ${times} times.`,
-  breached: (invariant: string) =>
+  violated: (invariant: string) =>
     Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'A guarantee broke.',
   noMoment: 'Think of a way that did not happen here.',
   what: 'What goes wrong',

@@ -64,7 +64,7 @@ export const words: LeaderMapWords = {
   paused: ({ node, term }) => `${node} lideraba el mandato ${term}, y se quedó parado sin saberlo.`,
   crashed: ({ node, term }) => `${node} lideraba el mandato ${term}, y se cayó.`,
   expired: times => (times === 1 ? 'Un cliente esperó en vano.' : `Un cliente esperó en vano. Pasó ${times} veces.`),
-  breached: invariant => Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'Se rompió una garantía.',
+  violated: invariant => Object.entries(invariants).find(([id]) => id === invariant)?.[1] ?? 'Se rompió una garantía.',
   noMoment: 'Piensa en una forma que aquí no se dio.',
   what: 'Qué falla',
   ways: {

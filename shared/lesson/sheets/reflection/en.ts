@@ -40,7 +40,7 @@ export const words = {
   text: 'Your answer',
   textHint: 'What happened, why, and what would you do?',
   moment: 'The most expensive moment',
-  breach: 'A guarantee broke:',
+  violation: 'A guarantee broke:',
   left: (node: string) => `A customer waited at ${node}, and left without an answer.`,
   was: {
     running: (node: string) => `What ${node} had last heard from the others:`,

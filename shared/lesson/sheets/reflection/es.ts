@@ -34,7 +34,7 @@ export const words: ReflectionWords = {
   text: 'Tu respuesta',
   textHint: '¿Qué pasó, por qué, y qué harías tú?',
   moment: 'El momento más caro',
-  breach: 'Se rompió una garantía:',
+  violation: 'Se rompió una garantía:',
   left: node => `Un cliente esperó en ${node}, y se fue sin respuesta.`,
   was: {
     running: node => `Lo último que ${node} había oído de los demás:`,

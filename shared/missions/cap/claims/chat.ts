@@ -23,7 +23,7 @@ export const replyAfterParent: Invariant<object> = {
   init: () => ({}),
   folds: {
     replied(_state, { request, reply, node, n, atMs }, judge) {
-      if (showsOrphan(reply as Reply)) judge.breach(request, [n], { node, atMs })
+      if (showsOrphan(reply as Reply)) judge.reportViolation(request, [n], { node, atMs })
     },
   },
   trials: eachTries<NodeId>({
@@ -71,7 +71,7 @@ export const chatOpen: Invariant<Posting> = {
   due({ waiting }, request, judge) {
     const post = waiting[request]
     delete waiting[request]
-    if (post !== undefined) judge.breach(request, [post.fact], { node: post.node, atMs: post.atMs })
+    if (post !== undefined) judge.reportViolation(request, [post.fact], { node: post.node, atMs: post.atMs })
   },
   trials: eachTries<NodeId>({ requested: ({ node, operation }) => (operation.kind === 'post' ? node : null) }),
   sentence: v =>

@@ -48,7 +48,7 @@ export const freshOrMarked: Invariant<State> = {
       for (const maker of cluster.nodes) {
         const made = question.answered[maker]
         if (made === undefined || made.entry <= (reply.counts[maker] ?? 0)) continue
-        judge.breach(fact.request, [made.fact, question.fact, fact.n], {
+        judge.reportViolation(fact.request, [made.fact, question.fact, fact.n], {
           node: fact.node,
           amount: reply.amount,
           askedMs: question.atMs,

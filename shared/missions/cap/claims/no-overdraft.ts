@@ -40,7 +40,7 @@ export const noOverdraft: Invariant<{ books: { [node: NodeId]: Books } }> = {
       if (paidOut <= paidIn) return
       const debtor = all.reduce((worst, one) => (one.part < worst.part ? one : worst), own)
       const counted = all.filter(one => one === debtor || one.paid + one.deposited > 0)
-      judge.breach(`${node} ${paid}`, inOrder(...counted.map(({ fact }) => fact)), {
+      judge.reportViolation(`${node} ${paid}`, inOrder(...counted.map(({ fact }) => fact)), {
         node,
         atMs,
         paidOut,

@@ -58,7 +58,11 @@ export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts }
       const made = heal.answered[maker]
       if (made === undefined || nodes.every(node => node === maker || (stored[node]?.[maker] ?? 0) >= made.entry))
         continue
-      judge.breach(`${maker} ${heal.atMs}`, [made.fact, heal.fact], { maker, madeMs: made.atMs, healedMs: heal.atMs })
+      judge.reportViolation(`${maker} ${heal.atMs}`, [made.fact, heal.fact], {
+        maker,
+        madeMs: made.atMs,
+        healedMs: heal.atMs,
+      })
     }
   },
   trials: trials<Healing>({

@@ -48,7 +48,7 @@ export const leaderReturns: Invariant<RecoveryWatch> = {
       leasedUntilMs(state.leases) > state.calmMs
     )
       return
-    judge.breach(key, state.calmed, { sinceMs: state.calmMs })
+    judge.reportViolation(key, state.calmed, { sinceMs: state.calmMs })
   },
   // Everything is whole and nobody leads, from the start of the round or from a heal on; over when somebody does.
   trials: trials<RecoveryWatch & { countedMs: SimMs | null }>({

@@ -117,7 +117,7 @@ const folds: Folds<State> = {
     const heard = led?.heard ?? null
     const { term } = fact.reply as { kind: string; term: number }
     if (led !== null && heard !== null && term < heard.term) {
-      judge.breach(`${fact.node} served ${term} knowing ${heard.term}`, [...knowing(led, heard), fact.n], {
+      judge.reportViolation(`${fact.node} served ${term} knowing ${heard.term}`, [...knowing(led, heard), fact.n], {
         node: fact.node,
         term,
         heard: heard.term,
@@ -170,7 +170,7 @@ export const stepsDown: Invariant<State> = {
     const heard = led?.heard ?? null
     if (led === null || heard === null || !heard.running) return
     if (heard.runsMs + judge.nowMs - heard.sinceMs < layDownMs(cluster)) return
-    judge.breach(`${node} led ${led.term} knowing ${heard.term}`, knowing(led, heard), {
+    judge.reportViolation(`${node} led ${led.term} knowing ${heard.term}`, knowing(led, heard), {
       node,
       term: led.term,
       heard: heard.term,

@@ -15,7 +15,11 @@ function speaks(state: Terms, node: NodeId, term: number, fact: FactNo, judge: J
   const highest = state.highest[node]
   if (highest === undefined || term > highest.term) state.highest[node] = { term, fact }
   else if (term < highest.term)
-    judge.breach(`${node} ${term} after ${highest.term}`, [highest.fact, fact], { node, term, highest: highest.term })
+    judge.reportViolation(`${node} ${term} after ${highest.term}`, [highest.fact, fact], {
+      node,
+      term,
+      highest: highest.term,
+    })
 }
 
 /** The highest term that each node has spoken of, and the lowest in which it may still give a vote. */
@@ -140,7 +144,7 @@ export const noStaleServe: Invariant<Served> = {
       if (latest === null || term >= latest.term)
         state.latest = latest !== null && term === latest.term ? latest : { term, node: fact.node, fact: fact.n }
       else
-        judge.breach(`${fact.node} term ${term} after ${latest.term}`, [latest.fact, fact.n], {
+        judge.reportViolation(`${fact.node} term ${term} after ${latest.term}`, [latest.fact, fact.n], {
           node: fact.node,
           term,
           later: latest.term,

@@ -49,7 +49,7 @@ export const noDoubleCharge: Invariant<State> = {
         if (isFirst || first === undefined) continue
         const odd = key === purchase ? first.key : key
         const made = key === first.key ? undefined : madeUp[odd]
-        judge.breach(`${purchase} ${place}`, inOrder(first.fact, fact.n, made?.fact ?? fact.n), {
+        judge.reportViolation(`${purchase} ${place}`, inOrder(first.fact, fact.n, made?.fact ?? fact.n), {
           purchase,
           bank: fact.node,
           firstMs: first.atMs,

@@ -50,7 +50,7 @@ export const shortLine: Invariant<Line> = {
   folds: joined<Line>(lineFolds, {
     acted(line, { n, node, atMs, action }, judge) {
       if (action.kind === 'take' && behindDesk(line) === PLACES + 1)
-        judge.breach(String(n), [...line.taken], { payer: node, waiting: PLACES + 1, atMs })
+        judge.reportViolation(String(n), [...line.taken], { payer: node, waiting: PLACES + 1, atMs })
     },
   }),
   trials: fullLinesTry,

@@ -30,7 +30,7 @@ export const noLostPayment: Invariant<Paid> = {
       const purchase = purchaseOf(reply)
       if (reply.kind !== 'paid' || booked.first[purchase] !== undefined) return
       const word = reply.booked === null ? undefined : said[reply.booked]
-      judge.breach(purchase, inOrder(word?.fact ?? fact.n, fact.n), {
+      judge.reportViolation(purchase, inOrder(word?.fact ?? fact.n, fact.n), {
         purchase,
         till: fact.node,
         atMs: fact.atMs,
@@ -48,7 +48,7 @@ function compare({ booked, denied }: Unpaid, purchase: string, judge: Judge): vo
   const booking = booked.first[purchase]
   const denial = denied[purchase]
   if (booking === undefined || denial === undefined) return
-  judge.breach(purchase, inOrder(booking.fact, denial.fact), {
+  judge.reportViolation(purchase, inOrder(booking.fact, denial.fact), {
     purchase,
     bank: booking.node,
     bookedMs: booking.atMs,

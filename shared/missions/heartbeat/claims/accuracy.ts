@@ -117,7 +117,7 @@ export const accuracyReturns: Invariant<State> = {
       one.runsMs + judge.nowMs - one.sinceMs < limit(cluster)
     )
       return
-    judge.breach(`${observer} ${peer} ${one.fact}`, [suspected.fact, one.fact], {
+    judge.reportViolation(`${observer} ${peer} ${one.fact}`, [suspected.fact, one.fact], {
       node: observer,
       peer,
       suspectedMs: suspected.atMs,

@@ -113,13 +113,17 @@ export const strongCompleteness: Invariant<State> = {
     const { crash } = owed
     const last = state.watch.heard[observer]?.[peer]
     const heard = last === undefined || last.fact < crash.fact ? null : last
-    judge.breach(`${observer} ${peer} ${crash.fact}`, heard === null ? [crash.fact] : inOrder(heard.fact, crash.fact), {
-      node: observer,
-      peer,
-      crashMs: crash.atMs,
-      heardMs: heard?.atMs ?? null,
-      withinMs: cluster.timings['detectMs'] as number,
-    })
+    judge.reportViolation(
+      `${observer} ${peer} ${crash.fact}`,
+      heard === null ? [crash.fact] : inOrder(heard.fact, crash.fact),
+      {
+        node: observer,
+        peer,
+        crashMs: crash.atMs,
+        heardMs: heard?.atMs ?? null,
+        withinMs: cluster.timings['detectMs'] as number,
+      },
+    )
   },
   sentence: v =>
     `${v['peer']} crashed at ${clockText(Number(v['crashMs']), 'm:ss')}${v['heardMs'] === null ? '' : `, its last heartbeat reached ${v['node']} at ${clockText(Number(v['heardMs']), 'm:ss')}`}, and ${inSeconds(Number(v['withinMs']), 'whole')} s later ${v['node']} still believed that it was alive.`,

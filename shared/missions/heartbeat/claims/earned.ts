@@ -30,7 +30,7 @@ const folds = joined<State>(
       const intervalMs = state.watch.intervalMs[change.peer] ?? beatIntervalMs
       const least = earnedMs - Math.max(0, beatIntervalMs - intervalMs)
       if (heard !== undefined && fact.atMs - heard.atMs < least) {
-        judge.breach(`${change.observer} ${change.peer} ${fact.n}`, inOrder(heard.fact, fact.n), {
+        judge.reportViolation(`${change.observer} ${change.peer} ${fact.n}`, inOrder(heard.fact, fact.n), {
           node: change.observer,
           peer: change.peer,
           afterMs: fact.atMs - heard.atMs,

@@ -42,7 +42,7 @@ export const boundedWait: Invariant<State> = {
       const asked = state.asked[fact.customer]
       // After a crash the request waits nowhere, and its end has no node.
       if (asked?.request === fact.request && fact.node !== null)
-        judge.breach(fact.request, [asked.fact, fact.n], { node: asked.node, page: asked.page })
+        judge.reportViolation(fact.request, [asked.fact, fact.n], { node: asked.node, page: asked.page })
     },
   },
   trials: eachTries({ replied: ({ node }) => node, expired: ({ node }) => node }),

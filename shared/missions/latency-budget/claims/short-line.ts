@@ -46,7 +46,7 @@ export const shortLine: Invariant<Lines> = {
   init,
   folds: following(({ places, setBy }, { n, node, action }, line, judge) => {
     if (action.kind === 'take')
-      judge.breach(String(n), inOrder(...line, n, ...(setBy === null ? [] : [setBy])), {
+      judge.reportViolation(String(n), inOrder(...line, n, ...(setBy === null ? [] : [setBy])), {
         node,
         count: line.length + 1,
         places,

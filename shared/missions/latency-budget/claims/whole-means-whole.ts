@@ -33,7 +33,11 @@ export const wholeMeansWhole: Invariant<State> = {
       if (asked === undefined || kind !== 'whole') return
       const came = Object.values(asked.came)
       if (came.length < PARTS.length)
-        judge.breach(fact.request, inOrder(asked.fact, ...came, fact.n), { node: fact.node, page, had: came.length })
+        judge.reportViolation(fact.request, inOrder(asked.fact, ...came, fact.n), {
+          node: fact.node,
+          page,
+          had: came.length,
+        })
     },
   },
   trials: eachTries({ replied: ({ node }) => node }),

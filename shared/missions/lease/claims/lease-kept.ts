@@ -33,7 +33,7 @@ export const leaseKept: Invariant<State> = {
       const { token } = message
       const lease = leases[token]
       if (lease !== undefined && atMs >= lease.endsMs)
-        judge.breach(String(token), [...lease.facts, n], { node, token, atMs, endsMs: lease.endsMs })
+        judge.reportViolation(String(token), [...lease.facts, n], { node, token, atMs, endsMs: lease.endsMs })
     },
   },
   trials: eachTries({ sent: ({ body }) => (body.kind === 'write' ? body : null) }),

@@ -24,7 +24,7 @@ export const noLostUpdate: Invariant<State> = {
       const first = (told[count] ??= { fact: n, node, atMs })
       if (first.fact === n) return
       const values = { count, first: first.node, firstMs: first.atMs, second: node, atMs, store: nodeIn('file', roles) }
-      judge.breach(String(n), [first.fact, n], values)
+      judge.reportViolation(String(n), [first.fact, n], values)
     },
   },
   trials: eachTries({ replied: ({ reply }) => reply }),

@@ -96,13 +96,17 @@ export const rightAnswer: Invariant<State> = {
             : truth === 'after'
               ? wayOf(state, second, first)
               : [first.fact, second.fact]
-        judge.breach(`${fact.node} ${reply.first} ${reply.second} ${reply.relation}`, inOrder(...shown, fact.n), {
-          node: fact.node,
-          first: reply.first,
-          second: reply.second,
-          said: reply.relation,
-          truth,
-        })
+        judge.reportViolation(
+          `${fact.node} ${reply.first} ${reply.second} ${reply.relation}`,
+          inOrder(...shown, fact.n),
+          {
+            node: fact.node,
+            first: reply.first,
+            second: reply.second,
+            said: reply.relation,
+            truth,
+          },
+        )
       },
     },
   ),

@@ -47,7 +47,7 @@ export const adoptHighest: Invariant<State> = {
       const reports = promises.map(({ report }) => report)
       if (isAllowedBy(reports, gate, majority)) return
       const highest = reports.length < majority ? null : highestOf(reports)
-      judge.breach(`${flight} ${number}`, inOrder(...promises.map(({ fact }) => fact), n), {
+      judge.reportViolation(`${flight} ${number}`, inOrder(...promises.map(({ fact }) => fact), n), {
         node,
         flight,
         number,

@@ -53,7 +53,7 @@ export const agreement: Invariant<Tally> = {
         const { flight } = second
         const [first = second] = tally.chosen[flight] ?? []
         if (first === second) continue
-        judge.breach(`${flight} ${second.gate}`, inOrder(...first.facts, ...second.facts), {
+        judge.reportViolation(`${flight} ${second.gate}`, inOrder(...first.facts, ...second.facts), {
           flight,
           first: first.gate,
           firstNumber: first.number,
@@ -89,7 +89,7 @@ export const chosenBeforeSaid: Invariant<Tally> = {
     replied({ chosen }, fact, judge) {
       const { flight, gate } = fact.reply as Reply
       if (chosen[flight]?.some(one => one.gate === gate) !== true)
-        judge.breach(fact.request, [fact.n], { node: fact.node, flight, gate, atMs: fact.atMs })
+        judge.reportViolation(fact.request, [fact.n], { node: fact.node, flight, gate, atMs: fact.atMs })
     },
   },
   trials: eachTries({ replied: ({ reply }) => reply }),
@@ -119,7 +119,7 @@ export const validity: Invariant<Tally & { wishes: { [flight: number]: Gate[] } 
         if (state.wishes[flight]?.includes(gate) === true) continue
         const { number, facts } =
           Object.values(state.votes).find(one => one?.flight === flight && one.gate === gate) ?? chosen
-        judge.breach(`${flight} ${gate}`, inOrder(...facts.slice(0, 1), ...chosen.facts), {
+        judge.reportViolation(`${flight} ${gate}`, inOrder(...facts.slice(0, 1), ...chosen.facts), {
           node: ownerOf(number),
           flight,
           number,

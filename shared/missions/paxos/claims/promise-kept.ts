@@ -56,7 +56,12 @@ export const promiseKept: Invariant<Promises> = {
   init: newPromises,
   folds: answersBelow((_state, { fact: { node, n }, flight, number, given, isAccepted }, judge) => {
     if (isAccepted)
-      judge.breach(`${node} ${flight} ${number}`, [given.fact, n], { node, flight, number, promised: given.number })
+      judge.reportViolation(`${node} ${flight} ${number}`, [given.fact, n], {
+        node,
+        flight,
+        number,
+        promised: given.number,
+      })
   }),
   trials: trials<Promises>({ init: newPromises, folds: answersBelow(state => void state.tried++) }),
 }

@@ -7,8 +7,8 @@ import type { FactWords } from '../words/facts-en.ts'
 /** Facts in words. A write holds all flights: in a witness it tells of the one that the breach is about. */
 export function tellFactIn(say: FactWords): NonNullable<Mission['tellFact']> {
   const usual = factsIn(say)
-  return (fact, breach) =>
-    fact.kind === 'stored' && breach !== undefined
-      ? say.stored(fact.node, slotOf(fact.disk as Disk, Number(breach.values['flight'])))
+  return (fact, violation) =>
+    fact.kind === 'stored' && violation !== undefined
+      ? say.stored(fact.node, slotOf(fact.disk as Disk, Number(violation.values['flight'])))
       : usual(fact)
 }

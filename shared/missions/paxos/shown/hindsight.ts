@@ -58,7 +58,7 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
 /** What a node believed and did, beside what was the case. */
 export const hindsightIn = (words: HindsightWords): Hindsight<Paxos> => ({
   review: (self, action, truth) => review(self, action, truth, words),
-  surprise: (self, truth, breaches = []) => surpriseOf(self, truth, breaches, words),
+  surprise: (self, truth, violations = []) => surpriseOf(self, truth, violations, words),
   peer(self, peer) {
     const flight = self.requests[0]?.operation.flight ?? self.disk.slots.at(-1)?.flight ?? 1
     const theirs = slotOf(peer.disk, flight)

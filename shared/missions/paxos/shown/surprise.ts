@@ -12,7 +12,7 @@ import type { Cluster } from './truth.ts'
 /** The headline of a reveal, and its picture. */
 
 type Scene = NonNullable<Surprise['scene']>
-type Breach = FactOf<'breached'>
+type Violation = FactOf<'breached'>
 
 /** The gravest wrong key for a flight that the node's notes tell of. */
 function slipAt(self: Self, flight: number, say: HindsightWords['headlines']): Surprise | null {
@@ -39,7 +39,7 @@ function disksOf(self: Self, flight: number, { nodes }: Cluster, { scene, was }:
 }
 
 /** The two majorities of a breach of `agreement`. No disk shows them: the second has written over the first. */
-function majoritiesOf({ peers }: Self, { values }: Breach, { scene }: HindsightWords): Scene {
+function majoritiesOf({ peers }: Self, { values }: Violation, { scene }: HindsightWords): Scene {
   const choice = (which: 'first' | 'second') => ({
     gate: values[which] as Gate,
     number: values[`${which}Number`] as number,
@@ -57,7 +57,7 @@ function majoritiesOf({ peers }: Self, { values }: Breach, { scene }: HindsightW
 export function surpriseOf(
   self: Self,
   truth: Cluster,
-  breaches: readonly Breach[],
+  violations: readonly Violation[],
   words: HindsightWords,
 ): Surprise | null {
   const slips = Object.keys(self.memory.notes)
@@ -65,7 +65,7 @@ export function surpriseOf(
     .flatMap((flight): Surprise[] => {
       const slip = slipAt(self, flight, words.headlines)
       if (slip === null) return []
-      const about = breaches.filter(({ values }) => values['flight'] === flight)
+      const about = violations.filter(({ values }) => values['flight'] === flight)
       const split = about.find(({ claim: invariant }) => invariant === 'agreement')
       const isCause = about.some(
         ({ claim: invariant, values }) => invariant !== 'chosen-before-said' && values['node'] === self.id,

@@ -77,7 +77,7 @@ export const noLostWrite: Invariant<State> = {
         .flatMap(kept => kept[name] ?? [])
         .toSorted((a, b) => compareVersions(b.version, a.version))[0]
       if (newest !== undefined && compareVersions(newest.version, version) >= 0) continue
-      judge.breach(`${name} ${version.join(' ')}`, inOrder(fact, state.calm.fact), {
+      judge.reportViolation(`${name} ${version.join(' ')}`, inOrder(fact, state.calm.fact), {
         key: name,
         version: version[0],
         node,

@@ -41,7 +41,7 @@ export const quorumBeforeAck: Invariant<State> = {
         return held === undefined || isNewer(write.version, held.version) ? [] : [{ node, fact: held.fact }]
       })
       if (having.length >= asked.write) return
-      judge.breach(
+      judge.reportViolation(
         `${fact.node} ${write.version.join(' ')}`,
         inOrder(asked.fact, ...having.map(one => one.fact), fact.n),
         {

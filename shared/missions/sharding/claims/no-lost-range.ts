@@ -40,7 +40,7 @@ export const noLostRange: Invariant<State> = {
   due({ taken, dropped }, move, judge) {
     const one = dropped[move]
     if (one !== undefined && (taken[one.range] ?? 0) < one.epoch)
-      judge.breach(move, [one.fact], { range: one.range, node: one.node })
+      judge.reportViolation(move, [one.fact], { range: one.range, node: one.node })
   },
   trials: eachMove,
   sentence: v =>

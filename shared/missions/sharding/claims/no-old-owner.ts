@@ -23,7 +23,13 @@ export const noOldOwner: Invariant<State> = {
       const latest = state.latest[range]
       if (latest === undefined || epoch > latest.epoch) state.latest[range] = { epoch, node, fact: n }
       else if (epoch < latest.epoch)
-        judge.breach(request, [latest.fact, n], { range, node, epoch, newer: latest.node, newerEpoch: latest.epoch })
+        judge.reportViolation(request, [latest.fact, n], {
+          range,
+          node,
+          epoch,
+          newer: latest.node,
+          newerEpoch: latest.epoch,
+        })
     },
   },
   trials: answersAfterMoves,

@@ -21,7 +21,7 @@ export const oneOwner: Invariant<State> = {
         const name = `${range} ${epoch}`
         const first = (state.first[name] ??= { node, fact: n })
         if (first.node !== node)
-          judge.breach(`${name} ${node}`, [first.fact, n], { range, epoch, first: first.node, second: node })
+          judge.reportViolation(`${name} ${node}`, [first.fact, n], { range, epoch, first: first.node, second: node })
       }
     },
   },

@@ -241,7 +241,7 @@ export interface Hindsight<S extends Shape = Shape> {
    * Returns a mission-specific wrong belief, or null if the node was right. Partitions and crashes are covered for all
    * missions. `violations` lists the violations so far.
    */
-  surprise(self: Self<S>, truth: Truth<S>, breaches?: readonly FactOf<'breached'>[]): Surprise | null
+  surprise(self: Self<S>, truth: Truth<S>, violations?: readonly FactOf<'breached'>[]): Surprise | null
   /** Describes the true state of a peer that had not crashed, and whether `self` believed otherwise. */
   peer(self: Self<S>, peer: Self<S>): { was: string; differs: boolean }
 }

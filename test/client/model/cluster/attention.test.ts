@@ -16,7 +16,7 @@ function clusterOf(cluster: number, leaders: string[], sinceMs: number, broken: 
     ended: false,
     leaders: () => leaders,
     leadersSinceMs: sinceMs,
-    above: { breaches: broken.map(atMs => ({ atMs, severity: 'severe', invariant: 'one-vote', values: {} })) },
+    above: { violations: broken.map(atMs => ({ atMs, severity: 'severe', invariant: 'one-vote', values: {} })) },
   } as unknown as ClusterSeen
 }
 const idleAt = (cluster: number, seat: number, forMs: number): IdleSeat => ({

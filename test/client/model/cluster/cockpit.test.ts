@@ -108,17 +108,17 @@ describe('InstructorModel', () => {
   test('updates the invariant status and the feed on a violation', () => {
     const facts = brokenRound()
     const made = opened(facts)
-    const breach = facts.find(fact => fact.kind === 'breached')
-    if (breach?.kind !== 'breached') throw new Error('no breach')
-    const lamp = made.clusters[0]?.lamps(300_000).find(one => one.invariant === breach.claim)
+    const violation = facts.find(fact => fact.kind === 'breached')
+    if (violation?.kind !== 'breached') throw new Error('no breach')
+    const lamp = made.clusters[0]?.lamps(300_000).find(one => one.invariant === violation.claim)
     expect(lamp?.standing).toEqual({
       state: 'broken',
-      times: facts.filter(one => one.kind === 'breached' && one.claim === breach.claim).length,
+      times: facts.filter(one => one.kind === 'breached' && one.claim === violation.claim).length,
     })
     expect(made.feed(50).at(-1)).toMatchObject({
-      invariant: breach.claim,
+      invariant: violation.claim,
       clusterName: 'Cluster 0',
-      sentence: election.invariants[breach.claim]?.sentence(breach.values),
+      sentence: election.invariants[violation.claim]?.sentence(violation.values),
     })
   })
 

@@ -113,7 +113,7 @@ describe('ClusterObserver', () => {
     for (const fact of facts) piecewise.add([fact])
     for (const nowMs of [0, 61_000, 131_000, 195_000])
       expect(piecewise.sceneAt(nowMs, badges, look)).toEqual(once.sceneAt(nowMs, badges, look))
-    expect(piecewise.breaches).toEqual(once.breaches)
+    expect(piecewise.violations).toEqual(once.violations)
   })
 
   test('discards only packets older than the retention time', () => {

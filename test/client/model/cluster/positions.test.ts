@@ -23,7 +23,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
     ({
       cluster,
       leaders: () => ['A'],
-      above: { breaches: [] },
+      above: { violations: [] },
       awaited: ({ chaos }: Position, nowMs: number) =>
         awaitedMilestone([{ fromMs: 0, steps: chaos }], nowMs, () => isReached),
     }) as unknown as ClusterSeen
@@ -50,10 +50,10 @@ test('aligns logs at the end of the longest, so that no entry appears to be miss
 
 test('the debrief of Figure 8 points at the early commit, not at its symptoms', () => {
   const { facts } = replay(countedInFigure8().recording)
-  const breaches = facts.flatMap(fact => (fact.kind === 'breached' ? { atMs: fact.atMs, witness: fact.because } : []))
+  const violations = facts.flatMap(fact => (fact.kind === 'breached' ? { atMs: fact.atMs, witness: fact.because } : []))
   const commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
-  expect(commit?.atMs).toBeLessThan(breaches[0]?.atMs ?? 0)
-  expect(firstCause(breaches, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
+  expect(commit?.atMs).toBeLessThan(violations[0]?.atMs ?? 0)
+  expect(firstCause(violations, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
 })
 
 test('summarises a fault within one group as "each to each"', () => {

@@ -384,7 +384,7 @@ describe('search', () => {
 
 describe('visible range', () => {
   test("includes the end of a violation's witness and respects the maximum width", () => {
-    const walks = rounds.flatMap(round => round.breaches.map(walk => ({ round, walk })))
+    const walks = rounds.flatMap(round => round.violations.map(walk => ({ round, walk })))
     expect(walks.length).toBeGreaterThan(0)
     for (const { round, walk } of walks) {
       for (const kind of ['true', 'logical'] as const) {

@@ -30,7 +30,7 @@ describe.each([
   const about = (node: string, fact: FactNo) => newsOf(knowledge, facts, nodes, node, fact)!
 
   test("a node can know of a violation exactly when its whole witness is in the node's causal past", () => {
-    const kinds = round.breaches.slice(0, 4).flatMap(({ n, steps }) =>
+    const kinds = round.violations.slice(0, 4).flatMap(({ n, steps }) =>
       nodes.map(node => {
         const witness = steps.map(({ fact }) => fact.n)
         const known = new Set<FactNo>()

@@ -5,7 +5,7 @@ import {
   factBeside,
   factIndexAt,
   factsAround,
-  nextBreach,
+  nextViolation,
   nodesOf,
   roundSteps,
   witnessBeside,
@@ -73,40 +73,40 @@ describe('fact navigation', () => {
   })
 
   test('steps through a witness, wrapping forwards and stopping backwards', () => {
-    expect(round.breaches.length).toBeGreaterThan(0)
-    for (const breach of round.breaches) {
-      const stops = [...breach.steps.map(({ fact }) => fact.n), breach.n]
+    expect(round.violations.length).toBeGreaterThan(0)
+    for (const violation of round.violations) {
+      const stops = [...violation.steps.map(({ fact }) => fact.n), violation.n]
       const walked: (number | null)[] = []
       const back: (number | null)[] = []
-      for (let at: number | null = breach.n, n = 0; n < stops.length; n++)
-        walked.push((at = witnessBeside(breach, at ?? -1, 1)))
+      for (let at: number | null = violation.n, n = 0; n < stops.length; n++)
+        walked.push((at = witnessBeside(violation, at ?? -1, 1)))
       expect(walked).toEqual(stops)
-      for (let at: number | null = breach.n, n = 0; n < stops.length; n++)
-        back.push((at = witnessBeside(breach, at ?? -1, -1)))
+      for (let at: number | null = violation.n, n = 0; n < stops.length; n++)
+        back.push((at = witnessBeside(violation, at ?? -1, -1)))
       expect(back).toEqual([...stops.slice(0, -1).toReversed(), null])
-      expect(witnessBeside(breach, -1, 1)).toBe(stops[0])
+      expect(witnessBeside(violation, -1, 1)).toBe(stops[0])
     }
   })
 
   test('wraps from the last violation to the first', () => {
-    const breaches = [{ n: 10 }, { n: 20 }] as Round['breaches'][number][]
-    expect(nextBreach({ breaches }, -1)).toBe(0)
-    expect(nextBreach({ breaches }, 10)).toBe(1)
-    expect(nextBreach({ breaches }, 20)).toBe(0)
-    expect(nextBreach({ breaches: [] }, 5)).toBeNull()
+    const violations = [{ n: 10 }, { n: 20 }] as Round['violations'][number][]
+    expect(nextViolation({ violations }, -1)).toBe(0)
+    expect(nextViolation({ violations }, 10)).toBe(1)
+    expect(nextViolation({ violations }, 20)).toBe(0)
+    expect(nextViolation({ violations: [] }, 5)).toBeNull()
   })
 })
 
 describe('buildReplayRound', () => {
   test('gives every violation a description, a prevention rule and an ordered witness', () => {
-    expect(round.breaches.length).toBeGreaterThan(0)
-    for (const breach of round.breaches) {
-      expect(breach.sentence).toMatch(/^[A-E] .*\.$/)
-      expect(breach.prevention).not.toBe('')
-      expect(breach.steps.length).toBeGreaterThan(0)
-      const numbers = breach.steps.map(step => step.fact.n)
+    expect(round.violations.length).toBeGreaterThan(0)
+    for (const violation of round.violations) {
+      expect(violation.sentence).toMatch(/^[A-E] .*\.$/)
+      expect(violation.prevention).not.toBe('')
+      expect(violation.steps.length).toBeGreaterThan(0)
+      const numbers = violation.steps.map(step => step.fact.n)
       expect([...numbers].sort((a, b) => a - b)).toEqual(numbers)
-      expect(numbers.every(n => n < breach.n)).toBe(true)
+      expect(numbers.every(n => n < violation.n)).toBe(true)
     }
   })
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compared } from '#client/model/what-if/fork-view.ts'
-import { figuresBeside, firstBreaches, namesOf } from '#client/model/replay/side-by-side.ts'
+import { figuresBeside, firstViolations, namesOf } from '#client/model/replay/side-by-side.ts'
 import { roundSteps } from '#client/model/replay/replay.ts'
 import type { Round } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
@@ -66,7 +66,7 @@ describe('comparing two clusters', () => {
     const rows = runThrough(figuresBeside(heron, other))
     const rowOf = (key: string) => rows.find(row => row.key === key)?.values
     const [ours, theirs] = [heron, other].map(round => reportOf(round.replayed, election)) as [Report, Report]
-    expect(rowOf('broke')).toEqual([String(ours.breaches.length), String(theirs.breaches.length)])
+    expect(rowOf('broke')).toEqual([String(ours.violations.length), String(theirs.violations.length)])
     // There are too few responses for a p99, so the slowest is shown instead.
     expect(ours.figures.clients!.answered).toBeLessThan(100)
     expect(rowOf('p99')).toBeUndefined()
@@ -80,12 +80,12 @@ describe('comparing two clusters', () => {
     expect(rows.map(({ label }) => label)).toEqual(
       expect.arrayContaining(['Answered in time', election.figures['leaderless']!.title]),
     )
-    const first = firstBreaches(other)
+    const first = firstViolations(other)
     expect(first.map(({ invariant }) => invariant)).toEqual([
-      ...new Set(other.breaches.map(({ invariant }) => invariant)),
+      ...new Set(other.violations.map(({ invariant }) => invariant)),
     ])
-    expect(first[0]).toBe(other.breaches[0])
-    expect(other.breaches.length).toBeGreaterThan(first.length)
+    expect(first[0]).toBe(other.violations[0])
+    expect(other.violations.length).toBeGreaterThan(first.length)
   })
 
   test("uses the clusters' names, and qualifies equal ones", () => {

@@ -214,8 +214,8 @@ test('suggests valid alternatives for faults, the next decision and correct play
 })
 
 test('a fork without the second vote has no violation and reports the dropped decision', () => {
-  const breach = round.breaches.find(({ invariant }) => invariant === 'one-vote')!
-  const second = breach.steps.at(-1)!.fact
+  const violation = round.violations.find(({ invariant }) => invariant === 'one-vote')!
+  const second = violation.steps.at(-1)!.fact
   const no = inputsOf(replayed.recording).findLastIndex(
     input => input.kind === 'act' && input.action.kind === 'grant' && input.atMs <= second.atMs,
   )
@@ -223,7 +223,7 @@ test('a fork without the second vote has no violation and reports the dropped de
   const branch = runThrough(
     branchSteps(round, { key: 'x', label: 'x', changes: [{ kind: 'withdraw', input: no }] }, atMs),
   )!
-  expect(branch.round.breaches.some(({ n }) => n === breach.n)).toBe(false)
+  expect(branch.round.violations.some(({ n }) => n === violation.n)).toBe(false)
   expect(branch.fork?.dropped[0]).toMatchObject({ node: 'A', atMs, did: 'Grant', cause: 'withdrawn' })
   expect(branch.fork?.taken).toEqual(['A'])
   // The first difference is the missing vote, not the change of player.

@@ -7,7 +7,7 @@ import { votes } from '#shared/missions/voting/shown.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { ofBreach } from '../contract.ts'
+import { violationErrors } from '../contract.ts'
 import type { Told } from '../stage.ts'
 
 const { linearizable: _linearizable, ...raftInvariants } = invariants
@@ -42,5 +42,5 @@ export const sentences = (run: Told): string[] =>
 /** Lists what is wrong with the sentences and witnesses of a run's violations. */
 export const witnessErrors = (run: Told): string[] =>
   violations(run).flatMap(violation =>
-    ofBreach(mission.invariants[violation.claim]!, run, violation).map(error => `${violation.claim}: ${error}`),
+    violationErrors(mission.invariants[violation.claim]!, run, violation).map(error => `${violation.claim}: ${error}`),
   )

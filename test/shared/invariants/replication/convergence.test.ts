@@ -14,7 +14,7 @@ import { laid, shown } from '../laid.ts'
 import type { Laid } from '../laid.ts'
 
 const WITHIN_MS = 4_000
-const breachesOf = ({ facts }: Told): FactOf<'breached'>[] => facts.filter(fact => fact.kind === 'breached')
+const violationsOf = ({ facts }: Told): FactOf<'breached'>[] => facts.filter(fact => fact.kind === 'breached')
 const ids = nodeIds(3)
 
 /** Generates random creations and applications of updates, one per second, while a fault starts and ends. */
@@ -80,7 +80,7 @@ describe('applied-everywhere', () => {
     for (let seed = 1; seed <= 300; seed++) {
       const events = spread(chanceOf(seed, 'spread'))
       const told = laid('applied-everywhere', invariant, events)
-      const nodes = [...new Set(breachesOf(told).map(one => String(one.values['node'])))].toSorted()
+      const nodes = [...new Set(violationsOf(told).map(one => String(one.values['node'])))].toSorted()
       if (nodes.join() !== lateBy(events).join())
         return { wrong: `seed ${seed}: late are ${nodes.join()}, by definition ${lateBy(events).join()}`, broken }
       const [complaint] = complaints('applied-everywhere', invariant, told)
@@ -105,7 +105,7 @@ describe('applied-everywhere', () => {
       event: { change: 'made', operation: 'x', node: 'A', after: [], held: false },
     }
     const nodesAt = (faultMs: SimMs): SimMs[] =>
-      breachesOf(
+      violationsOf(
         laid('late', invariant, [made, { atMs: faultMs, fault: 'started' }, { atMs: 20_000, fault: 'ended' }]),
       ).map(one => one.atMs)
     expect(nodesAt(4_999)).toEqual([24_000, 24_000])
@@ -120,7 +120,7 @@ describe('merge-laws', () => {
   const invariantOf = (op: Op): Invariant =>
     mergeLaws(shown<Merged>(), { op: (left, right) => op[Number(left)]?.[Number(right)] ?? 0 }) as unknown as Invariant
   const lawsOf = (op: Op, pairs: readonly (readonly [number, number])[]): string[] =>
-    breachesOf(
+    violationsOf(
       laid(
         'merge-laws',
         invariantOf(op),
@@ -209,13 +209,13 @@ describe('merge-laws', () => {
           event: { node: 'A', by: 'op', left: chance(0, 2), right: chance(0, 2) },
         })),
       )
-      for (const { values } of breachesOf(told)) expect(brokenIn(op), `seed ${seed}`).toContain(values['law'])
+      for (const { values } of violationsOf(told)) expect(brokenIn(op), `seed ${seed}`).toContain(values['law'])
       expect(complaints('merge-laws', invariant, told), `seed ${seed}`).toEqual([])
     }
   })
   test('samples at most eight of 1,000 states', () => {
     const invariant = mergeLaws(shown<Merged>(), { largest: (left, right) => Math.max(Number(left), Number(right)) })
-    const judge = { nowMs: 0, breach: () => {}, checkAt: () => {} }
+    const judge = { nowMs: 0, reportViolation: () => {}, checkAt: () => {} }
     const cluster = { nodes: ids, timings: {}, majority: 2 }
     const state = invariant.init(cluster, judge)
     for (let n = 0; n < 1_000; n++)

@@ -11,18 +11,18 @@ import { aloneOf, genericInvariant } from './linearizable-alone.ts'
 describe('every linearizability witness is minimal and reproduces its violation', () => {
   test.each(Object.keys(models))('in small random rounds: %s', type => {
     const wrong: string[] = []
-    let breaches = 0
+    let violations = 0
     for (let seed = 1; seed <= 300; seed++) {
       const {
         model: { init },
         operations,
       } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
       const { sizes, complaints } = aloneOf(genericInvariant(type, init), eventsOf(operations, seed))
-      breaches += sizes.length
+      violations += sizes.length
       wrong.push(...complaints.map(text => `seed ${seed}: ${text}`))
     }
     expect(wrong).toEqual([])
-    expect(breaches).toBeGreaterThan(80)
+    expect(violations).toBeGreaterThan(80)
   })
 
   test.each(['register', 'cas-register', 'kv'])('in class-sized rounds, where witnesses are small: %s', type => {
@@ -119,8 +119,8 @@ describe('reports the effects of one fault once', () => {
       ],
       1,
     ],
-  ])('a lost update: %s', (type, init, steps, breaches) => {
-    expect(aloneOf(genericInvariant(type, init), inTurn(type, steps)).sentences).toHaveLength(breaches)
+  ])('a lost update: %s', (type, init, steps, violations) => {
+    expect(aloneOf(genericInvariant(type, init), inTurn(type, steps)).sentences).toHaveLength(violations)
   })
 
   test('reports a second lost write, and a value that reappears, separately', () => {

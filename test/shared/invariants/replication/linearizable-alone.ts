@@ -8,7 +8,7 @@ import type { Json } from '#shared/sim/model/json.ts'
 import type { HistorySpec } from '#shared/sim/model/scenario.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 import type { Event } from '../../consistency/online/events.ts'
-import { judged, ofBreach } from '../contract.ts'
+import { judged, violationErrors } from '../contract.ts'
 import type { Told } from '../stage.ts'
 
 interface Any extends Shape {
@@ -64,7 +64,7 @@ export function aloneOf(
   const told: Told = { cluster: { nodes: ['A'], timings: {}, majority: 1 }, facts: factsOf(events) }
   const said = judged(invariant, told.cluster, told.facts, 0)
   const complaints = said.flatMap(({ key, atMs, witness, values }) =>
-    ofBreach(invariant, told, {
+    violationErrors(invariant, told, {
       kind: 'breached',
       n: told.facts.length,
       atMs,

@@ -261,7 +261,7 @@ describe('random client histories with minimal retention', () => {
       const told: { key: string; values: { readonly [name: string]: Json } }[] = []
       const judge = {
         nowMs: 0,
-        breach: (key: string, _witness: readonly number[], values: { readonly [name: string]: Json }) => {
+        reportViolation: (key: string, _witness: readonly number[], values: { readonly [name: string]: Json }) => {
           told.push({ key, values })
         },
         checkAt: () => undefined,
@@ -383,7 +383,7 @@ function copies(primary: boolean): Partial<Mission> {
 describe('a round of a register with three replicas', () => {
   const play = (
     primary: boolean,
-  ): { facts: Fact[]; breaches: FactOf<'breached'>[]; invariant: Invariant<LinearizableState> } => {
+  ): { facts: Fact[]; violations: FactOf<'breached'>[]; invariant: Invariant<LinearizableState> } => {
     const mission = copies(primary)
     const one = bench({
       by: 'bot',
@@ -396,7 +396,7 @@ describe('a round of a register with three replicas', () => {
     one.sim.runUntil(120_000)
     return {
       facts: one.facts,
-      breaches: one.of('breached'),
+      violations: one.of('breached'),
       invariant: mission.invariants!['linearizable'] as unknown as Invariant<LinearizableState>,
     }
   }
@@ -404,21 +404,21 @@ describe('a round of a register with three replicas', () => {
   const good = play(true)
 
   test('is not linearizable when each node serves reads locally', () => {
-    expect(stale.breaches.length).toBeGreaterThan(3)
+    expect(stale.violations.length).toBeGreaterThan(3)
     expect(good.facts.filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(50)
-    expect(good.breaches).toEqual([])
+    expect(good.violations).toEqual([])
   })
 
   test('each witness reproduces its violation with the same key and anomaly', () => {
     const model = models['register']!.make(0)
-    for (const { because, key, values } of stale.breaches) {
+    for (const { because, key, values } of stale.violations) {
       const { operations, from, shape } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
       expect(bruteLinearizable(model, operations, from), `breach ${key}`).toBe(false)
       expect(holds(shape, 'register', { operations, from, before: inTime }), `breach ${key}`).toBe(true)
       const keys: string[] = []
       const judge = {
         nowMs: 0,
-        breach: (found: string) => {
+        reportViolation: (found: string) => {
           keys.push(found)
         },
         checkAt: () => undefined,
@@ -431,7 +431,7 @@ describe('a round of a register with three replicas', () => {
   })
 
   test('witnesses are small', () => {
-    const sizes = stale.breaches.map(({ values }) => (values['operations'] as Json[]).length).sort((a, b) => a - b)
+    const sizes = stale.violations.map(({ values }) => (values['operations'] as Json[]).length).sort((a, b) => a - b)
     expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(3)
   })
 
@@ -439,7 +439,7 @@ describe('a round of a register with three replicas', () => {
     const found: string[] = []
     const judge = {
       nowMs: 0,
-      breach: (key: string, witness: readonly number[]) => {
+      reportViolation: (key: string, witness: readonly number[]) => {
         if (!found.some(one => one.startsWith(`${key}: `))) found.push(`${key}: ${witness.join(' ')}`)
       },
       checkAt: () => undefined,
@@ -449,7 +449,7 @@ describe('a round of a register with three replicas', () => {
       state = cloneJson(state)
       foldInto(stale.invariant, state, fact, judge)
     }
-    expect(found).toEqual(stale.breaches.map(({ key, because }) => `${key}: ${because.join(' ')}`))
+    expect(found).toEqual(stale.violations.map(({ key, because }) => `${key}: ${because.join(' ')}`))
   })
 })
 

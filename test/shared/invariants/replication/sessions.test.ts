@@ -33,7 +33,7 @@ const told = (id: Id, steps: readonly SessionStep[]) =>
     invariantOf(id),
     steps.map((event, at) => ({ atMs: 1_000 * (at + 1), node: 'A', event })),
   )
-const breaches = (id: Id, steps: readonly SessionStep[]): string[] =>
+const violations = (id: Id, steps: readonly SessionStep[]): string[] =>
   told(id, steps).facts.flatMap(fact => (fact.kind === 'breached' ? [fact.key] : []))
 
 /** The cross-object definition, checked naively over every four steps. */
@@ -83,16 +83,16 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
       [0, 2, 3, 1],
     ]) {
       const steps = order.map(at => chain[at]!)
-      expect(breaches(id, steps)).toEqual(['ben x 1 after y 1'])
+      expect(violations(id, steps)).toEqual(['ben x 1 after y 1'])
       expect(complaints(id, invariantOf(id), told(id, steps))).toEqual([])
     }
   })
 
   test('holds if the reader sees both, misses the write, reads in the other order, or is another session', () => {
-    expect(breaches(id, chain.with(3, step('ben', 'read', 2)))).toEqual([])
-    expect(breaches(id, chain.with(2, step('ben', 'read', 0, 'y')))).toEqual([])
-    expect(breaches(id, chain.with(2, chain[3]!).with(3, chain[2]!))).toEqual([])
-    expect(breaches(id, chain.with(3, step('cy', 'read', 1)))).toEqual([])
+    expect(violations(id, chain.with(3, step('ben', 'read', 2)))).toEqual([])
+    expect(violations(id, chain.with(2, step('ben', 'read', 0, 'y')))).toEqual([])
+    expect(violations(id, chain.with(2, chain[3]!).with(3, chain[2]!))).toEqual([])
+    expect(violations(id, chain.with(3, step('cy', 'read', 1)))).toEqual([])
   })
 })
 
@@ -107,8 +107,8 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
 
   test('is violated when a session goes back, with a minimal witness of two facts', () => {
     const round = told(id, steps)
-    const breached = round.facts.filter(fact => fact.kind === 'breached')
-    expect(breached.map(({ key, because }) => [key, because])).toEqual([['customer c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
+    const violated = round.facts.filter(fact => fact.kind === 'breached')
+    expect(violated.map(({ key, because }) => [key, because])).toEqual([['customer c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
     expect(complaints(id, invariantOf(id), round)).toEqual([])
     expect(judged(invariantOf(id), round.cluster, [round.facts[0]!, round.facts[3]!], 9_000)[0]?.sentence).toMatch(
       /^Customer c1 (wrote|read) version 3-c1\/1 of x at 1 s and then (wrote|read) the older version 2-c9\/1 at 4 s\.$/,
@@ -116,13 +116,13 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
   })
 
   test('holds when another session, or another object of the same session, is ahead', () => {
-    expect(breaches(id, [...steps.slice(1, 3), step('customer c1', then, [2, 'c9/1'])])).toEqual([])
-    expect(breaches(id, steps.with(3, step('customer c1', then, [3, 'c1/2'])))).toEqual([])
-    expect(breaches(id, steps.with(3, step('customer c1', then, [10, 'a'])))).toEqual([])
+    expect(violations(id, [...steps.slice(1, 3), step('customer c1', then, [2, 'c9/1'])])).toEqual([])
+    expect(violations(id, steps.with(3, step('customer c1', then, [3, 'c1/2'])))).toEqual([])
+    expect(violations(id, steps.with(3, step('customer c1', then, [10, 'a'])))).toEqual([])
   })
 
   test('allows a version to be read again, but not written again', () => {
-    expect(breaches(id, steps.with(3, step('customer c1', then, [3, 'c1/1'])))).toHaveLength(then === 'wrote' ? 1 : 0)
+    expect(violations(id, steps.with(3, step('customer c1', then, [3, 'c1/1'])))).toHaveLength(then === 'wrote' ? 1 : 0)
   })
 
   test('uses the first of equal versions as the witness, despite an older one in between', () => {
@@ -158,8 +158,8 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
             ),
       )
       const facts = told(id, round)
-      const breached = facts.facts.filter(fact => fact.kind === 'breached')
-      expect(breached.length > 0, `seed ${seed}`).toBe(
+      const violated = facts.facts.filter(fact => fact.kind === 'breached')
+      expect(violated.length > 0, `seed ${seed}`).toBe(
         wrong.length > 0 || (then === 'wrote' && breaksAcross(round, first)),
       )
       expect(complaints(id, invariantOf(id), facts), `seed ${seed}`).toEqual([])

@@ -43,16 +43,16 @@ describe('essay worksheets', () => {
 
   test("the worst moment is a violation involving the student's node, with what it had last heard", () => {
     const played = botsRound('quorum-store', { rules: 'no-overlap' })
-    const breach = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe')
-    const node = breach?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? ''
+    const violation = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe')
+    const node = violation?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? ''
     const given = reflection.given({ ...played, node })
-    expect(given).toMatchObject({ atMs: breach?.atMs, what: { kind: 'breach' }, node })
+    expect(given).toMatchObject({ atMs: violation?.atMs, what: { kind: 'breach' }, node })
     expect(given?.heard).toHaveLength(4)
     for (const { peer, agoMs } of given?.heard ?? []) {
       const last = played.facts.findLast(
-        fact => fact.n < (breach?.n ?? 0) && fact.kind === 'delivered' && fact.node === node && fact.from === peer,
+        fact => fact.n < (violation?.n ?? 0) && fact.kind === 'delivered' && fact.node === node && fact.from === peer,
       )
-      expect(agoMs).toBe(last === undefined ? null : (breach?.atMs ?? 0) - last.atMs)
+      expect(agoMs).toBe(last === undefined ? null : (violation?.atMs ?? 0) - last.atMs)
     }
     expect(reflection.given(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
   })

@@ -53,12 +53,12 @@ describe('fresh-or-marked', () => {
     ['sure, without it', balance(true, 1), 1],
     ['sure, with it', balance(true, 2), 0],
     ['marked, without it', balance(false, 1), 0],
-  ])('a balance after a payment: %s', (_what, reply, breaches) => {
+  ])('a balance after a payment: %s', (_what, reply, violations) => {
     const one = before('fresh-or-marked')
     answers(one, 1_000, 'B', paid)
     asks(one, 2_000, 'A', { kind: 'balance' })
     answers(one, 3_000, 'A', reply)
-    expect(one.verdicts).toHaveLength(breaches)
+    expect(one.verdicts).toHaveLength(violations)
   })
 
   test('a sure balance may miss a post, and what was paid after it was asked of a node that stood still', () => {
@@ -101,19 +101,19 @@ test.each<[string, (one: Court) => unknown, number]>([
   ['stands still', one => one.pauses(5_000, 'A'), 0],
   ['refuses', one => answers(one, 1_000, 'A', { kind: 'refused' }), 1],
   ['waits while another one crashes', one => one.crashes(5_000, 'B'), 1],
-])('chat-open: a node is given a post and %s', (_what, then, breaches) => {
+])('chat-open: a node is given a post and %s', (_what, then, violations) => {
   const one = before('chat-open')
   asks(one, 0, 'A', { kind: 'post', post })
   then(one)
   one.wait(30_000)
-  expect(one.verdicts).toHaveLength(breaches)
+  expect(one.verdicts).toHaveLength(violations)
 })
 
 test.each<[string, (one: Court) => unknown, number]>([
   ['reaches the last disk in time', one => stores(one, 69_000, 'C', { A: { entries: 2 } }), 0],
   ['does not', one => stores(one, 69_000, 'C', { A: { entries: 1 } }), 1],
   ['meets the next fault', one => one.faultStarts(69_000, 'next'), 0],
-])('same-lists: what was answered in a cut %s', (_what, then, breaches) => {
+])('same-lists: what was answered in a cut %s', (_what, then, violations) => {
   const one = before('same-lists')
   one.faultStarts(0, 'cut')
   answers(one, 1_000, 'A', { kind: 'posted', entry: 2 })
@@ -123,5 +123,5 @@ test.each<[string, (one: Court) => unknown, number]>([
   answers(one, 30_000, 'A', { kind: 'posted', entry: 3 })
   then(one)
   one.wait(200_000)
-  expect(one.verdicts).toHaveLength(breaches)
+  expect(one.verdicts).toHaveLength(violations)
 })

@@ -15,9 +15,9 @@ export function playGood(id: string, from: Seed, to: Seed, rules = 'good'): void
   const values = new Map<string, { seed: Seed; value: number }[]>(shared.map(([name]) => [name, []]))
   for (let seed = from; seed <= to; seed++) {
     const plan = { ...goodPlan(mission, seed), rules }
-    const { breaches, figures } = playWatched(id, plan)
-    if (breaches.length > 0)
-      expect.fail(`${breaches.map(one => inWords(id, one)).join('\n')}\nRepeat: ${repeat(id, plan)}`)
+    const { violations, figures } = playWatched(id, plan)
+    if (violations.length > 0)
+      expect.fail(`${violations.map(one => inWords(id, one)).join('\n')}\nRepeat: ${repeat(id, plan)}`)
     for (const [name, all] of values) all.push({ seed, value: figures[name] ?? Infinity })
   }
   for (const [name, { title, shares = [] }] of shared) {

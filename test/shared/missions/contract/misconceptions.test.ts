@@ -122,7 +122,7 @@ describe('in as many rounds is found', () => {
               {
                 nowMs: judge.nowMs,
                 checkAt: judge.checkAt,
-                breach: (key, witness, values) => judge.breach(key, witness.slice(1), values),
+                reportViolation: (key, witness, values) => judge.reportViolation(key, witness.slice(1), values),
               },
               cluster,
             ),
@@ -154,7 +154,7 @@ test('stories made by hand are held to it too: a court throws when a witness alo
     init: () => ({ seen: 0 }),
     folds: {
       crashed(state, fact, judge) {
-        if (++state.seen === 2) judge.breach('twice', [fact.n], {})
+        if (++state.seen === 2) judge.reportViolation('twice', [fact.n], {})
       },
     },
     trials: eachTries<string>({ crashed: ({ node }) => node }),

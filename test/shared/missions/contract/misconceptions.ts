@@ -25,7 +25,12 @@ export function wrongPlan(mission: Mission, rules: string, seed: Seed): RoundPla
  * Plays a round up to the first breach that its misconception is to cause; null if there is none. `factsMax`: give up
  * after so many.
  */
-export function firstBreach(mission: Mission, plan: RoundPlan, invariant: string, factsMax = Infinity): Fact[] | null {
+export function firstViolation(
+  mission: Mission,
+  plan: RoundPlan,
+  invariant: string,
+  factsMax = Infinity,
+): Fact[] | null {
   const facts: Fact[] = []
   let found = false
   playRound(mission, plan, fact => {
@@ -87,7 +92,7 @@ export function shortest(
   let best: { plan: RoundPlan; facts: Fact[] } | null = null
   for (let seed = 1; seed <= SEEDS_MAX; seed++) {
     const plan = wrongPlan(mission, rules, seed)
-    const facts = firstBreach(mission, plan, invariant, best?.facts.length)
+    const facts = firstViolation(mission, plan, invariant, best?.facts.length)
     if (facts !== null && facts.length < (best?.facts.length ?? Infinity)) best = { plan, facts }
   }
   return best

@@ -5,9 +5,9 @@ import { goodPlan, inWords, playWatched, repeat, missionOf, sharedFigures } from
 
 for (const { mission, plan, why } of pinned) {
   test(`${mission}, seed ${plan.seed}: ${why}`, () => {
-    const { breaches, figures } = playWatched(mission, plan)
+    const { violations, figures } = playWatched(mission, plan)
     expect(
-      breaches.map(one => inWords(mission, one)),
+      violations.map(one => inWords(mission, one)),
       `${repeat(mission, plan)}`,
     ).toEqual([])
     for (const [id, { shares }] of sharedFigures(missionOf(mission))) {

@@ -44,7 +44,7 @@ export function goodPlan(mission: Mission, seed: Seed): RoundPlan {
 }
 
 export interface Outcome {
-  breaches: FactOf<'breached'>[]
+  violations: FactOf<'breached'>[]
   figures: { readonly [id: string]: number | null }
 }
 
@@ -56,7 +56,7 @@ export function sharedFigures(mission: Mission): [id: string, Figure][] {
 /** Plays a round of bots under the eyes of physics. What goes wrong is thrown with the command that repeats it. */
 export function playWatched(id: string, plan: RoundPlan): Outcome {
   const mission = missionOf(id)
-  const breaches: FactOf<'breached'>[] = []
+  const violations: FactOf<'breached'>[] = []
   const ids = nodeIds(plan.nodes)
   const settings = botSettings(mission, plan)
   const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
@@ -65,12 +65,12 @@ export function playWatched(id: string, plan: RoundPlan): Outcome {
   try {
     const { sim } = playRound(mission, plan, (fact: Fact) => {
       for (const { figure, state } of figures) figure.fold(state, fact)
-      if (fact.kind === 'breached') breaches.push(fact)
+      if (fact.kind === 'breached') violations.push(fact)
       laws.watch(fact)
     })
     laws.finish(sim.world)
     return {
-      breaches,
+      violations,
       figures: Object.fromEntries(
         figures.map(({ name, figure, state }) => [name, figure.value(state, plan.durationMs)]),
       ),
@@ -83,6 +83,6 @@ export function playWatched(id: string, plan: RoundPlan): Outcome {
 }
 
 /** What a breach says, for a failure. */
-export function inWords(id: string, breach: FactOf<'breached'>): string {
-  return `${breach.claim}: ${missionOf(id).invariants[breach.claim]?.sentence(breach.values) ?? breach.key}`
+export function inWords(id: string, violation: FactOf<'breached'>): string {
+  return `${violation.claim}: ${missionOf(id).invariants[violation.claim]?.sentence(violation.values) ?? violation.key}`
 }

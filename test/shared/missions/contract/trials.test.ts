@@ -27,11 +27,11 @@ const election = scenarios['election'] as Mission
 function watched(
   mission: Mission,
   plan: RoundPlan,
-  onBreach: (invariant: string, trials: TrialsWatch) => void = () => {},
+  onViolation: (invariant: string, trials: TrialsWatch) => void = () => {},
 ): TrialsWatch {
   const trials = watchTrials(mission, startOf(plan))
   playRound(mission, plan, fact => {
-    if (fact.kind === 'breached') onBreach(fact.claim, trials)
+    if (fact.kind === 'breached') onViolation(fact.claim, trials)
     trials.take(fact)
   })
   return trials
@@ -147,7 +147,7 @@ describe('in as many nights is found', () => {
   })
   test('a claim that tells its trials as facts', () => {
     const telling = withInvariant(election, 'one-vote', {
-      folds: { sent: (_state, fact, judge) => judge.breach(String(fact.n), [fact.n], {}) },
+      folds: { sent: (_state, fact, judge) => judge.reportViolation(String(fact.n), [fact.n], {}) },
     })
     expect(leftBy(telling).digest).not.toBe(leftBy(election).digest)
   })

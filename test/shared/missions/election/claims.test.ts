@@ -98,14 +98,14 @@ describe('quorum-to-lead', () => {
   })
 
   test('half of four is no majority; two of three is', () => {
-    for (const [nodes, breaches] of [
+    for (const [nodes, violations] of [
       [4, 1],
       [3, 0],
     ] as const) {
       const one = court('quorum-to-lead', nodes)
       one.hears(1_000, 'A', 'C', vote(3))
       one.says(2_000, 'A', 'B', beat(3))
-      expect(one.verdicts).toHaveLength(breaches)
+      expect(one.verdicts).toHaveLength(violations)
     }
   })
 
@@ -294,7 +294,7 @@ describe('leader-returns', () => {
   })
 
   test('a lease that is still held when the calm begins counts, and one whose holder crashed does not', () => {
-    for (const [crashed, breaches] of [
+    for (const [crashed, violations] of [
       [false, 0],
       [true, 1],
     ] as const) {
@@ -305,7 +305,7 @@ describe('leader-returns', () => {
       one.faultEnds(16_000, 'f')
       one.says(17_000, 'C', 'B', ask(2))
       one.wait(600_000)
-      expect(one.verdicts).toHaveLength(breaches)
+      expect(one.verdicts).toHaveLength(violations)
     }
   })
 

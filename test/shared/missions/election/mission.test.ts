@@ -173,7 +173,7 @@ describe('by hand', () => {
       seat: number,
       action: { kind: string; letter?: string; [field: string]: string | number | boolean | undefined },
     ): void
-    breaches(): string[]
+    violations(): string[]
   }
   /** Three students who do everything themselves, on links that all take 2 s. */
   function table(): Table {
@@ -188,7 +188,7 @@ describe('by hand', () => {
       sim,
       facts,
       click: (atMs, seat, action) => sim.submit({ kind: 'act', atMs, seat, action }),
-      breaches: () =>
+      violations: () =>
         facts.flatMap(fact =>
           fact.kind === 'breached' ? [mission.invariants[fact.claim]?.sentence(fact.values) ?? ''] : [],
         ),
@@ -196,7 +196,7 @@ describe('by hand', () => {
   }
 
   test('an election goes through with three students who play well, and nothing is breached', () => {
-    const { sim, click, breaches } = table()
+    const { sim, click, violations } = table()
     click(20_000, 0, { kind: 'stand' })
     click(24_000, 1, { kind: 'grant', letter: 'A>B ask-vote 1 #1' })
     click(28_000, 0, { kind: 'count-vote', letter: 'B>A vote 1 #1' })
@@ -210,7 +210,7 @@ describe('by hand', () => {
     })
     expect(holdsLease(sim.self(0) as Self)).toBe(true)
     expect(sim.self(1)).toMatchObject({ disk: { term: 1, votedFor: 'A' }, memory: { role: 'follower' } })
-    expect(breaches()).toEqual([])
+    expect(violations()).toEqual([])
   })
 
   test('the same vote counts once, also when its letter came twice and both are counted', () => {
@@ -269,24 +269,24 @@ describe('by hand', () => {
   })
 
   test('a vote on the wrong card counts for nobody, and a lead without votes is judged at the first heartbeat', () => {
-    const { click, breaches } = table()
+    const { click, violations } = table()
     click(20_000, 0, { kind: 'stand' })
     click(24_000, 1, { kind: 'deny', letter: 'A>B ask-vote 1 #1' })
     click(28_000, 0, { kind: 'count-vote', letter: 'B>A vote 1 #1' })
     click(29_000, 0, { kind: 'lead' })
-    expect(breaches()).toEqual([])
+    expect(violations()).toEqual([])
     click(30_000, 0, { kind: 'beat' })
-    expect(breaches()).toEqual(['A led term 1 with 1 of 3 votes: only its own. It takes 2.'])
+    expect(violations()).toEqual(['A led term 1 with 1 of 3 votes: only its own. It takes 2.'])
   })
 
   test('to vote twice is possible, and judged', () => {
-    const { click, breaches } = table()
+    const { click, violations } = table()
     click(20_000, 0, { kind: 'stand' })
     click(20_000, 2, { kind: 'stand' })
     click(24_000, 1, { kind: 'grant', letter: 'A>B ask-vote 1 #1' })
     click(25_000, 1, { kind: 'grant', letter: 'C>B ask-vote 1 #1' })
     click(30_000, 1, { kind: 'set-timeout', timeoutMs: 20_000 })
-    expect(breaches()).toEqual(['B voted for A in term 1, and then for C in the same term.'])
+    expect(violations()).toEqual(['B voted for A in term 1, and then for C in the same term.'])
   })
 })
 

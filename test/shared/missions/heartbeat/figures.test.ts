@@ -129,11 +129,11 @@ test('detection: a crash that one node did not notice in time is not hidden by t
 
 test('detection: in whole rounds no crash that was noticed too late leaves the objective met', () => {
   const told = [1, 2, 3, 4, 5, 6].flatMap(seed => {
-    const { breaches, missionMetrics: mission } = reportOf(
+    const { violations, missionMetrics: mission } = reportOf(
       replay(recordRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
       heartbeat,
     )
-    return breaches.some(({ invariant }) => invariant === 'strong-completeness')
+    return violations.some(({ invariant }) => invariant === 'strong-completeness')
       ? [mission.find(({ id }) => id === 'detection')?.met]
       : []
   })

@@ -74,7 +74,7 @@ describe('bounded-wait', () => {
       links: [],
     })
   /** How often it breaks where the customer leaves, after what happens before it asks and while it waits. */
-  function breaches(before: (one: Court) => unknown, meanwhile: (one: Court) => unknown, node: NodeId | null = 'A') {
+  function violations(before: (one: Court) => unknown, meanwhile: (one: Court) => unknown, node: NodeId | null = 'A') {
     const one = court(mission, 'bounded-wait')
     before(one)
     asks(one, 5_000)
@@ -85,20 +85,20 @@ describe('bounded-wait', () => {
   const nothing = (): void => undefined
 
   test('a bad network is no excuse, nor is a peer that is slow or stands still', () => {
-    expect(breaches(nothing, one => one.faultStarts(9_000, 'loss'))).toBe(1)
-    expect(breaches(nothing, one => [slows(one, 9_000, 'B'), one.pauses(9_000, 'C')])).toBe(1)
+    expect(violations(nothing, one => one.faultStarts(9_000, 'loss'))).toBe(1)
+    expect(violations(nothing, one => [slows(one, 9_000, 'B'), one.pauses(9_000, 'C')])).toBe(1)
   })
 
   test('a node is excused that stood still, was slow or crashed while the customer waited', () => {
-    expect(breaches(nothing, one => [one.pauses(9_000, 'A'), one.wakes(12_000, 'A', 3_000)])).toBe(0)
-    expect(breaches(nothing, one => [slows(one, 9_000, 'A'), one.faultEnds(12_000, 'slow')])).toBe(0)
-    expect(breaches(one => slows(one, 0, 'A'), nothing)).toBe(0)
-    expect(breaches(nothing, one => one.crashes(9_000, 'A'), null)).toBe(0)
+    expect(violations(nothing, one => [one.pauses(9_000, 'A'), one.wakes(12_000, 'A', 3_000)])).toBe(0)
+    expect(violations(nothing, one => [slows(one, 9_000, 'A'), one.faultEnds(12_000, 'slow')])).toBe(0)
+    expect(violations(one => slows(one, 0, 'A'), nothing)).toBe(0)
+    expect(violations(nothing, one => one.crashes(9_000, 'A'), null)).toBe(0)
   })
 
   test('what was over before the customer came excuses nothing', () => {
-    expect(breaches(one => [slows(one, 0, 'A'), one.faultEnds(1_000, 'slow')], nothing)).toBe(1)
-    expect(breaches(one => [one.pauses(0, 'A'), one.wakes(1_000, 'A', 1_000)], nothing)).toBe(1)
+    expect(violations(one => [slows(one, 0, 'A'), one.faultEnds(1_000, 'slow')], nothing)).toBe(1)
+    expect(violations(one => [one.pauses(0, 'A'), one.wakes(1_000, 'A', 1_000)], nothing)).toBe(1)
   })
 })
 

@@ -218,13 +218,13 @@ describe('right-answer', () => {
         ...mission,
         rules: { ...mission.rules, answer: answerRule(`Say "${relation}".`, () => relation) },
       } as unknown as Mission
-      let breaches = 0
+      let violations = 0
       for (let seed = 1; seed <= 2; seed++) {
         const told = toldBy(always, { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'default' })
-        breaches += told.facts.filter(fact => fact.kind === 'breached' && fact.claim === 'right-answer').length
+        violations += told.facts.filter(fact => fact.kind === 'breached' && fact.claim === 'right-answer').length
         expect(complaints('right-answer', always.invariants['right-answer'] as Invariant, told)).toEqual([])
       }
-      expect(breaches).toBeGreaterThan(5)
+      expect(violations).toBeGreaterThan(5)
     },
   )
 

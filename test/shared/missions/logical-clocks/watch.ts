@@ -41,7 +41,7 @@ export function watch(nodes: readonly NodeId[]): Watcher {
   /** The newest event, until another fact than a breach follows. */
   let newest: { place: number; named: { [C in Judged]: number[] } } | null = null
 
-  const breached = (fact: FactOf<'breached'>, invariant: Judged): void => {
+  const violated = (fact: FactOf<'breached'>, invariant: Judged): void => {
     const { because } = fact
     const places = because.map((n: FactNo) => history.all.findIndex(one => one.fact === n))
     const [early, late] = places
@@ -90,7 +90,7 @@ export function watch(nodes: readonly NodeId[]): Watcher {
     take(fact) {
       if (fact.kind === 'breached') {
         const invariant = INVARIANTS.find(one => one === fact.claim)
-        if (invariant !== undefined) breached(fact, invariant)
+        if (invariant !== undefined) violated(fact, invariant)
         return
       }
       settle()

@@ -25,7 +25,7 @@ describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
   test('from it, bots that play well break nothing under random faults', () => {
     for (const seed of SEEDS) {
       const plan = { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'monkey', position: id } as const
-      expect(playWatched(mission.id, plan).breaches).toEqual([])
+      expect(playWatched(mission.id, plan).violations).toEqual([])
     }
   })
 })
@@ -59,14 +59,14 @@ test('in late-letter a student meets a proposal after a crash, which only the pr
 
 describe('a second gate', () => {
   const { recording, facts } = playedFrom(erring, 'two-gates', 1)
-  const breach = facts
+  const violation = facts
     .filter(fact => fact.kind === 'breached')
     .find(({ claim: invariant }) => invariant === 'agreement')!
 
   test('is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
     const reveal = runThrough(revealSteps(mission, recording, 0))
     const worst = reveal.worst!
-    expect(worst.atMs).toBe(Math.ceil(breach.atMs / 1_000) * 1_000)
+    expect(worst.atMs).toBe(Math.ceil(violation.atMs / 1_000) * 1_000)
     expect(headlineOf(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])
     expect(captionOf(worst, reveal)).toContain('C, D and E had chosen west #15. Then A, B and C chose south #21.')
     expect(worst.peers.map(({ held }) => held).slice(0, 2)).toEqual([
@@ -76,7 +76,7 @@ describe('a second gate', () => {
   })
 
   test('has a witness whose writes name gate and number', () => {
-    const steps = breach.because.map(n => factWords(facts[n]!, mission, breach))
+    const steps = violation.because.map(n => factWords(facts[n]!, mission, violation))
     expect([steps[0], steps[3]]).toEqual(['C accepts west #15 for flight 1.', 'A accepts south #21 for flight 1.'])
   })
 })

@@ -21,7 +21,7 @@ const cut: RoundPlan['chaos'] = {
 }
 
 /** All breaches of the first so many seeds. */
-function breachesOf(rules: string, chaos: RoundPlan['chaos'], seeds: number): FactOf<'breached'>[] {
+function violationsOf(rules: string, chaos: RoundPlan['chaos'], seeds: number): FactOf<'breached'>[] {
   const found: FactOf<'breached'>[] = []
   for (let seed = 1; seed <= seeds; seed++)
     playRound(store, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => {
@@ -32,12 +32,12 @@ function breachesOf(rules: string, chaos: RoundPlan['chaos'], seeds: number): Fa
 
 describe('quorums', () => {
   test('R + W not above N breaks linearizability under a partition; with R = W = 3 of 5 the same rounds break nothing', () => {
-    expect(breachesOf('no-overlap', cut, 20).map(({ claim: invariant }) => invariant)).toContain('linearizable')
-    expect(breachesOf('good', cut, 20)).toEqual([])
+    expect(violationsOf('no-overlap', cut, 20).map(({ claim: invariant }) => invariant)).toContain('linearizable')
+    expect(violationsOf('good', cut, 20)).toEqual([])
   })
 
   test('R + W above N without write-back: a read of something new, and after it one of something old, is the witness', () => {
-    const shown = breachesOf('no-write-back', 'monkey', 70).filter(
+    const shown = violationsOf('no-write-back', 'monkey', 70).filter(
       ({ claim: invariant, values }) => invariant === 'linearizable' && values['shape'] === 'new-old-inversion',
     )
     expect(shown.length).toBeGreaterThan(0)
@@ -91,7 +91,7 @@ describe('no-lost-write', () => {
     })),
   })
   const lost = (...types: ('crash' | 'power-cut')[]): number =>
-    breachesOf('ack-volatile', outages(...types), 5).filter(({ claim: invariant }) => invariant === 'no-lost-write')
+    violationsOf('ack-volatile', outages(...types), 5).filter(({ claim: invariant }) => invariant === 'no-lost-write')
       .length
 
   test('a write that outlasted the death of every process is on the machines: a power cut after that loses nothing, and nobody is blamed', () => {

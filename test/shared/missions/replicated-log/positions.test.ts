@@ -66,7 +66,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
 
   test('from it, bots that play well break nothing under random faults', () => {
     for (const seed of seedsTo(draws({ test: 1, soak: 300 })))
-      expect(playWatched(mission.id, planOf(id, { seed, chaos: 'monkey', durationMs: 300_000 })).breaches).toEqual([])
+      expect(playWatched(mission.id, planOf(id, { seed, chaos: 'monkey', durationMs: 300_000 })).violations).toEqual([])
   })
 })
 

@@ -5,7 +5,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { firstBreach, missed, shortest, shortestMiss } from '../contract/misconceptions.ts'
+import { firstViolation, missed, shortest, shortestMiss } from '../contract/misconceptions.ts'
 import { repeat } from '../contract/rounds.ts'
 import { storyOf } from '../story.ts'
 import { folder, nameOf, planIn } from './plan.ts'
@@ -36,8 +36,8 @@ function textOf(
   ].join('\n')
 }
 
-function breachText(mission: Mission, plan: RoundPlan, invariant: string): string {
-  const facts = firstBreach(mission, plan, invariant)
+function violationText(mission: Mission, plan: RoundPlan, invariant: string): string {
+  const facts = firstViolation(mission, plan, invariant)
   return facts === null
     ? `${invariant} is not broken by this plan any more.\n`
     : textOf(mission, plan, `This breaks: ${mission.invariants[invariant]?.words ?? invariant}`, facts)
@@ -94,7 +94,7 @@ for (const [id, mission] of Object.entries(scenarios)) {
               name,
               rules,
               () => shortest(mission, rules, invariant),
-              plan => breachText(mission, plan, invariant),
+              plan => violationText(mission, plan, invariant),
             ),
           SEARCH_MS,
         )

@@ -37,7 +37,7 @@ function shown(moment: Moment, words: LeaderMapWords) {
         picture: <PacketGlyph family="customer" letter="P" sizePx={34} />,
       }
     case 'breached':
-      return { sentence: words.breached(moment.invariant), picture: <LampGlyph state="broken" sizePx={40} /> }
+      return { sentence: words.violated(moment.invariant), picture: <LampGlyph state="broken" sizePx={40} /> }
     default:
       return unreachable(moment)
   }

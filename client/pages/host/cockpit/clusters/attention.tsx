@@ -76,7 +76,7 @@ function reasonOf(need: Need): string {
     case 'leaders':
       return texts.leaders(need.name, need.leaders.length)
     case 'breach':
-      return texts.breach(need.name)
+      return texts.violation(need.name)
   }
 }
 
@@ -98,7 +98,7 @@ function adviceOf(need: Need, mission: Mission, { level, clusters }: InRound['lo
   if (need.kind === 'away') return texts.awayAdvice
   if (need.kind === 'stood-in') return texts.stoodIn(who)
   if (need.kind === 'leaders') return texts.leadersAdvice(and(need.leaders))
-  if (need.kind === 'breach') return mission.invariants[need.breach.invariant]?.sentence(need.breach.values) ?? ''
+  if (need.kind === 'breach') return mission.invariants[need.violation.invariant]?.sentence(need.violation.values) ?? ''
   const rule = mission.rules[idle.find(one => one.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : saidAt(rule.sentence, mission, level)
   if (sum('letters') > 0) return texts.say(texts.lookLeft(name, sum('letters')))

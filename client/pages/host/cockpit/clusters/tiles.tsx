@@ -77,8 +77,8 @@ function Missed({ figures }: { figures: readonly FigureSeen[] }) {
 
 /** Returns the most important one-line status of a cluster. */
 function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { words: string; bad: boolean } {
-  const { breaches } = cluster.score()
-  if (breaches > 0) return { words: texts.tiles.breaches(breaches), bad: true }
+  const { violations } = cluster.score()
+  if (violations > 0) return { words: texts.tiles.violations(violations), bad: true }
   if (idle > 0 && cluster.leaders().length < 2) return { words: texts.tiles.idle(idle), bad: false }
   // The leader of a start position was elected before the first fact.
   const isUntold = cluster.leadersSinceMs === 0 && cluster.leaders().length === 0

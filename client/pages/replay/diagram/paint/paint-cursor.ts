@@ -1,6 +1,6 @@
 import type { Chart } from '../../../../model/diagram/chart.ts'
 import type { Hop } from '../../../../model/diagram/way.ts'
-import type { BreachWalk } from '../../../../model/replay/replay.ts'
+import type { ViolationWalkthrough } from '../../../../model/replay/replay.ts'
 import { paintText } from '../../../../stage/paint-node.ts'
 import type { Palette } from '../../../../stage/palette.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
@@ -19,7 +19,7 @@ export interface CursorPicture {
   chart: Chart
   lines: Picture['lines']
   way: readonly Hop[]
-  walk: BreachWalk | null
+  walk: ViolationWalkthrough | null
   index: FactNo
   /** The cursor's axis position. */
   place: number

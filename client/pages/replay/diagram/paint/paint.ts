@@ -37,7 +37,7 @@ export function paintDiagram(
   if (picture.lines !== null) paintFlags(context, picture, geometry, palette)
   paintHorizon(context, picture, geometry, palette)
   paintMatches(context, picture, geometry, palette)
-  paintBreaches(context, picture, geometry, palette)
+  paintViolations(context, picture, geometry, palette)
   context.restore()
   paintNodeLabels(context, picture, geometry, palette)
 }
@@ -88,7 +88,7 @@ function paintFlags(
     .filter(({ seat }) => filter.nodes.size === 0 || filter.nodes.has(chart.nodes[seat] ?? ''))
   if (flags.length > flagsMax || lanePx < 28) return
   const { facts } = round.replayed
-  const wrong = new Set(round.breaches.flatMap(({ steps }) => steps.at(-1)?.fact.n ?? []))
+  const wrong = new Set(round.violations.flatMap(({ steps }) => steps.at(-1)?.fact.n ?? []))
   const taken = chart.nodes.map(() => -Infinity)
   context.font = `640 12px ${palette.mono}`
   context.textAlign = 'left'
@@ -157,7 +157,7 @@ function paintMatches(
 /**
  * Paints the violations. A violation has no logical time, so on that axis it is placed at the last fact of its witness.
  */
-function paintBreaches(
+function paintViolations(
   context: CanvasRenderingContext2D,
   { chart, round, view }: Picture,
   { top, bottom, x }: Geometry,
@@ -166,8 +166,9 @@ function paintBreaches(
   const path = new Path2D(crackPath)
   context.strokeStyle = palette.fault
   let last = -Infinity
-  for (const breach of round.breaches) {
-    const at = chart.axis.kind === 'true' ? breach.atMs : chart.axis.of(breach.steps.at(-1)?.fact.n ?? breach.n)
+  for (const violation of round.violations) {
+    const at =
+      chart.axis.kind === 'true' ? violation.atMs : chart.axis.of(violation.steps.at(-1)?.fact.n ?? violation.n)
     if (at < view.from || at > view.to || x(at) - last < 10) continue
     last = x(at)
     context.lineWidth = 1.5

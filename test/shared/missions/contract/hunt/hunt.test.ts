@@ -58,7 +58,7 @@ const planted: [string, Mission<Election>][] = [
 test.each(planted)('in as many rounds it finds a node that %s', (_what, wrong) => {
   const found = new Set<string>()
   for (const seed of SEEDS) {
-    for (const breach of hunt(wrong as unknown as Mission, seed)) found.add(breach.claim)
+    for (const violation of hunt(wrong as unknown as Mission, seed)) found.add(violation.claim)
     if (found.size > 0) break
   }
   expect([...found]).toContain('no-stale-serve')

@@ -109,7 +109,7 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
       ? mission
       : { ...mission, workload: { ...mission.workload, clientCount: nodes => 2 * nodes, gapMs: () => [500, 2_000] } }
   const chance = chanceOf(seed, 'hunt')
-  const breaches: FactOf<'breached'>[] = []
+  const violations: FactOf<'breached'>[] = []
   const leaders = watchLeaders(mission)
   const sim = start(
     {
@@ -117,7 +117,7 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
       faults,
       sink: fact => {
         leaders.take(fact)
-        if (fact.kind === 'breached') breaches.push(fact)
+        if (fact.kind === 'breached') violations.push(fact)
       },
     },
     seed,
@@ -167,15 +167,15 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
     }
   }
   sim.submit({ kind: 'end', atMs: DURATION_MS })
-  return breaches
+  return violations
 }
 
 /** No breach in any round of the adversary. */
 export function huntAll(id: string, seeds: readonly Seed[]): void {
   const mission = missionOf(id)
   for (const seed of seeds) {
-    const breaches = hunt(mission, seed)
-    if (breaches.length > 0)
-      throw new Error(`mission ${id}, seed ${seed} of huntAll: ${breaches.map(one => inWords(id, one)).join(' ')}`)
+    const violations = hunt(mission, seed)
+    if (violations.length > 0)
+      throw new Error(`mission ${id}, seed ${seed} of huntAll: ${violations.map(one => inWords(id, one)).join(' ')}`)
   }
 }

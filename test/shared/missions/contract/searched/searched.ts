@@ -48,7 +48,7 @@ export async function searchGood(crew: Crew, id: string, seeds: number): Promise
     .flatMap(invariant => invariant.first ?? [])
     .toSorted((a, b) => a.seed - b.seed)[0]
   if (first !== undefined)
-    expect.fail(`${inWords(id, first.breach)}\nRepeat: ${repeat(id, { ...plan, seed: first.seed })}`)
+    expect.fail(`${inWords(id, first.violation)}\nRepeat: ${repeat(id, { ...plan, seed: first.seed })}`)
   for (const { seed, message } of totals.errors) expect.fail(`${message}\nRepeat: ${repeat(id, { ...plan, seed })}`)
   expect(totals.seeds).toBe(seeds)
 }
