@@ -190,7 +190,7 @@ export interface OpenSliderProps extends SliderProps {
 }
 
 function OpenValue({ text, becomes, giveBack = null }: Pick<OpenSliderProps, 'text' | 'becomes' | 'giveBack'>) {
-  const figure = (
+  const valueOutput = (
     <output class="mono" aria-live="off">
       {text}
     </output>
@@ -198,7 +198,7 @@ function OpenValue({ text, becomes, giveBack = null }: Pick<OpenSliderProps, 'te
   if (giveBack === null || becomes !== null)
     return (
       <span class="open-slider-value">
-        {figure}
+        {valueOutput}
         {becomes !== null && <small>{becomes}</small>}
       </span>
     )
@@ -210,7 +210,7 @@ function OpenValue({ text, becomes, giveBack = null }: Pick<OpenSliderProps, 'te
   }
   return (
     <button type="button" class="open-slider-value" aria-label={giveBack.label} title={giveBack.label} onClick={press}>
-      {figure}
+      {valueOutput}
       <small>{giveBack.words}</small>
     </button>
   )

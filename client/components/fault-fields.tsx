@@ -1,7 +1,7 @@
 import { isTargetWord } from '#shared/chaos/targets.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import { Slider } from './controls.tsx'
-import { inFigures, numberText, targetWordsFor } from '../model/faults/form.ts'
+import { formatNumber, numberText, targetWordsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
 import { targetName } from '../model/faults/groups.ts'
 import { texts } from '../texts/cockpit.ts'
@@ -57,7 +57,7 @@ export function FormField({ field, value, nodes, resolved, unled, onChange }: Fo
           max={field.most}
           step={field.step}
           value={Number(value)}
-          text={field.unit === '' ? inFigures(Number(value)) : numberText(field, Number(value))}
+          text={field.unit === '' ? formatNumber(Number(value)) : numberText(field, Number(value))}
           onInput={onChange}
         />
       )

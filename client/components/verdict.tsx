@@ -1,10 +1,10 @@
 import { meets } from '#shared/analysis/figures.ts'
-import type { Figure } from '#shared/sim/model/figure.ts'
+import type { Metric } from '#shared/sim/model/figure.ts'
 import { texts } from '../texts/common.ts'
 import { Icon } from './icon.tsx'
 
 export interface VerdictProps {
-  objective: Figure['objective']
+  objective: Metric['objective']
   value: number | null
   /** Shows the verdict as text beside the icon. Otherwise only screen readers get the text. */
   words?: boolean

@@ -209,7 +209,7 @@ export const tutorialMission: Mission<Hello> = {
   misconceptions: {},
   pay: { wrongCosts: 0 },
   invariants: {},
-  figures: {},
+  metrics: {},
   chaos: [],
   chaosLimits: {},
   workload: {

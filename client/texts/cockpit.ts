@@ -250,7 +250,7 @@ export const english = {
     step: (at: number, of: number): string => `Fact ${at} of ${of}`,
     pausedHint: 'The facts are marked on the stage. Time goes on.',
   },
-  figures: {
+  metrics: {
     label: 'Figures',
     safety: 'Safety',
     inTime: 'In time',

@@ -243,7 +243,7 @@ export const english = {
   numbers: 'Your numbers',
   tried: 'Your cluster has tried',
   newestFirst: 'newest first',
-  clusterFigures: 'Your cluster in figures',
+  clusterMetrics: 'Your cluster in figures',
   was: (value: string) => `was ${value}`,
   // Hints
   hint: 'Hint',

@@ -42,7 +42,7 @@ export const english = {
   },
   line: {
     opening: 'The connection is being opened.',
-    figures: (median: string, worst: string): string => `${median} ms there and back, ${worst} ms at worst`,
+    metrics: (median: string, worst: string): string => `${median} ms there and back, ${worst} ms at worst`,
     silent: 'The server does not answer.',
     askSilent: (host: string): string =>
       `Check that this laptop is on the right network and has no VPN on. If it is, ask your instructor whether the server runs at ${host}.`,
@@ -72,7 +72,7 @@ export const english = {
   picture: {
     loading: 'The picture is being loaded.',
     counting: 'The picture moves. Its frames are being counted.',
-    figures: (frames: string, how: string): string => `${frames} frames a second, ${how}`,
+    metrics: (frames: string, how: string): string => `${frames} frames a second, ${how}`,
     how: { webgl: 'by the graphics card (WebGL)', canvas: 'without the graphics card (Canvas)' },
     failed: 'The picture of the game cannot be drawn.',
     askFailed: 'Take a current Chrome, Edge, Firefox or Safari. If this is one, reload the page.',
@@ -84,7 +84,7 @@ export const english = {
   },
   clock: {
     watching: 'The clock is being watched.',
-    figures: (seconds: string): string => `${seconds} s from the server's clock`,
+    metrics: (seconds: string): string => `${seconds} s from the server's clock`,
     unknown: "not compared with the server's clock",
     away: 'This page was not in front all the time, so some of this may be wrong.',
     askAway: 'Test again, and keep this page in front.',

@@ -210,7 +210,7 @@ export const english = {
     both: (own: string, other: string): string => `${own} and ${other}`,
     here: (cluster: string): string => `${cluster}, this one`,
     there: (cluster: string): string => `${cluster}, the other`,
-    figures: {
+    metrics: {
       broke: 'Claims broken',
       inTime: 'Answered in time',
       p99: '99 of 100 answers within',

@@ -70,7 +70,7 @@ export const english = {
     reckoning: 'par …',
     before: (earned: number): string => `before: ${earned}`,
     served: (count: number): string => `Customers whom your cluster served: ${count}.`,
-    figure: (title: string, value: number): string => `${title} in your cluster: ${value}%.`,
+    metric: (title: string, value: number): string => `${title} in your cluster: ${value}%.`,
     wrong: (count: number, price: number): string => `Broken guarantees: ${count}. Each costs ${price}.`,
     forfeited: (points: number): string => `${points} not counted: a bot stood in.`,
     parIs: 'Par is what good bots get here.',

@@ -1,6 +1,6 @@
 import '../boot/polyfills.ts'
 import { config } from 'zod'
-import type { RoundFigures } from '#shared/lesson/term/figures.ts'
+import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import type { Range } from '#shared/report/par.ts'
 
 /** A worker that analyses recordings, given as text, for the term's results table. */
@@ -16,22 +16,24 @@ export interface TermAsked {
 
 /** A field is null if it was not requested or cannot be computed. */
 export interface TermTold {
-  figures: RoundFigures | null
+  metrics: RoundMetrics | null
   par: Range | null
 }
 
 async function answer({ want, text, keptFacts }: TermAsked): Promise<TermTold> {
   // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
   // lost.
-  const { clusterPar, figuresOf } = await import('#shared/lesson/term/figures.ts')
-  return want === 'par' ? { figures: null, par: clusterPar(text) } : { figures: figuresOf(text, keptFacts), par: null }
+  const { clusterPar, computeRoundMetrics } = await import('#shared/lesson/term/figures.ts')
+  return want === 'par'
+    ? { metrics: null, par: clusterPar(text) }
+    : { metrics: computeRoundMetrics(text, keptFacts), par: null }
 }
 
 addEventListener('message', ({ data }: MessageEvent<TermAsked>) => {
   void answer(data)
     .catch((error: unknown): TermTold => {
       console.error(error)
-      return { figures: null, par: null }
+      return { metrics: null, par: null }
     })
     .then(told => postMessage(told))
 })

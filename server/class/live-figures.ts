@@ -1,7 +1,7 @@
-import { watchFigures } from '#shared/analysis/recent-figures.ts'
-import type { FiguresWatch } from '#shared/analysis/recent-figures.ts'
+import { watchMetrics } from '#shared/analysis/recent-figures.ts'
+import type { MetricsWatcher } from '#shared/analysis/recent-figures.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { FiguresTold } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 
@@ -12,14 +12,14 @@ import type { Cluster } from '../round/cluster/cluster.ts'
 const TELL_WALL_MS = 400
 
 /** The mission's metrics for one cluster, computed incrementally by folding new facts on each read. */
-export class ClusterFigures {
+export class ClusterMetrics {
   readonly #cluster: Cluster
-  readonly #watch: FiguresWatch
+  readonly #watch: MetricsWatcher
   #next = 0
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
-    this.#watch = watchFigures(cluster.mission, cluster.header)
+    this.#watch = watchMetrics(cluster.mission, cluster.header)
   }
 
   /**
@@ -36,13 +36,13 @@ export class ClusterFigures {
       this.#watch.take(fact)
   }
 
-  now(): FiguresTold {
+  now(): MetricsUpdate {
     this.foldTo()
     return this.#watch.at(this.#cluster.nowMs)
   }
 }
 
-type Figures = Pick<ClusterFigures, 'areOpen' | 'now'>
+type MetricsSource = Pick<ClusterMetrics, 'areOpen' | 'now'>
 type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'>
 
 /**
@@ -50,9 +50,9 @@ type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'>
  * parameters. At other levels they see them only after the round, because a metric reveals information that a node
  * could not have.
  */
-export class LiveFigures {
+export class LiveMetrics {
   readonly #context: Needs
-  #clusters: readonly Figures[] = []
+  #clusters: readonly MetricsSource[] = []
   #toldMs = -Infinity
   /** The last update sent to each student, as JSON. */
   readonly #told = new Map<string, string>()
@@ -70,7 +70,7 @@ export class LiveFigures {
   }
 
   /** Switches to the clusters of another round. */
-  follow(clusters: readonly Figures[]): void {
+  follow(clusters: readonly MetricsSource[]): void {
     this.#clusters = clusters
     this.#toldMs = -Infinity
     this.#told.clear()
@@ -87,12 +87,12 @@ export class LiveFigures {
   /** Sends each student the metrics of their own cluster, if these are visible to them and have changed. */
   tellNow(): void {
     if (!this.#clusters.some(cluster => this.#isTold(cluster))) return
-    const known = new Map<number, FiguresTold>()
+    const known = new Map<number, MetricsUpdate>()
     for (const id of this.#context.connections.students.keys()) this.#tell(id, known)
   }
 
   /** Returns the current metrics of a cluster, or null if it has none. */
-  of(cluster: number): FiguresTold['values'] | null {
+  of(cluster: number): MetricsUpdate['values'] | null {
     return this.#clusters[cluster]?.now().values ?? null
   }
 
@@ -103,22 +103,22 @@ export class LiveFigures {
   }
 
   /** Returns whether a cluster's students may see its metrics now. */
-  #isTold({ areOpen }: Figures): boolean {
+  #isTold({ areOpen }: MetricsSource): boolean {
     const { phase } = this.#context.record
     return phase === 'debrief' || (phase === 'round' && areOpen)
   }
 
   /** Sends one student their metrics. `cache` holds the computed metrics by cluster. */
-  #tell(id: string, known: Map<number, FiguresTold>): void {
+  #tell(id: string, known: Map<number, MetricsUpdate>): void {
     const { record, connections } = this.#context
     const at = seatOf(record, id)
     const cluster = at === null ? undefined : this.#clusters[at.cluster]
     if (at === null || cluster === undefined || !this.#isTold(cluster)) return
-    const figures = known.get(at.cluster) ?? cluster.now()
-    const text = JSON.stringify(figures)
-    known.set(at.cluster, figures)
+    const metrics = known.get(at.cluster) ?? cluster.now()
+    const text = JSON.stringify(metrics)
+    known.set(at.cluster, metrics)
     if (this.#told.get(id) === text) return
     this.#told.set(id, text)
-    connections.students.get(id)?.send('figures', figures)
+    connections.students.get(id)?.send('figures', metrics)
   }
 }

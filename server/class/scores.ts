@@ -17,7 +17,7 @@ import type { WallCluster } from '#shared/wire/messages.ts'
 import { change } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
-import { ClusterFigures, LiveFigures } from './live-figures.ts'
+import { ClusterMetrics, LiveMetrics } from './live-figures.ts'
 import type { Round } from '../round/round.ts'
 
 /** Minimum interval between live score updates to students, in wall-clock ms. */
@@ -27,7 +27,7 @@ const LAST_MAX = 10
 /** Number of facts folded per step of `foldAhead`. */
 const FACTS_PER_STEP = 200
 
-type Shown = Pick<WallCluster, 'play' | 'score' | 'figures' | 'broken'>
+type Shown = Pick<WallCluster, 'play' | 'score' | 'metrics' | 'broken'>
 type Outcome = NonNullable<WallCluster['play']>['last'][number]
 type RecentRequest = { request: RequestId; replied: number | null; outcome: Outcome }
 
@@ -98,7 +98,7 @@ class Tally {
    * Returns the results for the projector view. Unless `open` is set, it hides the score and the violations, and
    * reports wrong replies as answered, because they would reveal a safety violation.
    */
-  wall(open: boolean): Omit<Shown, 'figures'> {
+  wall(open: boolean): Omit<Shown, 'metrics'> {
     const score = this.score()
     return {
       play: {
@@ -130,15 +130,15 @@ type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'round' | 'connection
 export class Scores {
   readonly #context: Needs
   #tallies: readonly Results[] = []
-  readonly #folds = new WeakMap<Cluster, { tally: Tally; figures: ClusterFigures }>()
-  readonly #figures: LiveFigures
+  readonly #folds = new WeakMap<Cluster, { tally: Tally; metrics: ClusterMetrics }>()
+  readonly #metrics: LiveMetrics
   #toldMs = -Infinity
   /** The last update sent to each student, as JSON. */
   readonly #told = new Map<string, string>()
 
   constructor(context: Needs) {
     this.#context = context
-    this.#figures = new LiveFigures(context)
+    this.#metrics = new LiveMetrics(context)
   }
 
   /** Whether scores are available, either from a round in memory or retained from an unloaded one. */
@@ -147,7 +147,7 @@ export class Scores {
   }
 
   #foldsOf(cluster: Cluster) {
-    const folds = this.#folds.get(cluster) ?? { tally: new Tally(cluster), figures: new ClusterFigures(cluster) }
+    const folds = this.#folds.get(cluster) ?? { tally: new Tally(cluster), metrics: new ClusterMetrics(cluster) }
     this.#folds.set(cluster, folds)
     return folds
   }
@@ -155,10 +155,10 @@ export class Scores {
   /** Folds a round's facts in small steps, so that the first read does not block the event loop to fold them all. */
   *foldAhead(round: Round): Generator<void, void, void> {
     for (const cluster of round.clusters) {
-      const { tally, figures } = this.#foldsOf(cluster)
+      const { tally, metrics } = this.#foldsOf(cluster)
       for (let end = FACTS_PER_STEP; end < cluster.facts.length; end += FACTS_PER_STEP) {
         tally.foldTo(end)
-        figures.foldTo(end)
+        metrics.foldTo(end)
         yield
       }
     }
@@ -169,13 +169,13 @@ export class Scores {
     const folds = round?.clusters.map(cluster => this.#foldsOf(cluster)) ?? []
     this.#tallies = folds.map(({ tally }) => tally)
     this.#told.clear()
-    this.#figures.follow(folds.map(({ figures }) => figures))
+    this.#metrics.follow(folds.map(({ metrics }) => metrics))
   }
 
   /** Retains the results of a finished round and releases the references to its clusters. */
   keepResults(): void {
     this.#tallies = this.#tallies.map(finalOf)
-    this.#figures.keepResults()
+    this.#metrics.keepResults()
   }
 
   async setLive(by: Commanded, live: boolean): Promise<string | null> {
@@ -189,7 +189,7 @@ export class Scores {
    * metrics at help level L3.
    */
   tellLive(wallMs: number): void {
-    this.#figures.tellAll(wallMs)
+    this.#metrics.tellAll(wallMs)
     const { record } = this.#context
     if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#toldMs < TELL_WALL_MS) return
     this.#toldMs = wallMs
@@ -202,7 +202,7 @@ export class Scores {
    */
   tellAll(): void {
     for (const id of this.#context.connections.students.keys()) this.tell(id)
-    this.#figures.tellNow()
+    this.#metrics.tellNow()
   }
 
   tell(id: string): void {
@@ -223,7 +223,7 @@ export class Scores {
   tellAnew(id: string): void {
     this.#told.delete(id)
     this.tell(id)
-    this.#figures.tellAnew(id)
+    this.#metrics.tellAnew(id)
   }
 
   /** Whether safety and p99 latency are public: in the debrief, or during a round if live scores are enabled. */
@@ -237,7 +237,7 @@ export class Scores {
     const { phase } = this.#context.record
     const tally = phase === 'round' || phase === 'debrief' ? this.#tallies[cluster] : undefined
     return tally === undefined
-      ? { play: null, score: null, figures: null, broken: [] }
-      : { ...tally.wall(this.areOpen), figures: this.areOpen ? this.#figures.of(cluster) : null }
+      ? { play: null, score: null, metrics: null, broken: [] }
+      : { ...tally.wall(this.areOpen), metrics: this.areOpen ? this.#metrics.of(cluster) : null }
   }
 }

@@ -3,8 +3,8 @@ import { isVouched, versionsOf } from '#shared/recording/replay.ts'
 import type { Replayed, Versions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Figure } from '#shared/sim/model/figure.ts'
-import { figureText, indented, table } from './print.ts'
+import type { Metric } from '#shared/sim/model/figure.ts'
+import { formatMetric, indented, table } from './print.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
 /**
@@ -81,16 +81,16 @@ export function formatViolations(violations: readonly ViolationReport[]): string
 }
 
 /** Describes the objective that a misconception misses when it violates no invariant. */
-export const missedText = (figure: Figure): string =>
-  `${figure.title}: good rules keep it ${objectiveText(figure)} at this seed, these do not.`
+export const missedText = (metric: Metric): string =>
+  `${metric.title}: good rules keep it ${objectiveText(metric)} at this seed, these do not.`
 
 /** Formats an objective, e.g. `at most 180.0 s`. */
-export function objectiveText(figure: Pick<Figure, 'objective' | 'unit'>): string {
-  const { objective, unit } = figure
+export function objectiveText(metric: Pick<Metric, 'objective' | 'unit'>): string {
+  const { objective, unit } = metric
   if (objective === null) return ''
   return [
-    objective.atMost === undefined ? '' : `at most ${figureText(objective.atMost, unit)}`,
-    objective.atLeast === undefined ? '' : `at least ${figureText(objective.atLeast, unit)}`,
+    objective.atMost === undefined ? '' : `at most ${formatMetric(objective.atMost, unit)}`,
+    objective.atLeast === undefined ? '' : `at least ${formatMetric(objective.atLeast, unit)}`,
   ]
     .filter(part => part !== '')
     .join(', ')

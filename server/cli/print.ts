@@ -36,7 +36,7 @@ export function percent(part: number, of: number): string {
 }
 
 /** Formats a metric's value with its unit. */
-export function figureText(value: number | null, unit: 'ms' | 'count' | 'percent'): string {
+export function formatMetric(value: number | null, unit: 'ms' | 'count' | 'percent'): string {
   if (value === null) return '-'
   return unit === 'ms' ? secondsText(value, 'tenths') : unit === 'percent' ? `${value}%` : grouped(value)
 }

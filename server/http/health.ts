@@ -55,8 +55,8 @@ export function operationRoutes(
     response.setHeader('Cache-Control', 'no-store').json({ ok: true })
   })
 
-  const now = figuresOf(classes)
-  const figures = askedSeldom(async () => `${await now.metrics()}\n${await counted.metrics()}`)
+  const now = createGauges(classes)
+  const renderMetrics = askedSeldom(async () => `${await now.metrics()}\n${await counted.metrics()}`)
   const failures = new WindowCounter()
   const tokenHash = hashOf(metricsToken)
   web.get('/metrics', async (request, response) => {
@@ -76,7 +76,7 @@ export function operationRoutes(
     response
       .setHeader('Cache-Control', 'no-store')
       .type(counted.contentType)
-      .send(await figures())
+      .send(await renderMetrics())
   })
 }
 
@@ -92,7 +92,7 @@ function askedSeldom<T>(ask: () => Promise<T>): () => Promise<T> {
 }
 
 /** Returns a registry of gauges that are evaluated at scrape time. */
-function figuresOf(classes: Classes): Registry {
+function createGauges(classes: Classes): Registry {
   const now = new Registry()
   const registers = [now]
   const gauge = (name: string, help: string, value: () => number): void => {

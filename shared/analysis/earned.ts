@@ -2,7 +2,7 @@ import { WRONG_COSTS } from '../sim/model/limits.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
-import { figureFold } from './figures.ts'
+import { createMetricFold } from './figures.ts'
 import { serves } from './score.ts'
 import { clusterOf } from '../sim/create.ts'
 import type { EarnedSum } from './public-figures.ts'
@@ -52,9 +52,9 @@ function forfeitedBy(seats: readonly Seat[], right: number, nowMs: SimMs): numbe
 
 export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
   const wrongCosts = wrongCostsIn(mission, round.settings)
-  const id = mission.pay.figure
-  const figure = id === undefined ? undefined : mission.figures[id]
-  const own = id === undefined || figure === undefined ? null : figureFold(mission, id, figure, round)
+  const id = mission.pay.metric
+  const metric = id === undefined ? undefined : mission.metrics[id]
+  const own = id === undefined || metric === undefined ? null : createMetricFold(mission, id, metric, round)
   const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = []
   const cluster = { right: 0, wrong: 0, degraded: 0 }
   const { priceOf } = mission.pay
@@ -75,7 +75,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
   }
   return {
     take(fact) {
-      own?.figure.fold(own.state, fact)
+      own?.metric.fold(own.state, fact)
       if (fact.kind === 'seat-changed') {
         const seat = seats.get(fact.node) ?? newSeat()
         seat.idleMs = idleMsOf(seat, fact.atMs)
@@ -99,7 +99,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
       }
     },
     result(nowMs) {
-      const right = own?.figure.value(own.state, nowMs) ?? cluster.right
+      const right = own?.metric.value(own.state, nowMs) ?? cluster.right
       const forfeited = forfeitedBy([...seats.values()], right, nowMs)
       const { wrong, degraded } = cluster
       return {
@@ -110,7 +110,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
         forfeited,
         total: right - degraded - forfeited - wrongCosts * wrong,
         seats: [...seats].map(([node, seat]) => {
-          const here = own?.figure.valueAt?.(own.state, nowMs, node) ?? seat.right
+          const here = own?.metric.valueAt?.(own.state, nowMs, node) ?? seat.right
           return here - seat.degraded - forfeitedBy([seat], here, nowMs) - wrongCosts * seat.wrong
         }),
       }

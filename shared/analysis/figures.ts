@@ -1,36 +1,36 @@
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import type { Figure } from '../sim/model/figure.ts'
+import type { Metric } from '../sim/model/figure.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 import { clusterOf } from '../sim/create.ts'
 
 /** The running state of one mission metric in a round. */
-export interface FigureFold {
+export interface MetricFold {
   id: string
-  figure: Figure
+  metric: Metric
   state: object
 }
 
-export function figureFold(mission: Mission, id: string, figure: Figure, round: RoundStart): FigureFold {
-  return { id, figure, state: figure.init(clusterOf(mission, round)) }
+export function createMetricFold(mission: Mission, id: string, metric: Metric, round: RoundStart): MetricFold {
+  return { id, metric, state: metric.init(clusterOf(mission, round)) }
 }
 
 /** Creates a fold for each metric of a mission. */
-export function figureFolds(mission: Mission, round: RoundStart): FigureFold[] {
-  return Object.entries(mission.figures).map(([id, figure]) => figureFold(mission, id, figure, round))
+export function createMetricFolds(mission: Mission, round: RoundStart): MetricFold[] {
+  return Object.entries(mission.metrics).map(([id, metric]) => createMetricFold(mission, id, metric, round))
 }
 
-export function foldFigures(folds: readonly FigureFold[], fact: Fact): void {
-  for (const { figure, state } of folds) figure.fold(state, fact)
+export function foldMissionMetrics(folds: readonly MetricFold[], fact: Fact): void {
+  for (const { metric, state } of folds) metric.fold(state, fact)
 }
 
 /** Returns the current value of each metric by id. A value is null if there is no data. */
-export const figureValues = (folds: readonly FigureFold[], nowMs: SimMs): { [id: string]: number | null } =>
-  Object.fromEntries(folds.map(({ id, figure, state }) => [id, figure.value(state, nowMs)]))
+export const metricValues = (folds: readonly MetricFold[], nowMs: SimMs): { [id: string]: number | null } =>
+  Object.fromEntries(folds.map(({ id, metric, state }) => [id, metric.value(state, nowMs)]))
 
 /** Returns whether a value meets the metric's objective, or null if either is missing. */
-export function meets(figure: Pick<Figure, 'objective'>, value: number | null): boolean | null {
-  const { objective } = figure
+export function meets(metric: Pick<Metric, 'objective'>, value: number | null): boolean | null {
+  const { objective } = metric
   if (objective === null || value === null) return null
   return (
     (objective.atMost === undefined || value <= objective.atMost) &&

@@ -2,7 +2,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Sums } from '../sim/model/figure.ts'
 import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
-import { figureFolds, figureValues, foldFigures } from './figures.ts'
+import { createMetricFolds, metricValues, foldMissionMetrics } from './figures.ts'
 
 /**
  * The window of recent metrics in simulated ms: twelve wall-clock seconds at L3, and long enough for an election or a
@@ -12,9 +12,9 @@ export const RECENT_MS = 120_000
 /** The window's start advances in steps of this length. */
 const STEP_MS = 5_000
 
-type Values = ReturnType<typeof figureValues>
+type Values = ReturnType<typeof metricValues>
 
-export interface FiguresWatch {
+export interface MetricsWatcher {
   take(fact: Fact): void
   /**
    * Returns the values over the whole round and over the last `RECENT_MS`, and any chart data. All facts before `nowMs`
@@ -30,8 +30,8 @@ const less = (sums: Sums, before: Sums = {}): Sums =>
  * Tracks a mission's metrics for students. They need recent values, because late in a round a parameter change barely
  * moves the overall mean.
  */
-export function watchFigures(mission: Mission, round: RoundStart): FiguresWatch {
-  const folds = figureFolds(mission, round)
+export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatcher {
+  const folds = createMetricFolds(mission, round)
   /** The sums of every metric at each step of the window, oldest first. */
   const marks: (Sums | undefined)[][] = []
   const { chart } = mission
@@ -39,23 +39,23 @@ export function watchFigures(mission: Mission, round: RoundStart): FiguresWatch 
   let nextMs = 0
   const markUntil = (nowMs: SimMs): void => {
     for (; nextMs <= nowMs; nextMs += STEP_MS) {
-      marks.push(folds.map(({ figure, state }) => figure.sums?.at(state, nextMs)))
+      marks.push(folds.map(({ metric, state }) => metric.sums?.at(state, nextMs)))
       if (marks.length > RECENT_MS / STEP_MS + 1) marks.shift()
     }
   }
   return {
     take(fact) {
       markUntil(fact.atMs)
-      foldFigures(folds, fact)
+      foldMissionMetrics(folds, fact)
       chart?.fold(charted, fact)
     },
     at(nowMs) {
       markUntil(nowMs)
-      const values = figureValues(folds, nowMs)
+      const values = metricValues(folds, nowMs)
       const recent = { ...values }
-      for (const [place, { id, figure, state }] of folds.entries())
-        if (figure.sums !== undefined)
-          recent[id] = figure.sums.value(less(figure.sums.at(state, nowMs), marks[0]?.[place]))
+      for (const [place, { id, metric, state }] of folds.entries())
+        if (metric.sums !== undefined)
+          recent[id] = metric.sums.value(less(metric.sums.at(state, nowMs), marks[0]?.[place]))
       return chart === undefined ? { values, recent } : { values, recent, chart: chart.told(charted) }
     },
   }

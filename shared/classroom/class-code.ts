@@ -5,7 +5,7 @@ import { CODE_ALPHABET, CODE_LENGTH } from './limits.ts'
  * with separators.
  */
 
-const FIGURE = /\p{Nd}/u
+const DIGIT = /\p{Nd}/u
 /** Separators to ignore: whitespace, all kinds of dashes, and invisible format characters. */
 const BETWEEN = /[\s\p{Pd}\p{Cf}\u30FC]/gu
 /** `parseClassCode` rejects longer input without normalising it. */
@@ -15,10 +15,10 @@ const TYPED_LENGTH_MAX = CODE_LENGTH * 4
  * Converts a digit of any script to ASCII. Each script's digits are contiguous from 0 to 9 (Unicode, chapter 4.6). Some
  * of these runs are adjacent, hence the modulo.
  */
-function valueOf(figure: string): string {
-  const point = figure.codePointAt(0) ?? 0
+function valueOf(digit: string): string {
+  const point = digit.codePointAt(0) ?? 0
   let zero = point
-  while (FIGURE.test(String.fromCodePoint(zero - 1))) zero--
+  while (DIGIT.test(String.fromCodePoint(zero - 1))) zero--
   return String((point - zero) % 10)
 }
 

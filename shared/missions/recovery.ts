@@ -1,4 +1,4 @@
-import type { Figure } from '../sim/model/figure.ts'
+import type { Metric } from '../sim/model/figure.ts'
 import type { NodeId, Shape, SimMs } from '../sim/model/types.ts'
 
 interface State {
@@ -22,12 +22,12 @@ interface Waited extends State {
  * A `recovery` that leaves out the time in which nobody asks: for missions with few customers, who rest long.
  * `onlyKnown`: nor does a customer count whom its node has forgotten in a crash, and who waits for its deadline.
  */
-export function whileAsked(figure: Figure, { onlyKnown = false } = {}): Figure {
+export function whileAsked(metric: Metric, { onlyKnown = false } = {}): Metric {
   const waitedAt = ({ waiting, waitedMs, countedMs, answeredMs }: Waited, nowMs: SimMs): number =>
     waitedMs + (waiting.length > 0 && answeredMs === null ? nowMs - countedMs : 0)
   return {
-    ...figure,
-    init: cluster => ({ ...figure.init(cluster), waiting: [], waitedMs: 0, countedMs: 0 }),
+    ...metric,
+    init: cluster => ({ ...metric.init(cluster), waiting: [], waitedMs: 0, countedMs: 0 }),
     fold(state: Waited, fact) {
       state.waitedMs = fact.kind === 'fault-ended' ? 0 : waitedAt(state, fact.atMs)
       state.countedMs = fact.atMs
@@ -41,9 +41,9 @@ export function whileAsked(figure: Figure, { onlyKnown = false } = {}): Figure {
         if (fact.kind === 'requested') state.waiting.push({ customer: fact.customer, node: fact.node })
       }
       if (onlyKnown && fact.kind === 'crashed') state.waiting = state.waiting.filter(({ node }) => node !== fact.node)
-      figure.fold(state, fact)
+      metric.fold(state, fact)
     },
-    value: (state: Waited, nowMs) => (figure.value(state, nowMs) === null ? null : waitedAt(state, nowMs)),
+    value: (state: Waited, nowMs) => (metric.value(state, nowMs) === null ? null : waitedAt(state, nowMs)),
   }
 }
 
@@ -51,8 +51,8 @@ export function whileAsked(figure: Figure, { onlyKnown = false } = {}): Figure {
 export const recovery = (
   title: string,
   serves: (reply: Shape['reply']) => boolean,
-  shares: NonNullable<Figure['shares']>,
-): Figure => ({
+  shares: NonNullable<Metric['shares']>,
+): Metric => ({
   title,
   unit: 'ms',
   init: (): State => ({ faults: [], calmMs: 0, answeredMs: null }),

@@ -7,18 +7,18 @@ import type { Shape } from '../sim/model/types.ts'
 export interface CommonWords {
   rules: { readonly [id: string]: Timed }
   invariants: { readonly [id: string]: InvariantText }
-  figures: { readonly [id: string]: string }
+  metrics: { readonly [id: string]: string }
   /** Misconceptions, as somebody who holds them would say them. */
   ideas: { readonly [id: string]: string }
 }
 
-type Worded = 'rules' | 'invariants' | 'figures' | 'misconceptions'
+type Worded = 'rules' | 'invariants' | 'metrics' | 'misconceptions'
 
 /**
  * Rules, claims, figures and misconceptions of a mission, in the words of a language. What they do stays what it is.
  */
 export function wordedIn<S extends Shape>(
-  { rules, invariants, figures, misconceptions }: Pick<Mission<S>, Worded>,
+  { rules, invariants, metrics, misconceptions }: Pick<Mission<S>, Worded>,
   words: CommonWords,
 ): Pick<Mission<S>, Worded> {
   const each = <T extends object>(
@@ -32,7 +32,7 @@ export function wordedIn<S extends Shape>(
       const said = words.invariants[id] ?? part
       return { words: said.words, prevention: said.prevention, sentence: values => said.sentence(values) }
     }),
-    figures: each(figures, (id, part) => ({ title: words.figures[id] ?? part.title })),
+    metrics: each(metrics, (id, part) => ({ title: words.metrics[id] ?? part.title })),
     misconceptions: each(misconceptions, (id, part) => ({ idea: words.ideas[id] ?? part.idea })),
   }
 }

@@ -1,12 +1,12 @@
 import { beats, behindBy, ERROR_CAUSES, foldLoad, newLoad } from '../analysis/load.ts'
 import type { ErrorCause, Measured } from '../analysis/load.ts'
 import type { NodeId } from '../sim/model/types.ts'
-import type { ClusterFigures, SeatReport } from './report.ts'
+import type { ClusterMetrics, SeatReport } from './report.ts'
 import { OverTime, spreadOf } from './watch.ts'
 import type { Watch } from './watch.ts'
 
 interface Burdens {
-  all: Pick<ClusterFigures, 'errors' | 'queue' | 'behind' | 'missedBeats'>
+  all: Pick<ClusterMetrics, 'errors' | 'queue' | 'behind' | 'missedBeats'>
   at: { [node: NodeId]: Pick<SeatReport, 'queue' | 'behind' | 'missedBeats'> }
 }
 

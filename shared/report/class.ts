@@ -1,10 +1,10 @@
 import { ERROR_CAUSES } from '../analysis/load.ts'
 import { inTimeShare } from '../analysis/score.ts'
-import type { ClusterFigures, Report, RequestFigures, Spread } from './report.ts'
+import type { ClusterMetrics, Report, RequestMetrics, Spread } from './report.ts'
 import { latenciesOf } from './watch.ts'
 
 /** The combined metrics of one or more clusters. */
-export type ClassFigures = Omit<ClusterFigures, 'score'>
+export type ClassMetrics = Omit<ClusterMetrics, 'score'>
 
 const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0)
 const known = <T>(values: readonly (T | null)[]): T[] => values.filter((one): one is T => one !== null)
@@ -13,46 +13,46 @@ const known = <T>(values: readonly (T | null)[]): T[] => values.filter((one): on
  * Combines the metrics of at least one report. Percentiles are taken over all replies. Shares and means are weighted by
  * each cluster's node time.
  */
-export function classOf(reports: readonly Report[]): ClassFigures {
-  const timed = reports.map(({ figures, nodes, endMs }) => ({ figures, weight: nodes.length * endMs, endMs }))
+export function classOf(reports: readonly Report[]): ClassMetrics {
+  const timed = reports.map(({ metrics, nodes, endMs }) => ({ metrics, weight: nodes.length * endMs, endMs }))
   const allMs = sum(timed.map(({ weight }) => weight))
-  const mean = (of: (figures: ClusterFigures) => number): number =>
-    allMs === 0 ? 0 : sum(timed.map(({ figures, weight }) => of(figures) * weight)) / allMs
-  const spread = (of: (figures: ClusterFigures) => Spread | null): Spread => ({
-    most: Math.max(0, ...timed.map(({ figures }) => of(figures)?.most ?? 0)),
-    mean: mean(figures => of(figures)?.mean ?? 0),
+  const mean = (of: (metrics: ClusterMetrics) => number): number =>
+    allMs === 0 ? 0 : sum(timed.map(({ metrics, weight }) => of(metrics) * weight)) / allMs
+  const spread = (of: (metrics: ClusterMetrics) => Spread | null): Spread => ({
+    most: Math.max(0, ...timed.map(({ metrics }) => of(metrics)?.most ?? 0)),
+    mean: mean(metrics => of(metrics)?.mean ?? 0),
   })
-  const degraded = reports.flatMap(({ figures }) => figures.earned.degraded ?? [])
-  const beats = known(reports.map(({ figures }) => figures.missedBeats))
-  const behind = reports.find(({ figures }) => figures.behind !== null)?.figures.behind ?? null
-  const led = timed.filter(({ figures }) => figures.leaderless !== null)
+  const degraded = reports.flatMap(({ metrics }) => metrics.earned.degraded ?? [])
+  const beats = known(reports.map(({ metrics }) => metrics.missedBeats))
+  const behind = reports.find(({ metrics }) => metrics.behind !== null)?.metrics.behind ?? null
+  const led = timed.filter(({ metrics }) => metrics.leaderless !== null)
   const ledMs = sum(led.map(({ endMs }) => endMs))
-  const noneMs = sum(led.map(({ figures }) => figures.leaderless?.ms ?? 0))
+  const noneMs = sum(led.map(({ metrics }) => metrics.leaderless?.ms ?? 0))
   return {
-    clients: together(known(reports.map(({ figures }) => figures.clients))),
+    clients: together(known(reports.map(({ metrics }) => metrics.clients))),
     earned: {
-      right: sum(reports.map(({ figures }) => figures.earned.right)),
-      wrong: sum(reports.map(({ figures }) => figures.earned.wrong)),
-      wrongCosts: reports[0]?.figures.earned.wrongCosts ?? 0,
+      right: sum(reports.map(({ metrics }) => metrics.earned.right)),
+      wrong: sum(reports.map(({ metrics }) => metrics.earned.wrong)),
+      wrongCosts: reports[0]?.metrics.earned.wrongCosts ?? 0,
       ...(degraded.length === 0 ? {} : { degraded: sum(degraded) }),
-      forfeited: sum(reports.map(({ figures }) => figures.earned.forfeited)),
-      total: sum(reports.map(({ figures }) => figures.earned.total)),
-      seats: reports.length === 1 ? (reports[0]?.figures.earned.seats ?? []) : [],
+      forfeited: sum(reports.map(({ metrics }) => metrics.earned.forfeited)),
+      total: sum(reports.map(({ metrics }) => metrics.earned.total)),
+      seats: reports.length === 1 ? (reports[0]?.metrics.earned.seats ?? []) : [],
     },
     errors: Object.fromEntries(
-      ERROR_CAUSES.map(cause => [cause, sum(reports.map(({ figures }) => figures.errors[cause]))]),
-    ) as ClusterFigures['errors'],
+      ERROR_CAUSES.map(cause => [cause, sum(reports.map(({ metrics }) => metrics.errors[cause]))]),
+    ) as ClusterMetrics['errors'],
     upShare: mean(({ upShare }) => upShare),
     runningShare: mean(({ runningShare }) => runningShare),
     leaderless: led.length === 0 ? null : { ms: noneMs, share: ledMs === 0 ? 0 : noneMs / ledMs },
-    behind: behind === null ? null : { ...spread(figures => figures.behind), unit: behind.unit },
+    behind: behind === null ? null : { ...spread(metrics => metrics.behind), unit: behind.unit },
     queue: spread(({ queue }) => queue),
     missedBeats: beats.length === 0 ? null : Math.max(...beats),
-    skewMs: Math.max(0, ...reports.map(({ figures }) => figures.skewMs)),
+    skewMs: Math.max(0, ...reports.map(({ metrics }) => metrics.skewMs)),
   }
 }
 
-function together(all: readonly RequestFigures[]): RequestFigures | null {
+function together(all: readonly RequestMetrics[]): RequestMetrics | null {
   if (all.length === 0) return null
   const tookMs = all.flatMap(one => one.tookMs).toSorted((a, b) => a - b)
   const answered = tookMs.length

@@ -2,11 +2,11 @@ import { csvParts } from '../export/csv-dialect.ts'
 import type { Cell, Dialect } from '../export/csv-dialect.ts'
 import { typedText } from '../export/typed-text.ts'
 import { clockText } from '../i18n/format.ts'
-import { figureGroups, seatLines } from './lines.ts'
+import { metricGroups, seatLines } from './lines.ts'
 import type { Line } from './lines.ts'
 import { isStudents, namedSeats } from './names.ts'
 import type { Named } from './names.ts'
-import type { MissionFigure } from './report.ts'
+import type { MissionMetric } from './report.ts'
 import type { ReportWords } from './words.ts'
 
 /**
@@ -41,11 +41,11 @@ const withUnit = (label: string, unit: Line['unit']): string => (unit === 'count
 /** Rounds to two decimals. */
 const plain = (value: number | null): number | null => (value === null ? null : Math.round(value * 100) / 100)
 const cells = (lines: readonly Line[]): (number | null)[] => lines.map(({ value }) => plain(value))
-const missionHead = ({ title, unit }: MissionFigure, words: ReportWords): string[] => [
+const missionHead = ({ title, unit }: MissionMetric, words: ReportWords): string[] => [
   withUnit(title, unit),
   `${title}: ${words.head.met}/${words.head.missed}`,
 ]
-const metWord = ({ met }: MissionFigure, { head }: ReportWords): string | null =>
+const metWord = ({ met }: MissionMetric, { head }: ReportWords): string | null =>
   met === null ? null : met ? head.met : head.missed
 
 function clusterRows(all: readonly Named[], title: string, words: ReportWords): Row[] {
@@ -53,7 +53,7 @@ function clusterRows(all: readonly Named[], title: string, words: ReportWords): 
   const reports = all.map(({ report }) => report)
   const first = reports[0]
   if (first === undefined) return []
-  const figures = (of: readonly Named['report'][]): Line[] => figureGroups(of, words).flatMap(group => group.lines)
+  const metricLines = (of: readonly Named['report'][]): Line[] => metricGroups(of, words).flatMap(group => group.lines)
   return [
     [
       head.cluster,
@@ -62,7 +62,7 @@ function clusterRows(all: readonly Named[], title: string, words: ReportWords): 
       head.seed,
       words.seats.level,
       withUnit(head.length, 'ms'),
-      ...figures([first]).map(({ label, unit }) => withUnit(label, unit)),
+      ...metricLines([first]).map(({ label, unit }) => withUnit(label, unit)),
       ...first.missionMetrics.flatMap(one => missionHead(one, words)),
     ],
     ...reports.map(report => [
@@ -72,11 +72,11 @@ function clusterRows(all: readonly Named[], title: string, words: ReportWords): 
       report.seed,
       report.level,
       report.endMs,
-      ...cells(figures([report])),
+      ...cells(metricLines([report])),
       ...report.missionMetrics.flatMap(one => [plain(one.value), metWord(one, words)]),
     ]),
     ...(reports.length > 1
-      ? [[words.wholeClass, title, first.round, null, first.level, null, ...cells(figures(reports))]]
+      ? [[words.wholeClass, title, first.round, null, first.level, null, ...cells(metricLines(reports))]]
       : []),
   ]
 }

@@ -1,6 +1,6 @@
 import { describeViolation } from '../describe/facts.ts'
 import type { Telling } from '../describe/facts.ts'
-import { figureFolds, foldFigures, meets } from '../analysis/figures.ts'
+import { createMetricFolds, foldMissionMetrics, meets } from '../analysis/figures.ts'
 import { qualitySteps, toldOf } from '../analysis/decisions/decision-quality.ts'
 import { versionsOf } from '../recording/replay.ts'
 import type { Replayed } from '../recording/replay.ts'
@@ -13,7 +13,7 @@ import { runThrough } from '../recording/run-steps.ts'
 import { watchBurdens } from './burdens.ts'
 import { watchPower } from './power.ts'
 import { REPORT_FORMAT } from './report.ts'
-import type { ReportedViolation, MissionFigure, Report, SeatReport } from './report.ts'
+import type { ReportedViolation, MissionMetric, Report, SeatReport } from './report.ts'
 import { watchRequests } from './requests.ts'
 import { watchSeats } from './seats.ts'
 import { watchSkew } from './skew.ts'
@@ -44,13 +44,13 @@ export function* reportSteps(
   const score = newScore(nodes)
   const earned = watchEarned(mission, recording.header)
   const trials = watchTrials(mission, recording.header)
-  const folds = figureFolds(mission, recording.header)
+  const folds = createMetricFolds(mission, recording.header)
   for (const [at, fact] of facts.entries()) {
     for (const watch of [requests, burdens, power, skew, seats]) watch.take(fact)
     foldScore(score, fact, mission)
     earned.take(fact)
     trials.take(fact)
-    foldFigures(folds, fact)
+    foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
   const quality = fromCache ? [] : yield* qualitySteps(recording, mission, endMs)
@@ -61,12 +61,12 @@ export function* reportSteps(
   const doings = seats.result(endMs)
   const scored = scoreOf(score, trials.isSafetyTried())
   const { missed, excused } = scored
-  const missionMetrics = folds.map(({ id, figure, state }): MissionFigure => {
-    const value = figure.value(state, endMs)
-    return { id, title: figure.title, unit: figure.unit, value, objective: figure.objective, met: meets(figure, value) }
+  const missionMetrics = folds.map(({ id, metric, state }): MissionMetric => {
+    const value = metric.value(state, endMs)
+    return { id, title: metric.title, unit: metric.unit, value, objective: metric.objective, met: meets(metric, value) }
   })
   const without = folds.find(({ id }) => id === mission.leading?.timeWithout)
-  const withoutMs = without?.figure.sums?.at(without.state, endMs)['withoutMs'] ?? null
+  const withoutMs = without?.metric.sums?.at(without.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,
     missionId: header.scenario,
@@ -81,7 +81,7 @@ export function* reportSteps(
     versions: versionsOf(header),
     factsOnly: fromCache,
     damage: replayed.damage,
-    figures: {
+    metrics: {
       clients:
         settings.customers && mission.workload.clientCount(settings.nodes, settings.level) > 0
           ? { ...asked.all, missed, excused, inTimeShare: inTimeShare(scored.served, missed) }

@@ -39,7 +39,7 @@ export function qualityTogether(reports: readonly Report[]): { offered: number; 
 }
 
 /** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
-export function figureGroups(reports: readonly Report[], words: ReportWords): LineGroup[] {
+export function metricGroups(reports: readonly Report[], words: ReportWords): LineGroup[] {
   const { clients, earned, errors, upShare, runningShare, leaderless, behind, queue, missedBeats, skewMs } =
     classOf(reports)
   const quality = qualityTogether(reports)
@@ -118,14 +118,14 @@ export function figureGroups(reports: readonly Report[], words: ReportWords): Li
 export function seatLines(seat: SeatReport, report: Report, words: ReportWords): Line[] {
   const { seats: names, why } = words
   const { quality, behind } = seat
-  const asked = report.figures.clients !== null
+  const asked = report.metrics.clients !== null
   const line = (
     key: keyof ReportWords['seats'],
     value: number | null,
     unit: Line['unit'] = 'count',
     reason: string = why.noClients,
   ): Line => ({ key, label: names[key], value, unit, why: value === null ? reason : null })
-  const unit = report.figures.behind?.unit
+  const unit = report.metrics.behind?.unit
   const copies = (one: Line): Line => (unit === undefined ? one : { ...one, label: words.counted(one.label, unit) })
   const unjudged = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
   const ifHasClients = (value: number): number | null => (asked ? value : null)

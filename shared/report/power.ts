@@ -1,12 +1,12 @@
 import { watchLeaders } from '../chaos/leaders.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
-import type { ClusterFigures, SeatReport } from './report.ts'
+import type { ClusterMetrics, SeatReport } from './report.ts'
 import { OverTime } from './watch.ts'
 import type { Watch } from './watch.ts'
 
 interface Powers {
-  all: Pick<ClusterFigures, 'upShare' | 'runningShare' | 'leaderless'>
+  all: Pick<ClusterMetrics, 'upShare' | 'runningShare' | 'leaderless'>
   at: { [node: NodeId]: Pick<SeatReport, 'upShare' | 'runningShare'> }
 }
 

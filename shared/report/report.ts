@@ -4,7 +4,7 @@ import type { Versions } from '../recording/replay.ts'
 import type { Score } from '../analysis/score.ts'
 import type { Standing } from '../analysis/trials.ts'
 import type { Severity } from '../sim/model/facts.ts'
-import type { Figure } from '../sim/model/figure.ts'
+import type { Metric } from '../sim/model/figure.ts'
 import type { FactNo, Level, NodeId, PlayedBy, SimMs } from '../sim/model/types.ts'
 import type { QualityTold } from '../analysis/public-figures.ts'
 
@@ -33,8 +33,8 @@ export interface Report {
   factsOnly: boolean
   /** A description of any damage to the recording. */
   damage: string | null
-  figures: ClusterFigures
-  missionMetrics: readonly MissionFigure[]
+  metrics: ClusterMetrics
+  missionMetrics: readonly MissionMetric[]
   /** The outcome of each invariant. */
   promises: readonly ({ invariant: string } & Standing)[]
   /** Most severe first. */
@@ -51,8 +51,8 @@ export interface Spread {
   mean: number
 }
 
-export interface ClusterFigures {
-  clients: RequestFigures | null
+export interface ClusterMetrics {
+  clients: RequestMetrics | null
   /** The cluster's points and their breakdown. */
   earned: Earned
   errors: { readonly [C in ErrorCause]: number }
@@ -73,7 +73,7 @@ export interface ClusterFigures {
 }
 
 /** Metrics of client requests. */
-export interface RequestFigures {
+export interface RequestMetrics {
   asked: number
   /** Served, and therefore on time: a reply after the deadline never reaches the client. */
   answered: number
@@ -93,12 +93,12 @@ export interface RequestFigures {
   tookMs: readonly number[]
 }
 
-export interface MissionFigure {
+export interface MissionMetric {
   id: string
   title: string
-  unit: Figure['unit']
+  unit: Metric['unit']
   value: number | null
-  objective: Figure['objective']
+  objective: Metric['objective']
   /** Whether the objective was met. Null if there is no objective or no value. */
   met: boolean | null
 }

@@ -1,7 +1,7 @@
 import { serves } from '../analysis/score.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
-import type { RequestFigures, SeatReport } from './report.ts'
+import type { RequestMetrics, SeatReport } from './report.ts'
 import { latenciesOf } from './watch.ts'
 import type { Watch } from './watch.ts'
 
@@ -15,7 +15,7 @@ const ascending = (values: readonly number[]): number[] => values.toSorted((a, b
 export function watchRequests(
   nodes: readonly NodeId[],
   mission: Pick<Mission, 'outcome'>,
-): Watch<{ all: Omit<RequestFigures, 'missed' | 'excused' | 'inTimeShare'>; at: { [node: NodeId]: AtNode } }> {
+): Watch<{ all: Omit<RequestMetrics, 'missed' | 'excused' | 'inTimeShare'>; at: { [node: NodeId]: AtNode } }> {
   const asked = new Set<RequestId>()
   const tookMs: number[] = []
   let gaveUp = 0

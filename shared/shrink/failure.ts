@@ -1,6 +1,6 @@
 import { faults } from '../faults/index.ts'
-import { figureFold, meets } from '../analysis/figures.ts'
-import type { FigureFold } from '../analysis/figures.ts'
+import { createMetricFold, meets } from '../analysis/figures.ts'
+import type { MetricFold } from '../analysis/figures.ts'
 import { assert } from '../sim/model/assert.ts'
 import type { Seed, Settings, SimMs } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
@@ -85,7 +85,7 @@ function findViolation(mission: Mission, round: Round, invariant: string): Shown
 }
 
 /** Samples a metric at the end of every slice, with the numbers of inputs and facts so far. */
-function valuesOf(mission: Mission, round: Round, { figure, state }: FigureFold): (Shown & { value: number | null })[] {
+function valuesOf(mission: Mission, round: Round, { metric, state }: MetricFold): (Shown & { value: number | null })[] {
   const values: (Shown & { value: number | null })[] = []
   let facts = 0
   play(
@@ -93,26 +93,26 @@ function valuesOf(mission: Mission, round: Round, { figure, state }: FigureFold)
     round,
     fact => {
       facts++
-      figure.fold(state, fact)
+      metric.fold(state, fact)
     },
     (atMs, inputs) => {
       if (atMs % SLICE_MS === 0 || inputs === round.inputs.length)
-        values.push({ atMs, inputs, facts, value: figure.value(state, atMs) })
+        values.push({ atMs, inputs, facts, value: metric.value(state, atMs) })
       return false
     },
   )
   return values
 }
 
-function figureShown(mission: Mission, round: Round, id: string): Shown | null {
-  const figure = mission.figures[id]
-  assert(figure !== undefined, `mission ${mission.id} has no figure ${id}`)
+function findMissedObjective(mission: Mission, round: Round, id: string): Shown | null {
+  const metric = mission.metrics[id]
+  assert(metric !== undefined, `mission ${mission.id} has no figure ${id}`)
   const values = (of: Round): ReturnType<typeof valuesOf> =>
-    valuesOf(mission, of, figureFold(mission, id, figure, round))
-  const wrong = values(round).filter(({ value }) => meets(figure, value) === false)
+    valuesOf(mission, of, createMetricFold(mission, id, metric, round))
+  const wrong = values(round).filter(({ value }) => meets(metric, value) === false)
   if (wrong.length === 0) return null
   const met = new Set(
-    values(believingNothing(round)).flatMap(({ atMs, value }) => (meets(figure, value) === true ? [atMs] : [])),
+    values(believingNothing(round)).flatMap(({ atMs, value }) => (meets(metric, value) === true ? [atMs] : [])),
   )
   return wrong.find(({ atMs }) => met.has(atMs)) ?? null
 }
@@ -125,7 +125,9 @@ const believingNothing = (round: Round): Round => ({ ...round, settings: { ...ro
  * the simulation.
  */
 export function shownIn(mission: Mission, round: Round, failure: Failure): Shown | null {
-  return failure.kind === 'claim' ? findViolation(mission, round, failure.id) : figureShown(mission, round, failure.id)
+  return failure.kind === 'claim'
+    ? findViolation(mission, round, failure.id)
+    : findMissedObjective(mission, round, failure.id)
 }
 
 /** Returns the round truncated at the point where the failure appeared. */

@@ -214,7 +214,7 @@ export interface ToClient extends ToSeat {
    * wall-clock second during the round. Metrics reveal what no node could know, which is intended at L3, where students
    * only tune parameters and watch the effect. At other levels it is sent once, after the round.
    */
-  figures: FiguresTold
+  figures: MetricsUpdate
   /** To a student, after a round: their decision quality. */
   quality: QualityTold
   /** A one-line notice, e.g. that another tab has taken over the seat. `from` is set if an instructor wrote it. */
@@ -256,11 +256,11 @@ export interface CockpitCluster {
 export const NOTICE_LENGTH_MAX = 160
 
 /** The values of a mission's metrics, by id. A value is null while there is no data for it. */
-export interface FiguresTold {
+export interface MetricsUpdate {
   /** Values over the whole round so far. */
-  values: { readonly [figure: string]: number | null }
+  values: { readonly [metric: string]: number | null }
   /** Values over the last `RECENT_MS`. */
-  recent: FiguresTold['values']
+  recent: MetricsUpdate['values']
   /** Data for the mission's chart, if it has one. */
   chart?: Json
 }
@@ -331,7 +331,7 @@ export interface WallCluster {
   /** Present while scores are live, and after the round. */
   score: Score | null
   /** The mission's metrics, by id. Null if scores are hidden or nobody played. */
-  figures: FiguresTold['values'] | null
+  metrics: MetricsUpdate['values'] | null
   /**
    * Violated invariants, most severe first, with the values for their descriptions. The values name nodes and never
    * students. Empty until the round is over, unless scores are live.

@@ -107,8 +107,8 @@ async function measure(): Promise<void> {
       school.leave()
     }
     const whole = results.flatMap(({ deliveries }) => deliveries)
-    const all = figuresOf(whole)
-    const inTime = figuresOf(whole.filter(isInTime))
+    const all = computeErrorStats(whole)
+    const inTime = computeErrorStats(whole.filter(isInTime))
     const isOk =
       all.count > 0 &&
       Math.abs(all.meanMs) <= MEAN_MS_MAX &&
@@ -123,8 +123,8 @@ async function measure(): Promise<void> {
       ownLoop: own,
       loadAverage: [loadBefore, loadAverage()],
     }
-    const classes = results.map(({ deliveries, ...rest }) => ({ ...rest, ...figuresOf(deliveries) }))
-    const reference = { ...figuresOf(bare), inTime: figuresOf(bare.filter(isInTime)) }
+    const classes = results.map(({ deliveries, ...rest }) => ({ ...rest, ...computeErrorStats(deliveries) }))
+    const reference = { ...computeErrorStats(bare), inTime: computeErrorStats(bare.filter(isInTime)) }
     print(
       json,
       { bench: 'delay', playedMs: tookMs, students, ok: isOk, ...all, inTime, classes, reference, ...sides },
@@ -156,7 +156,7 @@ function isInTime({ doubtMs }: Delivery): boolean {
   return !isDoubtful(doubtMs)
 }
 
-interface Figures {
+interface ErrorStats {
   count: number
   meanMs: number
   p50Ms: number
@@ -167,7 +167,7 @@ interface Figures {
   lateShare: number
 }
 
-function figuresOf(deliveries: readonly Delivery[]): Figures {
+function computeErrorStats(deliveries: readonly Delivery[]): ErrorStats {
   const errors = deliveries.map(({ requestedMs, measuredMs }) => measuredMs - requestedMs)
   const sorted = [...errors].sort((a, b) => a - b)
   return {
@@ -182,9 +182,9 @@ function figuresOf(deliveries: readonly Delivery[]): Figures {
   }
 }
 
-function rowOf(name: string, one: Figures): string[] {
-  const figures = [one.meanMs, one.p50Ms, one.p99Ms, one.p999Ms, one.worstLateMs, -one.worstEarlyMs]
-  return [name, String(one.count), ...figures.map(figure => figure.toFixed(2)), `${(one.lateShare * 100).toFixed(2)}%`]
+function rowOf(name: string, one: ErrorStats): string[] {
+  const values = [one.meanMs, one.p50Ms, one.p99Ms, one.p999Ms, one.worstLateMs, -one.worstEarlyMs]
+  return [name, String(one.count), ...values.map(value => value.toFixed(2)), `${(one.lateShare * 100).toFixed(2)}%`]
 }
 
 function loopText({ p50Ms, p99Ms, worstMs }: { p50Ms: number; p99Ms: number; worstMs: number }): string {

@@ -22,7 +22,7 @@ const runs = inTurn(
   RUNS,
 )
 const ms = (name: keyof typeof runs): number => Math.round(median(runs[name].map(run => run.ms)) * 10) / 10
-const figures = {
+const metrics = {
   lessonMs: ms('lesson'),
   fastestMs: ms('fastest'),
   referenceMs: ms('reference'),
@@ -31,12 +31,12 @@ const figures = {
 }
 print(
   json,
-  figures,
+  metrics,
   ['what', 'ms', 'at most'],
   [
-    ["the lesson's numbers", `${figures.lessonMs}`, `${MS_MAX}`],
-    ['a beat every 0.05 s', `${figures.fastestMs}`, `${MS_MAX}`],
-    ['reference', `${figures.referenceMs}`, '-'],
+    ["the lesson's numbers", `${metrics.lessonMs}`, `${MS_MAX}`],
+    ['a beat every 0.05 s', `${metrics.fastestMs}`, `${MS_MAX}`],
+    ['reference', `${metrics.referenceMs}`, '-'],
   ],
-  [`Ratio to ${HASHED_WORDS / 1_000_000} M words hashed: ${figures.ratio}.`],
+  [`Ratio to ${HASHED_WORDS / 1_000_000} M words hashed: ${metrics.ratio}.`],
 )

@@ -47,8 +47,8 @@ import { texts as spanishPrivacy } from '#client/texts/es/privacy.ts'
 import { texts as spanishWall } from '#client/texts/es/wall.ts'
 import { english as englishMarks } from '#client/texts/marks.ts'
 import { texts as spanishMarks } from '#client/texts/es/marks.ts'
-import { reportWords as spanishFigures } from '#shared/report/words-es.ts'
-import { reportWords as englishFigures } from '#shared/report/words.ts'
+import { reportWords as spanishMetrics } from '#shared/report/words-es.ts'
+import { reportWords as englishMetrics } from '#shared/report/words.ts'
 import { english as englishTables } from '#client/texts/tables.ts'
 import { english as englishTerm } from '#client/texts/term.ts'
 import { texts as spanishTables } from '#client/texts/es/tables.ts'
@@ -190,7 +190,7 @@ describe.each([
   ['sheet', englishSheet, spanishSheet],
   ['preflight', englishPreflight, spanishPreflight],
   ['privacy', englishPrivacy, spanishPrivacy],
-  ['the figures of a report', englishFigures, spanishFigures],
+  ['the figures of a report', englishMetrics, spanishMetrics],
 ])('the Spanish catalogue %s', (_, english, spanish) => {
   const there = new Map(wordsOf(spanish))
 

@@ -100,11 +100,11 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
         const key = (await redirect.count()) > 0 ? redirect.first() : vote.first()
         // A button ignores presses just after it appears.
         await page.waitForTimeout(500)
-        const figure = await key
+        const digit = await key
           .locator('.key-cap')
           .textContent({ timeout: 1_000 })
           .catch(() => null)
-        if (figure !== null) await page.keyboard.press(figure)
+        if (digit !== null) await page.keyboard.press(digit)
         await page.waitForTimeout(300)
         // A node that knows no leader must choose where to redirect, by typing a peer's letter.
         if ((await page.locator('.ask-form').count()) > 0) await page.keyboard.press('b')

@@ -8,15 +8,15 @@ describe.skipIf(needs('chromium'))('the lab', () => {
 
   test("starts with the lesson's settings, updates metrics and charts from a slider, and passes axe-core", async () => {
     const page = await at.visit('/lab')
-    const figure = (n: number): Promise<string> => page.locator('.lab-figures dd').nth(n).innerText()
+    const metric = (n: number): Promise<string> => page.locator('.lab-figures dd').nth(n).innerText()
     await page.getByRole('heading', { name: 'Lab: heartbeats and timeouts' }).waitFor()
-    expect([await figure(0), await page.locator('.lab-figures small').innerText()]).toEqual([
+    expect([await metric(0), await page.locator('.lab-figures small').innerText()]).toEqual([
       '2.2%',
       'Calculus says 2.2%.',
     ])
     await expect.poll(() => page.locator('.strip-beat').count()).toBeGreaterThan(100)
     const before = {
-      delay: await figure(1),
+      delay: await metric(1),
       wrong: await page.locator('.strip-wrong').count(),
       label: await page.locator('.curve').first().getAttribute('aria-label'),
     }
@@ -26,11 +26,11 @@ describe.skipIf(needs('chromium'))('the lab', () => {
     await dial.evaluate((input: HTMLInputElement) => input.stepDown(19))
     await page.keyboard.press('ArrowLeft')
     await page.getByText('8.9%').first().waitFor()
-    expect(Number.parseFloat(await figure(1))).toBeLessThan(Number.parseFloat(before.delay))
+    expect(Number.parseFloat(await metric(1))).toBeLessThan(Number.parseFloat(before.delay))
     await expect.poll(() => page.locator('.strip-wrong').count()).toBeGreaterThan(before.wrong)
     expect(await page.locator('.curve').first().getAttribute('aria-label')).not.toBe(before.label)
     await page.getByRole('button', { name: 'Back to the start' }).click()
-    expect(await figure(0)).toBe('2.2%')
+    expect(await metric(0)).toBe('2.2%')
     expect(await barriers(page)).toEqual([])
   })
 

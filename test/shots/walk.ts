@@ -58,11 +58,11 @@ async function student(browser: Browser, url: string, to: string): Promise<void>
     await key.waitFor()
     const label = (await key.textContent()) ?? ''
     const ofRequest = (await page.locator('.ticket-hot .key-hot').count()) > 0
-    const figure = await (ofRequest ? page.locator('.ticket-hot .key-hot .key-cap') : key.locator('.key-cap'))
+    const digit = await (ofRequest ? page.locator('.ticket-hot .key-hot .key-cap') : key.locator('.key-cap'))
       .first()
       .textContent()
-    await page.keyboard.press(figure ?? '1')
-    await step(`presses ${figure}, since it glows: ${label.replace(/^\d/, '').trim()}`)
+    await page.keyboard.press(digit ?? '1')
+    await step(`presses ${digit}, since it glows: ${label.replace(/^\d/, '').trim()}`)
     await page.waitForTimeout(700)
     if ((await page.locator('.answers li').count()) > 0 && ofRequest) break
   }

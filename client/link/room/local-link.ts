@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { faults } from '#shared/faults/index.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
-import { watchFigures } from '#shared/analysis/recent-figures.ts'
+import { watchMetrics } from '#shared/analysis/recent-figures.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanned } from '#shared/chaos/run-plan.ts'
 import { Pace } from '#shared/classroom/sim-clock.ts'
@@ -61,7 +61,7 @@ export interface LocalLink extends Link {
 
 const timerMsMost = 1_000
 /** Shortest wall-clock interval between metrics messages. */
-const FIGURES_MS = 500
+const METRICS_INTERVAL_MS = 500
 
 /**
  * Starts a round in the page and sends one seat exactly the messages that a room would send. `onFact` receives every
@@ -85,15 +85,15 @@ export function localLink(
       sink: fact => {
         leaders.take(fact)
         view.take(fact)
-        figures.take(fact)
+        metrics.take(fact)
         onFact(fact)
       },
     },
     seed,
     settings,
   )
-  const figures = watchFigures(mission, sim.world)
-  let figuresMs = -Infinity
+  const metrics = watchMetrics(mission, sim.world)
+  let metricsSentAtMs = -Infinity
   const view = new SeatView({ header: { round: 1, scenario: mission.id }, mission, sim }, seat)
   const page = {
     send: <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
@@ -183,9 +183,12 @@ export function localLink(
     run()
     view.flush(page)
     // As in a class, metrics are live at L3 and are sent at the end at every level.
-    if (sim.world.ended || (settings.level === 'L3' && (now() - figuresMs >= FIGURES_MS || !pace.running))) {
-      figuresMs = now()
-      page.send('figures', figures.at(sim.world.nowMs))
+    if (
+      sim.world.ended ||
+      (settings.level === 'L3' && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !pace.running))
+    ) {
+      metricsSentAtMs = now()
+      page.send('figures', metrics.at(sim.world.nowMs))
     }
     clearTimeout(timer)
     if (sim.world.ended) {

@@ -4,7 +4,7 @@ import { awaitedMilestone } from '#shared/chaos/awaited.ts'
 import { watchLeaderless } from '#shared/chaos/leaderless.ts'
 import type { Leaderless } from '#shared/chaos/leaderless.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { figureFolds, foldFigures } from '#shared/analysis/figures.ts'
+import { createMetricFolds, foldMissionMetrics } from '#shared/analysis/figures.ts'
 import { foldMetrics, metricsOf, newMetrics } from '#shared/analysis/metrics.ts'
 import type { Metrics } from '#shared/analysis/metrics.ts'
 import { FactPacker } from '#shared/recording/compact-facts.ts'
@@ -19,7 +19,7 @@ import type { Position } from '#shared/sim/model/shown/position.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Figure } from '#shared/sim/model/figure.ts'
+import type { Metric } from '#shared/sim/model/figure.ts'
 import type { Level, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
 import type { CockpitCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
 import { above } from './observer.ts'
@@ -41,12 +41,12 @@ export interface Lamp {
   words: string
   standing: Standing
 }
-export interface FigureSeen {
+export interface MetricReading {
   id: string
   title: string
-  unit: Figure['unit']
+  unit: Metric['unit']
   value: number | null
-  objective: Figure['objective']
+  objective: Metric['objective']
 }
 /** A violation and its cluster, for the class-wide feed. */
 export interface FeedItem extends ObservedViolation {
@@ -87,7 +87,7 @@ export interface ClusterSeen {
   score(): Score
   earned(nowMs: SimMs): Earned
   lamps(nowMs: SimMs): Lamp[]
-  figures(nowMs: SimMs): FigureSeen[]
+  missionMetrics(nowMs: SimMs): MetricReading[]
   /** Returns latency, errors, queue lengths and similar over the last few minutes. */
   metrics(): Metrics
   /** Returns a recent fact by number, or null if it is no longer retained. */
@@ -208,7 +208,7 @@ function foldCluster(start: CockpitCluster, mission: Mission, level: Level, wall
   const score: ScoreState = newScore(nodes)
   const earned = watchEarned(mission, round)
   const trials = watchTrials(mission, round)
-  const figures = figureFolds(mission, round)
+  const missionMetrics = createMetricFolds(mission, round)
   const metrics = newMetrics(nodes)
   const leaders = watchLeaders(mission)
   const leaderless = watchLeaderless(mission)
@@ -261,7 +261,7 @@ function foldCluster(start: CockpitCluster, mission: Mission, level: Level, wall
         trials.take(fact)
         foldMetrics(metrics, fact, mission)
         recent[fact.n % FACTS_KEPT] = fact
-        foldFigures(figures, fact)
+        foldMissionMetrics(missionMetrics, fact)
         if (fact.kind === 'ended') folded.ended = true
       }
       return true
@@ -279,13 +279,13 @@ function foldCluster(start: CockpitCluster, mission: Mission, level: Level, wall
         words,
         standing: trials.standing(invariant, nowMs),
       })),
-    figures: nowMs =>
-      figures.map(({ id, figure, state }) => ({
+    missionMetrics: nowMs =>
+      missionMetrics.map(({ id, metric, state }) => ({
         id,
-        title: figure.title,
-        unit: figure.unit,
-        value: figure.value(state, nowMs),
-        objective: figure.objective,
+        title: metric.title,
+        unit: metric.unit,
+        value: metric.value(state, nowMs),
+        objective: metric.objective,
       })),
   }
   folded.take(start.facts)

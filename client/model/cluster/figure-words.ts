@@ -1,10 +1,10 @@
-import type { Figure } from '#shared/sim/model/figure.ts'
+import type { Metric } from '#shared/sim/model/figure.ts'
 import { texts } from '../../texts/common.ts'
 import { secondsText } from '#shared/i18n/format.ts'
 import type { EarnedSum } from '#shared/analysis/public-figures.ts'
 
 /** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
-export function figureText({ unit, value }: { unit: Figure['unit']; value: number | null }, none: string): string {
+export function formatMetric({ unit, value }: { unit: Metric['unit']; value: number | null }, none: string): string {
   if (value === null) return none
   return unit === 'ms'
     ? secondsText(value, 'running')
@@ -14,9 +14,9 @@ export function figureText({ unit, value }: { unit: Figure['unit']; value: numbe
 }
 
 /** Formats a metric's objective, e.g. `at most 24 s`. Returns null if it has none. */
-export function objectiveText({ unit, objective }: Pick<Figure, 'unit' | 'objective'>): string | null {
-  if (objective?.atMost !== undefined) return texts.atMost(figureText({ unit, value: objective.atMost }, ''))
-  return objective?.atLeast !== undefined ? texts.atLeast(figureText({ unit, value: objective.atLeast }, '')) : null
+export function objectiveText({ unit, objective }: Pick<Metric, 'unit' | 'objective'>): string | null {
+  if (objective?.atMost !== undefined) return texts.atMost(formatMetric({ unit, value: objective.atMost }, ''))
+  return objective?.atLeast !== undefined ? texts.atLeast(formatMetric({ unit, value: objective.atLeast }, '')) : null
 }
 
 /** Formats an offset with its sign, e.g. `+1.0 s`. A value that rounds to zero gets a plus. */

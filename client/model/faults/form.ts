@@ -169,11 +169,11 @@ export function wordsOf(fault: Fault, params: FaultParams, nodes: readonly NodeI
 }
 
 /** Formats a number for the page's locale, with a typographic minus, e.g. `2,500`. */
-export const inFigures = (value: number): string => value.toLocaleString(language).replace('-', '−')
+export const formatNumber = (value: number): string => value.toLocaleString(language).replace('-', '−')
 
 /** Formats a field's value with its unit, e.g. `20%` or `2,500 ms`. Uses the field's label if it has no unit. */
 export function numberText(field: Extract<FaultField, { type: 'integer' }>, value: number): string {
-  const number = inFigures(value)
+  const number = formatNumber(value)
   const what = field.unit === '' ? field.label.toLowerCase() : field.unit
   return what === '%' ? `${number}%` : `${number} ${value === 1 ? what.replace(/^(\p{L}{3,})s\b/u, '$1') : what}`
 }

@@ -1,10 +1,10 @@
 import { texts } from '../../texts/cockpit.ts'
-import type { ClusterSeen, FigureSeen } from '../cluster/cockpit.ts'
+import type { ClusterSeen, MetricReading } from '../cluster/cockpit.ts'
 
 /** Most clusters listed under one question, highest values first. */
 export const NAMED_MOST = 3
 
-type Told = (figure: FigureSeen) => string
+type Told = (metric: MetricReading) => string
 
 /**
  * Summarises the round's evidence for a debrief question. `subjectId` is a metric, whose value in each cluster is
@@ -16,16 +16,16 @@ export function evidence(
   nowMs: (cluster: ClusterSeen) => number,
   told: Told,
 ): string | null {
-  const figures = clusters.flatMap(one =>
+  const metrics = clusters.flatMap(one =>
     one
-      .figures(nowMs(one))
+      .missionMetrics(nowMs(one))
       .filter(({ id, value }) => id === facts && value !== null)
-      .map(figure => ({ name: one.name, figure })),
+      .map(metric => ({ name: one.name, metric })),
   )
-  const first = figures[0]
+  const first = metrics[0]
   if (first !== undefined) {
-    const ranked = figures.toSorted((a, b) => (b.figure.value ?? 0) - (a.figure.value ?? 0))
-    return `${first.figure.title}: ${listed(ranked.map(({ name, figure }) => texts.evidence.value(told(figure), name)))}.`
+    const ranked = metrics.toSorted((a, b) => (b.metric.value ?? 0) - (a.metric.value ?? 0))
+    return `${first.metric.title}: ${listed(ranked.map(({ name, metric }) => texts.evidence.value(told(metric), name)))}.`
   }
   const lamps = clusters.flatMap(one =>
     one

@@ -5,7 +5,7 @@ import type { Report } from '#shared/report/report.ts'
 import { P99_ANSWERS_LEAST, inTimePercent } from '#shared/analysis/score.ts'
 import { describeViolation } from '../../localized/fact-words.ts'
 import { texts as all } from '../../texts/replay.ts'
-import { figureText } from '../cluster/figure-words.ts'
+import { formatMetric } from '../cluster/figure-words.ts'
 import type { ViolationWalkthrough, Round } from './replay.ts'
 
 const texts = all.compare
@@ -23,7 +23,7 @@ export function firstViolations({ violations }: Pick<Round, 'violations'>): Viol
 }
 
 /** One metric's formatted values in two rounds; null where a round has none. */
-export interface FigureRow {
+export interface MetricComparison {
   key: string
   label: string
   values: readonly [string | null, string | null]
@@ -33,32 +33,32 @@ export interface FigureRow {
  * Compares two rounds of one mission by violations, client latency, mission metrics and decision quality. Yields
  * periodically.
  */
-export function* figuresBeside(round: Round, other: Round): Generator<void, FigureRow[], void> {
+export function* compareMetrics(round: Round, other: Round): Generator<void, MetricComparison[], void> {
   const reports = [
     yield* reportSteps(round.replayed, round.mission, { describeViolation }),
     yield* reportSteps(other.replayed, round.mission, { describeViolation }),
   ] as const
-  const row = (key: string, label: string, valueOf: (report: Report) => string | null): FigureRow => ({
+  const row = (key: string, label: string, valueOf: (report: Report) => string | null): MetricComparison => ({
     key,
     label,
     values: [valueOf(reports[0]), valueOf(reports[1])],
   })
   const line = (
-    key: keyof typeof texts.figures,
+    key: keyof typeof texts.metrics,
     unit: Line['unit'],
     valueOf: (report: Report) => number | null | undefined,
-  ): FigureRow => row(key, texts.figures[key], report => valueText({ value: valueOf(report) ?? null, unit }))
-  const few = reports.some(({ figures }) => (figures.clients?.answered ?? 0) < P99_ANSWERS_LEAST)
+  ): MetricComparison => row(key, texts.metrics[key], report => valueText({ value: valueOf(report) ?? null, unit }))
+  const few = reports.some(({ metrics }) => (metrics.clients?.answered ?? 0) < P99_ANSWERS_LEAST)
   return [
     line('broke', 'count', ({ violations }) => violations.length),
-    line('inTime', 'percent', ({ figures }) => inTimePercent(figures.clients?.inTimeShare ?? null)),
+    line('inTime', 'percent', ({ metrics }) => inTimePercent(metrics.clients?.inTimeShare ?? null)),
     few
-      ? line('slowest', 'ms', ({ figures }) => figures.clients?.tookMs.at(-1))
-      : line('p99', 'ms', ({ figures }) => figures.clients?.latencyMs['99']),
+      ? line('slowest', 'ms', ({ metrics }) => metrics.clients?.tookMs.at(-1))
+      : line('p99', 'ms', ({ metrics }) => metrics.clients?.latencyMs['99']),
     ...reports[0].missionMetrics.map(({ id, title }) =>
       row(id, title, ({ missionMetrics }) => {
-        const figure = missionMetrics.find(one => one.id === id)
-        return figure === undefined || figure.value === null ? null : figureText(figure, '')
+        const metric = missionMetrics.find(one => one.id === id)
+        return metric === undefined || metric.value === null ? null : formatMetric(metric, '')
       }),
     ),
     line('quality', 'percent', report => {

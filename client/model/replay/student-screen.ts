@@ -1,12 +1,12 @@
 import { lengthOf } from '#shared/recording/format.ts'
 import { signal } from '@preact/signals'
-import { watchFigures } from '#shared/analysis/recent-figures.ts'
-import type { FiguresWatch } from '#shared/analysis/recent-figures.ts'
+import { watchMetrics } from '#shared/analysis/recent-figures.ts'
+import type { MetricsWatcher } from '#shared/analysis/recent-figures.ts'
 import { SeatReplay } from '#shared/recording/seat-replay.ts'
 import type { TimedPage } from '#shared/recording/seat-replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import type { FiguresTold, ToClient } from '#shared/wire/messages.ts'
+import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
 import type { Link, LobbyView } from '../../link/room/connection.ts'
 import { makeGame } from '../student/game.ts'
 import type { Game } from '../student/game.ts'
@@ -28,7 +28,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
   const { nodes, settings } = header
   const durationMs = lengthOf(round.replayed.recording)
   const replay = new SeatReplay(round.replayed, nodes.indexOf(node))
-  const figures = settings.level === 'L3' ? new FiguresAt(round) : null
+  const metrics = settings.level === 'L3' ? new MetricsReplay(round) : null
   let nowMs = 0
   const lobby = signal<LobbyView>({
     title: '',
@@ -101,7 +101,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
           ...lobby.value,
           clusters: [{ ...own, seats: own.seats.map((seat, at) => ({ ...seat, playedBy: playedBy[at] ?? 'bot' })) }],
         }
-      if (figures !== null) hear.figures?.(figures.at(ms))
+      if (metrics !== null) hear.figures?.(metrics.at(ms))
     },
   }
 }
@@ -126,10 +126,10 @@ function deafLink(lobby: Link['lobby']): Link {
 }
 
 /** Replays the mission metrics that a student at L3 watched. */
-class FiguresAt {
+class MetricsReplay {
   readonly #facts: readonly Fact[]
-  readonly #make: () => FiguresWatch
-  #watch: FiguresWatch
+  readonly #make: () => MetricsWatcher
+  #watch: MetricsWatcher
   #next = 0
   #atMs = 0
 
@@ -141,11 +141,11 @@ class FiguresAt {
     mission,
   }: Round) {
     this.#facts = facts
-    this.#make = () => watchFigures(mission, header)
+    this.#make = () => watchMetrics(mission, header)
     this.#watch = this.#make()
   }
 
-  at(ms: SimMs): FiguresTold {
+  at(ms: SimMs): MetricsUpdate {
     if (ms < this.#atMs) {
       this.#watch = this.#make()
       this.#next = 0

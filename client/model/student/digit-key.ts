@@ -2,9 +2,9 @@
  * Returns the digit (1 to 9) of a key, or null. Matches by position as well as by character, because a French keyboard
  * needs Shift for digits.
  */
-export function figureOf({ code, key }: Pick<KeyboardEvent, 'code' | 'key'>): number | null {
-  const figure = /^(?:Digit|Numpad)([1-9])$/.exec(code)?.[1] ?? (/^[1-9]$/.test(key) ? key : undefined)
-  return figure === undefined ? null : Number(figure)
+export function digitOf({ code, key }: Pick<KeyboardEvent, 'code' | 'key'>): number | null {
+  const digit = /^(?:Digit|Numpad)([1-9])$/.exec(code)?.[1] ?? (/^[1-9]$/.test(key) ? key : undefined)
+  return digit === undefined ? null : Number(digit)
 }
 
 /**

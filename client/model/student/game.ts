@@ -96,7 +96,7 @@ export function makeGame({
     say,
     act: action => link.request('act', { action }),
   })
-  const dials = makeDials({ hands, live, say, figures: () => student.recentFigures.value })
+  const dials = makeDials({ hands, live, say, metrics: () => student.recentMetrics.value })
   const theme = signal(keptTheme())
   const place = computed<OwnPlace | null>(() => {
     const id = student.studentId.value

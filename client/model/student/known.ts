@@ -3,7 +3,7 @@ import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
 import type { Moment } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Level, Self, Shape } from '#shared/sim/model/types.ts'
-import type { FiguresTold, ToClient } from '#shared/wire/messages.ts'
+import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
@@ -60,11 +60,11 @@ export interface Student {
   /** The cluster's score, if the student may see it. */
   readonly score: ReadonlySignal<Score | null>
   /** The cluster's mission metrics over the whole round, shown when it ends. */
-  readonly figures: ReadonlySignal<FiguresTold['values'] | null>
+  readonly metrics: ReadonlySignal<MetricsUpdate['values'] | null>
   /** The same metrics over the last few minutes, shown at L3. */
-  readonly recentFigures: ReadonlySignal<FiguresTold['recent'] | null>
+  readonly recentMetrics: ReadonlySignal<MetricsUpdate['recent'] | null>
   /** Data for the mission's chart at L3. */
-  readonly chart: ReadonlySignal<FiguresTold['chart']>
+  readonly chart: ReadonlySignal<MetricsUpdate['chart']>
   /** The student's decision quality, after a round. */
   readonly quality: ReadonlySignal<QualityTold | null>
   readonly studentId: ReadonlySignal<string | null>

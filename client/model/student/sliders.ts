@@ -3,7 +3,7 @@ import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId, Self, Shape } from '#shared/sim/model/types.ts'
-import type { FiguresTold } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/play.ts'
 import type { Action, Hands, Dial } from './desk.ts'
 import { secondsText } from '#shared/i18n/format.ts'
@@ -94,20 +94,20 @@ export interface Dials {
   /** Returns control of the value to its rule. */
   handBack(dial: Dial): void
   /** The metrics when a value was last sent, for comparison with the current ones. */
-  readonly before: ReadonlySignal<FiguresTold['values'] | null>
+  readonly before: ReadonlySignal<MetricsUpdate['values'] | null>
 }
 
 export interface DialTools {
   hands: Pick<Hands, 'set' | 'sending' | 'underWay' | 'waiting'>
   live(): boolean
   say(text: string): void
-  figures(): FiguresTold['values'] | null
+  metrics(): MetricsUpdate['values'] | null
 }
 
 /** Creates the controller. Values are debounced, and those of one action are sent together. */
-export function makeDials({ hands, live, say, figures }: DialTools): Dials {
+export function makeDials({ hands, live, say, metrics }: DialTools): Dials {
   const held = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
-  const before = signal<FiguresTold['values'] | null>(null)
+  const before = signal<MetricsUpdate['values'] | null>(null)
   const resting = new Map<string, ReturnType<typeof setTimeout>>()
 
   const isUnderWay = (group: string): boolean => hands.sending.value.has(group) || hands.underWay.value.has(group)
@@ -127,7 +127,7 @@ export function makeDials({ hands, live, say, figures }: DialTools): Dials {
   const send = (group: string, action: Action): void => {
     const values = heldOf(group)
     resting.delete(group)
-    before.value = figures()
+    before.value = metrics()
     hands.set(group, { ...action, ...pendingOf(action), ...values })
     // Trigger a re-render, so that the slider snaps back if nothing was sent.
     held.value = { ...held.value, [group]: values }
@@ -151,7 +151,7 @@ export function makeDials({ hands, live, say, figures }: DialTools): Dials {
       held.value = { ...held.value, [group]: values }
     },
     handBack({ group, handBack }) {
-      before.value = figures()
+      before.value = metrics()
       for (const action of handBack ?? []) hands.set(`${group} back`, action)
     },
   }

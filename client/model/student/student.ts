@@ -7,7 +7,7 @@ import { missionNow } from '../../localized/missions.ts'
 import { refusalWords } from '../../localized/refusals.ts'
 import type { Moment } from '#shared/recording/seat-replay.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
-import type { FiguresTold } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
 import type { SurveyTold } from '#shared/wire/survey.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
@@ -44,9 +44,9 @@ export function makeStudent(
   const question = signal<AskedQuestion | null>(null)
   const survey = signal<SurveyTold | null>(null)
   const score = signal<Score | null>(null)
-  const figures = signal<FiguresTold['values'] | null>(null)
-  const chart = signal<FiguresTold['chart']>(undefined)
-  const recentFigures = signal<FiguresTold['recent'] | null>(null)
+  const metrics = signal<MetricsUpdate['values'] | null>(null)
+  const chart = signal<MetricsUpdate['chart']>(undefined)
+  const recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
   const quality = signal<QualityTold | null>(null)
   const clock = nodeClock()
   /** Measures how long the node has been paused. */
@@ -137,7 +137,7 @@ export function makeStudent(
     if (known === null || known.round !== snapshot.round || known.self.id !== snapshot.self.id) {
       clock.reset(0)
       recording.value = null
-      score.value = figures.value = recentFigures.value = quality.value = null
+      score.value = metrics.value = recentMetrics.value = quality.value = null
       chart.value = undefined
     }
     operations.clear()
@@ -219,10 +219,10 @@ export function makeStudent(
       quality.value = message
     },
     figures: message => {
-      figures.value = message.values
+      metrics.value = message.values
       // A paused node's screen shows nothing new.
       if (frozen.value) return
-      recentFigures.value = message.recent
+      recentMetrics.value = message.recent
       chart.value = message.chart
     },
   }
@@ -240,8 +240,8 @@ export function makeStudent(
     question,
     survey,
     score,
-    figures,
-    recentFigures,
+    metrics,
+    recentMetrics,
     chart,
     quality,
     studentId,

@@ -10,7 +10,7 @@ import { Decisions } from './decisions.tsx'
 import type { Game } from '../../model/student/game.ts'
 import { Explained, Glossed, Meanings } from './round/glossed.tsx'
 import { Mates } from './mates.tsx'
-import { MissionFigures } from './round/policy.tsx'
+import { MissionMetrics } from './round/policy.tsx'
 import { QuestionAfter } from './round/question.tsx'
 import { ToSheets } from '../../components/sheets/to-sheets.tsx'
 import { OwnHomework, OwnRounds, OwnWorkKeys, useOwnWork } from './own-rounds.tsx'
@@ -67,7 +67,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
             id={recording?.id ?? null}
             node={node}
             par={par}
-            figures={game.student.figures.value}
+            metrics={game.student.metrics.value}
             onDone={setPicture}
             onAgain={setRematch}
           />
@@ -151,8 +151,8 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                 </Explained>
               )}
               {cards && <cards.MissionCards mission={played} />}
-              {mission !== undefined && game.student.figures.value !== null && (
-                <MissionFigures mission={mission} values={game.student.figures.value} over />
+              {mission !== undefined && game.student.metrics.value !== null && (
+                <MissionMetrics mission={mission} values={game.student.metrics.value} over />
               )}
             </section>
           )}

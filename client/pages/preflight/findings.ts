@@ -56,7 +56,7 @@ export type Verdict = 'good' | 'fair' | 'untested' | 'bad'
 export interface Finding {
   readonly verdict: Verdict | 'measuring'
   readonly says: string
-  readonly figures: string | null
+  readonly details: string | null
   readonly ask: string | null
 }
 
@@ -83,8 +83,8 @@ const finding = (
   verdict: Finding['verdict'],
   says: string,
   ask: string | null = null,
-  figures: string | null = null,
-): Finding => ({ verdict, says, figures, ask })
+  details: string | null = null,
+): Finding => ({ verdict, says, details, ask })
 
 /** Assesses the WebSocket connection. `done` is true once the measurements are final. */
 export function lineFinding(
@@ -96,13 +96,13 @@ export function lineFinding(
   const sorted = [...roundTripsMs].sort((a, b) => a - b)
   const median = sorted[sorted.length >> 1]
   const worstMs = Math.max(waitsMs, sorted.at(-1) ?? 0)
-  const figures = median === undefined ? null : words.figures(String(Math.round(median)), String(Math.round(worstMs)))
-  const cut = finding('bad', words.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), words.askCut(host), figures)
+  const details = median === undefined ? null : words.metrics(String(Math.round(median)), String(Math.round(worstMs)))
+  const cut = finding('bad', words.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), words.askCut(host), details)
   switch (state) {
     // A connection that has not opened by the end counts as blocked.
     case 'opening':
       if (cutAfterMs !== null)
-        return done ? cut : finding('measuring', words.tryingAgain(inSeconds(cutAfterMs, 'whole')), null, figures)
+        return done ? cut : finding('measuring', words.tryingAgain(inSeconds(cutAfterMs, 'whole')), null, details)
       return done ? finding('bad', words.shut, words.askShut(host)) : finding('measuring', words.opening)
     case 'silent':
       return finding('bad', words.silent, words.askSilent(host))
@@ -118,16 +118,16 @@ export function lineFinding(
           ? finding('bad', words.mute, words.askMute(host))
           : finding('measuring', words.opening)
       if (worstMs > stallMsMax)
-        return finding('fair', words.stalls(inSeconds(worstMs, 'whole')), words.askBetter, figures)
+        return finding('fair', words.stalls(inSeconds(worstMs, 'whole')), words.askBetter, details)
       if (cutAfterMs !== null)
         return finding(
           done ? 'fair' : 'measuring',
           words.back(inSeconds(cutAfterMs, 'whole')),
           done ? words.askBack : null,
-          figures,
+          details,
         )
-      if (median > slowMs) return finding('fair', words.slow, words.askBetter, figures)
-      return done ? finding('good', words.good, null, figures) : finding('measuring', words.open, null, figures)
+      if (median > slowMs) return finding('fair', words.slow, words.askBetter, details)
+      return done ? finding('good', words.good, null, details) : finding('measuring', words.open, null, details)
   }
 }
 
@@ -162,24 +162,24 @@ export function pictureFinding({ renderer, framesPerSecond, failed }: PictureSee
   if (done && renderer === null) return finding('untested', words.late, words.askLate)
   if (renderer === null || framesPerSecond === null)
     return finding(done ? 'fair' : 'measuring', done ? words.slow : words.loading, done ? words.askSlow : null)
-  const figures = words.figures(String(Math.round(framesPerSecond)), words.how[renderer])
+  const details = words.metrics(String(Math.round(framesPerSecond)), words.how[renderer])
   const isSlow = framesPerSecond < framesPerSecondMin
   return done
-    ? finding(isSlow ? 'fair' : 'good', isSlow ? words.slow : words.good, isSlow ? words.askSlow : null, figures)
-    : finding('measuring', words.counting, null, figures)
+    ? finding(isSlow ? 'fair' : 'good', isSlow ? words.slow : words.good, isSlow ? words.askSlow : null, details)
+    : finding('measuring', words.counting, null, details)
 }
 
 export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen, done: boolean): Finding {
   const words = texts.clock
-  const figures = aheadMs === null ? words.unknown : words.figures(inSeconds(Math.abs(aheadMs), 'whole'))
-  if (!done) return finding('measuring', words.watching, null, aheadMs === null ? null : figures)
-  if (wasAway) return finding('fair', words.away, words.askAway, figures)
+  const details = aheadMs === null ? words.unknown : words.metrics(inSeconds(Math.abs(aheadMs), 'whole'))
+  if (!done) return finding('measuring', words.watching, null, aheadMs === null ? null : details)
+  if (wasAway) return finding('fair', words.away, words.askAway, details)
   // Check for a jump first: a laptop that slept also stalls its timers, and the jump is more informative.
-  if (jumpedMs > jumpMsMax) return finding('fair', words.jumped(inSeconds(jumpedMs, 'whole')), words.askJumped, figures)
+  if (jumpedMs > jumpMsMax) return finding('fair', words.jumped(inSeconds(jumpedMs, 'whole')), words.askJumped, details)
   if (heldUpMs > heldUpMsMax)
-    return finding('fair', words.heldUp(inSeconds(heldUpMs, 'whole')), words.askHeldUp, figures)
-  if (aheadMs !== null && Math.abs(aheadMs) > wrongMsMax) return finding('fair', words.wrong, words.askWrong, figures)
-  return finding('good', words.good, null, figures)
+    return finding('fair', words.heldUp(inSeconds(heldUpMs, 'whole')), words.askHeldUp, details)
+  if (aheadMs !== null && Math.abs(aheadMs) > wrongMsMax) return finding('fair', words.wrong, words.askWrong, details)
+  return finding('good', words.good, null, details)
 }
 
 export type Findings = { readonly [Part in keyof Seen]: Finding }
@@ -220,9 +220,9 @@ export function reportOf(findings: Findings, host: string, browser: string, at: 
     ...(overall === null ? [] : [texts.overall[overall]]),
     '',
     ...(Object.keys(findings) as (keyof Findings)[]).flatMap(part => {
-      const { verdict, says, figures, ask } = findings[part]
+      const { verdict, says, details, ask } = findings[part]
       return [
-        `${texts.parts[part]}: ${texts.verdicts[verdict]}. ${says}${figures === null ? '' : ` (${figures})`}`,
+        `${texts.parts[part]}: ${texts.verdicts[verdict]}. ${says}${details === null ? '' : ` (${details})`}`,
         ...(ask === null ? [] : [`  ${ask}`]),
       ]
     }),

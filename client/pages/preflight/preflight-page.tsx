@@ -18,7 +18,7 @@ const lookMs = 250
 /** Time needed by the rendering and clock checks. The test ends after it if no connection opens. */
 const leastMs = 12_000
 
-function Part({ title, finding: { verdict, says, figures, ask } }: { title: string; finding: Finding }) {
+function Part({ title, finding: { verdict, says, details, ask } }: { title: string; finding: Finding }) {
   return (
     <li class={`preflight-part is-${verdict}`}>
       {verdict === 'fair' ? (
@@ -32,7 +32,7 @@ function Part({ title, finding: { verdict, says, figures, ask } }: { title: stri
         </h2>
         <p>{says}</p>
         {ask !== null && <p class="preflight-ask">{ask}</p>}
-        {figures !== null && <p class="quiet">{figures}</p>}
+        {details !== null && <p class="quiet">{details}</p>}
       </div>
     </li>
   )

@@ -1,12 +1,12 @@
 import { classOf } from '#shared/report/class.ts'
-import { figureGroups, valueText } from '#shared/report/lines.ts'
+import { metricGroups, valueText } from '#shared/report/lines.ts'
 import { namedSeats } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import { Notice } from '../../components/index.ts'
 import { reportWords } from '../../localized/report-words.ts'
 import { texts as all } from '../../texts/report.ts'
 import { Glance, Heading } from './cluster.tsx'
-import { FigureCards } from './figures.tsx'
+import { MetricCards } from './figures.tsx'
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { Loaded } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
@@ -43,7 +43,7 @@ const short: { readonly [key: string]: string } = {
 /** Returns one row's formatted values in column order, with null for a missing one. */
 function rowOf(reports: readonly Report[]): (string | null)[] {
   const lines = new Map(
-    figureGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
+    metricGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
   )
   const together = (keys: readonly string[]): string | null =>
     keys.every(key => lines.get(key)?.value === null)
@@ -137,8 +137,8 @@ export function ClassView({
         {students.length === 0 ? <p class="quiet">{texts.noStudents}</p> : <SeatTable rows={students} clusters />}
       </section>
       <section>
-        <h2>{all.figures}</h2>
-        <FigureCards reports={reports} />
+        <h2>{all.metrics}</h2>
+        <MetricCards reports={reports} />
       </section>
     </>
   )

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { figureGroups, qualityTogether, valueText } from '#shared/report/lines.ts'
+import { metricGroups, qualityTogether, valueText } from '#shared/report/lines.ts'
 import { isStudents, namedSeats } from '#shared/report/names.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { ReportedViolation, Report } from '#shared/report/report.ts'
@@ -10,7 +10,7 @@ import { safetyText, standingText } from '../../model/cluster/standing-words.ts'
 import { versionWords } from '../../model/replay/replay-words.ts'
 import { reportWords } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
-import { FigureCards, MissionFigures } from './figures.tsx'
+import { MetricCards, MissionMetrics } from './figures.tsx'
 import type { Loaded } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './strip.tsx'
@@ -42,10 +42,10 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
       <Warnings report={report} />
       <Glance reports={[report]} par={par} />
       <HowEarned report={report} mission={mission} withPar={par !== null} />
-      {report.figures.clients !== null && <LatencyStrip clients={report.figures.clients} />}
+      {report.metrics.clients !== null && <LatencyStrip clients={report.metrics.clients} />}
       <section>
         <h2>{texts.mission}</h2>
-        <MissionFigures figures={report.missionMetrics} />
+        <MissionMetrics metrics={report.missionMetrics} />
       </section>
       <section>
         <h2>
@@ -59,7 +59,7 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
         <ViolationList
           violations={report.violations}
           id={id}
-          empty={report.figures.score.safety === null ? texts.untried : texts.noViolation}
+          empty={report.metrics.score.safety === null ? texts.untried : texts.noViolation}
         />
       </section>
       <section>
@@ -68,8 +68,8 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
         {isStudents(loaded) && <p class="quiet">{texts.ownOnly}</p>}
       </section>
       <section>
-        <h2>{texts.figures}</h2>
-        <FigureCards reports={[report]} />
+        <h2>{texts.metrics}</h2>
+        <MetricCards reports={[report]} />
       </section>
     </>
   )
@@ -115,10 +115,10 @@ export function Warnings({ report }: { report: Report }) {
 
 /** Explains how the score is composed. */
 function HowEarned({ report, mission, withPar }: { report: Report; mission: Mission; withPar: boolean }) {
-  const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.figures.earned
-  const { figure } = mission.pay
+  const { right, wrong, wrongCosts, degraded = 0, forfeited } = report.metrics.earned
+  const { metric } = mission.pay
   const paid =
-    figure === undefined ? texts.paid.clients(right) : texts.paid.figure(mission.figures[figure]?.title ?? '')
+    metric === undefined ? texts.paid.clients(right) : texts.paid.metric(mission.metrics[metric]?.title ?? '')
   return (
     <p class="quiet">
       {texts.paid.how(paid, wrong, wrongCosts)} {degraded > 0 && common.degraded(degraded)}{' '}
@@ -130,7 +130,7 @@ function HowEarned({ report, mission, withPar }: { report: Report; mission: Miss
 /** Shows the most important metrics. */
 export function Glance({ reports, par = null }: { reports: readonly Report[]; par?: Par | null }) {
   const lines = new Map(
-    figureGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
+    metricGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
   )
   const quality = qualityTogether(reports)
   const [only] = reports
@@ -157,7 +157,7 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
     { label: texts.broke, value: String(violations), note: null },
     item(texts.quality, 'quality', quality === null ? null : texts.of(quality.agreed, quality.offered)),
     only !== undefined && reports.length === 1
-      ? { label: texts.safety, value: safetyText(only.figures.score.safety), note: null }
+      ? { label: texts.safety, value: safetyText(only.metrics.score.safety), note: null }
       : null,
   ].filter(one => one !== null)
   return (

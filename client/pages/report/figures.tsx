@@ -1,9 +1,9 @@
-import { figureGroups, valueText } from '#shared/report/lines.ts'
+import { metricGroups, valueText } from '#shared/report/lines.ts'
 import type { Line } from '#shared/report/lines.ts'
-import type { MissionFigure, Report } from '#shared/report/report.ts'
+import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { capital } from '#shared/i18n/format.ts'
 import { Verdict } from '../../components/verdict.tsx'
-import { figureText, objectiveText } from '../../model/cluster/figure-words.ts'
+import { formatMetric, objectiveText } from '../../model/cluster/figure-words.ts'
 import { reportWords } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 
@@ -22,10 +22,10 @@ export function Lines({ lines }: { lines: readonly Line[] }) {
 }
 
 /** Shows all metrics of one or more clusters, with a card per group. */
-export function FigureCards({ reports }: { reports: readonly Report[] }) {
+export function MetricCards({ reports }: { reports: readonly Report[] }) {
   return (
     <div class="report-cards">
-      {figureGroups(reports, reportWords).map(({ key, title, lines }) => {
+      {metricGroups(reports, reportWords).map(({ key, title, lines }) => {
         // If all values are missing for the same reason, show it once.
         const [why] = lines.map(line => line.why)
         const same = why !== null && why !== undefined && lines.every(line => line.why === why)
@@ -41,12 +41,12 @@ export function FigureCards({ reports }: { reports: readonly Report[] }) {
 }
 
 /** Shows the mission's metrics and whether they meet their objectives. */
-export function MissionFigures({ figures }: { figures: readonly MissionFigure[] }) {
+export function MissionMetrics({ metrics }: { metrics: readonly MissionMetric[] }) {
   return (
     <table class="report-table">
       <thead>
         <tr>
-          {[texts.figure, texts.value, texts.objective, texts.result].map(title => (
+          {[texts.metric, texts.value, texts.objective, texts.result].map(title => (
             <th scope="col" key={title}>
               {title}
             </th>
@@ -54,13 +54,13 @@ export function MissionFigures({ figures }: { figures: readonly MissionFigure[] 
         </tr>
       </thead>
       <tbody>
-        {figures.map(figure => (
-          <tr key={figure.id}>
-            <th scope="row">{figure.title}</th>
-            <td>{figure.value === null ? <i class="quiet">{texts.none}</i> : <b>{figureText(figure, '')}</b>}</td>
-            <td>{objectiveText(figure) ?? <span class="quiet">{texts.noObjective}</span>}</td>
+        {metrics.map(metric => (
+          <tr key={metric.id}>
+            <th scope="row">{metric.title}</th>
+            <td>{metric.value === null ? <i class="quiet">{texts.none}</i> : <b>{formatMetric(metric, '')}</b>}</td>
+            <td>{objectiveText(metric) ?? <span class="quiet">{texts.noObjective}</span>}</td>
             <td>
-              <Verdict objective={figure.objective} value={figure.value} words />
+              <Verdict objective={metric.objective} value={metric.value} words />
             </td>
           </tr>
         ))}

@@ -16,7 +16,7 @@ const VIOLATIONS_MAX = 8
 export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own: NamedSeat }) {
   const { report, id, mission, selfAt, par } = loaded
   const { node, quality, spans } = seat
-  const earned = report.figures.earned.seats[seat.seat]
+  const earned = report.metrics.earned.seats[seat.seat]
   const parHere = par?.seats[seat.seat]
   const violations = report.violations.filter(({ fact }) => seat.violations.some(one => one.fact === fact))
   const who = (playedBy: 'student' | 'bot'): string => reportWords.playedBy[playedBy]
@@ -48,7 +48,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
         </p>
       )}
       <p>
-        {texts.earnedTogether(report.figures.earned.total)}{' '}
+        {texts.earnedTogether(report.metrics.earned.total)}{' '}
         {par !== null && texts.parTogether(par.total, par.low, par.high)}
       </p>
       <div class="report-columns">
@@ -69,7 +69,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
           </section>
         </div>
         <section>
-          <h2>{texts.nodeFigures}</h2>
+          <h2>{texts.nodeMetrics}</h2>
           <Lines lines={seatLines(seat, report, reportWords)} />
         </section>
       </div>

@@ -19,7 +19,7 @@ export function SeatTable({
   onSeat?: (node: NodeId) => void
 }) {
   const names = rows.some(({ name }) => name !== null)
-  const asked = rows.some(({ report }) => report.figures.clients !== null)
+  const asked = rows.some(({ report }) => report.metrics.clients !== null)
   const heads = [
     ...(clusters ? [texts.wholeClass.cluster] : []),
     columns.node,

@@ -1,5 +1,5 @@
 import { valueText } from '#shared/report/lines.ts'
-import type { RequestFigures } from '#shared/report/report.ts'
+import type { RequestMetrics } from '#shared/report/report.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
 import { texts } from '../../texts/report.ts'
 
@@ -7,7 +7,7 @@ import { texts } from '../../texts/report.ts'
 const ROOM = 0.07
 
 /** Plots each response's latency as a tick, with markers at the percentiles. */
-export function LatencyStrip({ clients: { tookMs, latencyMs } }: { clients: RequestFigures }) {
+export function LatencyStrip({ clients: { tookMs, latencyMs } }: { clients: RequestMetrics }) {
   const mostMs = tookMs.at(-1) ?? 0
   if (mostMs === 0) return null
   const marks: { at: number; labels: string[]; ms: number }[] = []

@@ -18,7 +18,7 @@ import { AgainstPar } from '../play/against-par.tsx'
 import { parStepsOf } from '#shared/report/par.ts'
 import { FogLifts, StillFog, useReveal } from '../play/reveal/fog-lifts.tsx'
 import { Hunt } from './hunt.tsx'
-import { MissionFigures } from '../play/round/policy.tsx'
+import { MissionMetrics } from '../play/round/policy.tsx'
 import { Notice } from '../../components/slips.tsx'
 import { useSteps } from '../../components/hooks/use-steps.ts'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
@@ -45,7 +45,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
   const seat = solo.game.student.seat.value
   const [hasFailed, setFailed] = useState(false)
   const reveal = useReveal(mission, recording, solo.seat, () => setFailed(true))
-  const figures = solo.game.student.figures.value
+  const metrics = solo.game.student.metrics.value
   // Computed on the main thread, because a worker's script would need the network.
   const par = useSteps(() => (reveal === null ? null : parStepsOf(mission, recording)), [reveal])
   const [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
@@ -82,7 +82,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                 recording={recording}
                 reveal={reveal}
                 par={par}
-                figures={figures}
+                metrics={metrics}
                 before={solo.choice.before}
                 onAgain={() => onAgain({ ...solo.choice, before: reveal.earned.total })}
                 onReplay={hash => {
@@ -123,7 +123,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                     selfAt={() => seat.self}
                   />
                 )}
-                {figures !== null && <MissionFigures mission={mission} values={figures} over />}
+                {metrics !== null && <MissionMetrics mission={mission} values={metrics} over />}
                 {offersSheets && (
                   <SheetLinks
                     mission={mission.id}

@@ -6,7 +6,7 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
 import { meets } from '#shared/analysis/figures.ts'
 import { Icon } from '../../components/icon.tsx'
-import { figureText, objectiveText, sumText } from '../../model/cluster/figure-words.ts'
+import { formatMetric, objectiveText, sumText } from '../../model/cluster/figure-words.ts'
 import { isAsked } from '../../model/cluster/has-clients.ts'
 import { inSeconds } from '#shared/i18n/format.ts'
 import { hasRoom, howManyFit, fontSizePx, rimOf, sizeIn } from './places.ts'
@@ -36,7 +36,7 @@ interface Said {
  * repeated violations.
  */
 export function wrongIn(
-  { broken, figures }: Pick<WallCluster, 'broken' | 'figures'>,
+  { broken, metrics }: Pick<WallCluster, 'broken' | 'metrics'>,
   mission: Mission | undefined,
 ): Said[] {
   const violations = broken.map((violation, at) => ({
@@ -44,13 +44,13 @@ export function wrongIn(
     text: mission === undefined ? violation.claim : describeViolation(violation, mission),
     again: broken.findIndex(({ claim: invariant }) => invariant === violation.claim) < at,
   }))
-  const missed = Object.entries(mission?.figures ?? {}).flatMap(([id, figure]): Said[] => {
-    const value = figures?.[id] ?? null
-    return meets(figure, value) === false
+  const missed = Object.entries(mission?.metrics ?? {}).flatMap(([id, metric]): Said[] => {
+    const value = metrics?.[id] ?? null
+    return meets(metric, value) === false
       ? [
           {
             kind: 'is-missed',
-            text: `${figure.title}: ${figureText({ unit: figure.unit, value }, '')}, ${objectiveText(figure)}`,
+            text: `${metric.title}: ${formatMetric({ unit: metric.unit, value }, '')}, ${objectiveText(metric)}`,
           },
         ]
       : []

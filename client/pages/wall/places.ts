@@ -84,7 +84,7 @@ export function ringOf(nodes: number, place: Size): { radiusPx: number; spots: S
 /** Font sizes by role: at scale 1, and the smallest that a class can read. */
 export const FONT_SIZES = { name: [28, 18], figure: [64, 32], text: [18, 15] } as const
 /** Line heights relative to the font size. These and the gaps below must match the projector's stylesheet. */
-const LINE = { name: 1.2, figure: 1.1, text: 1.35, sentence: 1.25 }
+const LINE = { name: 1.2, metric: 1.1, text: 1.35, sentence: 1.25 }
 const SENTENCE_GAP_PX = 4
 const ABOVE_PX = 8
 /** Average width of a character divided by its font size. */
@@ -107,10 +107,10 @@ export function howManyFit(sentences: readonly string[], place: Size): number {
   const text = fontSizePx('text', place)
   const size = sizeIn(place)
   // The first line of text contains a larger number.
-  const figures =
-    LINE.name * fontSizePx('name', place) + LINE.figure * fontSizePx('figure', place) + 1.2 * LINE.text * text
+  const headerPx =
+    LINE.name * fontSizePx('name', place) + LINE.metric * fontSizePx('figure', place) + 1.2 * LINE.text * text
   const others = hasRoom(place) ? LINE.text * text : 0
-  const room = place.height - ABOVE_PX - figures - others - 8 * size
+  const room = place.height - ABOVE_PX - headerPx - others - 8 * size
   const inLine = (0.9 * place.width - 14) / (WIDE * text)
   const highPx = (lines: number): number => lines * LINE.sentence * text + SENTENCE_GAP_PX
   const upTo = (count: number): number =>

@@ -255,7 +255,7 @@ export const texts: Words<typeof english> = {
     step: (at, of) => `Hecho ${at} de ${of}`,
     pausedHint: 'Los hechos están marcados en la escena. El tiempo sigue.',
   },
-  figures: {
+  metrics: {
     label: 'Cifras',
     safety: 'Seguridad',
     inTime: 'A tiempo',

@@ -234,7 +234,7 @@ export const texts: Words<typeof english> = {
   numbers: 'Tus números',
   tried: 'Tu clúster ha probado',
   newestFirst: 'lo último, arriba',
-  clusterFigures: 'Tu grupo en cifras',
+  clusterMetrics: 'Tu grupo en cifras',
   was: value => `antes ${value}`,
   // Hints
   hint: 'Pista',

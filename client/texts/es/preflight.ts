@@ -42,7 +42,7 @@ export const texts: Words<typeof english> = {
   },
   line: {
     opening: 'Se está abriendo la conexión.',
-    figures: (median, worst) => `${median} ms de ida y vuelta, ${worst} ms en el peor caso`,
+    metrics: (median, worst) => `${median} ms de ida y vuelta, ${worst} ms en el peor caso`,
     silent: 'El servidor no responde.',
     askSilent: host =>
       `Mira que este portátil esté en la red correcta y sin VPN. Si es así, pregunta a quien dirige la clase si el servidor funciona en ${host}.`,
@@ -70,7 +70,7 @@ export const texts: Words<typeof english> = {
   picture: {
     loading: 'Se está cargando la imagen.',
     counting: 'La imagen se mueve. Se están contando sus cuadros.',
-    figures: (frames, how) => `${frames} imágenes por segundo, ${how}`,
+    metrics: (frames, how) => `${frames} imágenes por segundo, ${how}`,
     how: { webgl: 'con la tarjeta gráfica (WebGL)', canvas: 'sin la tarjeta gráfica (Canvas)' },
     failed: 'La imagen del juego no se puede dibujar.',
     askFailed: 'Usa un Chrome, Edge, Firefox o Safari actual. Si ya lo es, recarga la página.',
@@ -82,7 +82,7 @@ export const texts: Words<typeof english> = {
   },
   clock: {
     watching: 'Se está observando el reloj.',
-    figures: seconds => `a ${seconds} s del reloj del servidor`,
+    metrics: seconds => `a ${seconds} s del reloj del servidor`,
     unknown: 'sin comparar con el reloj del servidor',
     away: 'Esta página no estuvo delante todo el tiempo, así que algo de esto puede estar mal.',
     askAway: 'Prueba otra vez, y deja esta página delante.',

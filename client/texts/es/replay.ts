@@ -201,7 +201,7 @@ export const texts: Words<typeof english> = {
     both: (own, other) => `${own} y ${other}`,
     here: cluster => `${cluster}, este`,
     there: cluster => `${cluster}, el otro`,
-    figures: {
+    metrics: {
       broke: 'Garantías rotas',
       inTime: 'Respondidas a tiempo',
       p99: '99 de 100 respuestas en',

@@ -68,7 +68,7 @@ export const texts: Words<typeof english> = {
     reckoning: 'par …',
     before: earned => `antes: ${earned}`,
     served: count => `Clientes que atendió tu grupo: ${count}.`,
-    figure: (title, value) => `${title} en tu grupo: ${value} %.`,
+    metric: (title, value) => `${title} en tu grupo: ${value} %.`,
     wrong: (count, price) => `Garantías rotas: ${count}. Cada una cuesta ${price}.`,
     forfeited: points => `Jugaron bots: ${points} menos.`,
     parIs: 'El par es lo que logran aquí buenos bots.',

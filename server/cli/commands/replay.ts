@@ -1,12 +1,12 @@
 import { onOneLine } from '#shared/export/format.ts'
 import { missionOf, readRecording, replay, versionsOf } from '#shared/recording/replay.ts'
 import type { Replayed, Versions } from '#shared/recording/replay.ts'
-import { figureFolds, meets } from '#shared/analysis/figures.ts'
+import { createMetricFolds, meets } from '#shared/analysis/figures.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readText } from '../files.ts'
 import { formatViolations, objectiveText, describeReportedViolation, versionLines } from '../judged.ts'
 import type { ViolationReport } from '../judged.ts'
-import { count, figureText, grouped } from '../print.ts'
+import { count, formatMetric, grouped } from '../print.ts'
 import { parse, UsageError } from '../usage.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
@@ -41,7 +41,7 @@ interface ReplayReport {
   damage: string | null
   violations: ViolationReport[]
   /** The values of the metrics that missed their objectives. */
-  missed: { [figure: string]: number }
+  missed: { [metric: string]: number }
 }
 
 /** Runs `replay` and returns the lines for stdout and the exit status. */
@@ -97,7 +97,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       violations.length === 0 ? 'No claim broke.' : `${count(violations.length, 'breach', 'breaches')}:`,
       ...formatViolations(violations),
       ...missed.map(
-        ({ figure, value }) => `Missed: ${figure.title} ${figureText(value, figure.unit)}, ${objectiveText(figure)}.`,
+        ({ metric, value }) => `Missed: ${metric.title} ${formatMetric(value, metric.unit)}, ${objectiveText(metric)}.`,
       ),
     ],
   }
@@ -107,11 +107,11 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
 function missedIn(
   { facts, endMs, recording: { header } }: Replayed,
   mission: Mission,
-): { id: string; figure: Mission['figures'][string]; value: number }[] {
-  return figureFolds(mission, header).flatMap(({ id, figure, state }) => {
-    for (const fact of facts) figure.fold(state, fact)
-    const value = figure.value(state, endMs)
-    return value !== null && meets(figure, value) === false ? [{ id, figure, value }] : []
+): { id: string; metric: Mission['metrics'][string]; value: number }[] {
+  return createMetricFolds(mission, header).flatMap(({ id, metric, state }) => {
+    for (const fact of facts) metric.fold(state, fact)
+    const value = metric.value(state, endMs)
+    return value !== null && meets(metric, value) === false ? [{ id, metric, value }] : []
   })
 }
 

@@ -2,15 +2,15 @@ import { missionOf, readRecording, replay } from '#shared/recording/replay.ts'
 import { dialectOf } from '#shared/export/csv-dialect.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { reportOf } from '#shared/report/index.ts'
-import { figureGroups, seatLines, valueText } from '#shared/report/lines.ts'
+import { metricGroups, seatLines, valueText } from '#shared/report/lines.ts'
 import type { Line } from '#shared/report/lines.ts'
 import { reportJson } from '#shared/report/names.ts'
-import type { MissionFigure, Report } from '#shared/report/report.ts'
+import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { reportWords as words } from '#shared/report/words.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { fromWhereTheUserIs, readText, writeParts } from '../files.ts'
 import { notesOf, objectiveText } from '../judged.ts'
-import { count, figureText, indented, table } from '../print.ts'
+import { count, formatMetric, indented, table } from '../print.ts'
 import { localeOf, oneOf, parse, UsageError } from '../usage.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
@@ -92,9 +92,9 @@ export function runReport(
 }
 
 const shown = (line: Line): string => valueText(line) ?? `- (${line.why ?? ''})`
-const figureRow = (one: MissionFigure): string[] => [
+const metricRow = (one: MissionMetric): string[] => [
   one.title,
-  figureText(one.value, one.unit),
+  formatMetric(one.value, one.unit),
   one.met === null ? '' : one.met ? words.head.met : words.head.missed.toUpperCase(),
   one.objective === null ? '' : `(${objectiveText(one)})`,
 ]
@@ -107,14 +107,14 @@ function textLines(report: Report, mission: Mission): string[] {
   return [
     `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${count(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${clockText(report.endMs)}`,
     ...(report.closed ? [] : ['The round was not brought to its end.']),
-    ...figureGroups([report], words).flatMap(({ title, lines }) => [
+    ...metricGroups([report], words).flatMap(({ title, lines }) => [
       '',
       title,
       ...indented(table(lines.map(line => [line.label, shown(line)]))),
     ]),
     '',
     "The mission's own figures",
-    ...indented(table(report.missionMetrics.map(figureRow))),
+    ...indented(table(report.missionMetrics.map(metricRow))),
     // One column for each node, because one for each metric would be too wide for a terminal.
     '',
     words.tables.seats,

@@ -1,4 +1,4 @@
-import { figureFolds, foldFigures, meets } from '#shared/analysis/figures.ts'
+import { createMetricFolds, foldMissionMetrics, meets } from '#shared/analysis/figures.ts'
 import { playRound, startOf } from '#shared/recording/play-headless.ts'
 import { foldScore, newScore, scoreOf } from '#shared/analysis/score.ts'
 import { watchTrials } from '#shared/analysis/trials.ts'
@@ -6,7 +6,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { writeText } from '../files.ts'
 import { formatViolations, missedText, objectiveText, describeReportedViolation } from '../judged.ts'
-import { count, figureText, table } from '../print.ts'
+import { count, formatMetric, table } from '../print.ts'
 import { recordingText, requestOf, simHelp, titleOf } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
@@ -26,21 +26,21 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
   const { mission, plan, level, json } = request
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
-  const folds = figureFolds(mission, startOf(plan))
+  const folds = createMetricFolds(mission, startOf(plan))
   const score = newScore(nodeIds(plan.nodes))
   const trials = watchTrials(mission, startOf(plan))
   const { sim, settings, inputs } = playRound(mission, plan, fact => {
     facts.push(fact)
     foldScore(score, fact, mission)
     trials.take(fact)
-    foldFigures(folds, fact)
+    foldMissionMetrics(folds, fact)
   })
   const broken = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached')
   const violations = broken.map(violation => describeReportedViolation(violation, facts, mission))
-  const figures = folds.map(({ id, figure, state }) => ({ id, figure, value: figure.value(state, plan.durationMs) }))
+  const metrics = folds.map(({ id, metric, state }) => ({ id, metric, value: metric.value(state, plan.durationMs) }))
   const { safety, inTime, p99Ms, served, missed, excused } = scoreOf(score, trials.isSafetyTried())
   if (out !== null) writeText(out, recordingText(mission, plan))
-  const exposed = exposedBy(mission, plan.rules, { seed: plan.seed, settings, inputs }, figures)
+  const exposed = exposedBy(mission, plan.rules, { seed: plan.seed, settings, inputs }, metrics)
   const status = violations.length > 0 || exposed !== null ? 1 : 0
   if (json) {
     return {
@@ -58,8 +58,8 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
           facts: facts.length,
           digest: sim.digest(),
           violations,
-          figures: Object.fromEntries(
-            figures.map(({ id, figure, value }) => [id, { value, unit: figure.unit, met: meets(figure, value) }]),
+          metrics: Object.fromEntries(
+            metrics.map(({ id, metric, value }) => [id, { value, unit: metric.unit, met: meets(metric, value) }]),
           ),
           score: { safety, inTime, p99Ms, served, missed, excused },
           out,
@@ -86,13 +86,13 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
             inTime === null ? '-' : `${inTime}%`,
             `${served} served, ${missed} missed, ${excused} could not be served`,
           ],
-          ['99th percentile', figureText(p99Ms, 'ms'), 'of the time to an answer'],
-          ...figures.map(({ figure, value }) => [
-            figure.title,
-            figureText(value, figure.unit),
-            figure.objective === null
+          ['99th percentile', formatMetric(p99Ms, 'ms'), 'of the time to an answer'],
+          ...metrics.map(({ metric, value }) => [
+            metric.title,
+            formatMetric(value, metric.unit),
+            metric.objective === null
               ? ''
-              : `${objectiveText(figure)}: ${meets(figure, value) === false ? 'missed' : 'met'}`,
+              : `${objectiveText(metric)}: ${meets(metric, value) === false ? 'missed' : 'met'}`,
           ]),
         ],
         [1],

@@ -5,7 +5,7 @@ import { JobFailed } from './worker-pool.ts'
 import type { Crew } from './worker-pool.ts'
 import { writeText } from '../files.ts'
 import { missedText } from '../judged.ts'
-import { figureText, grouped } from '../print.ts'
+import { formatMetric, grouped } from '../print.ts'
 import { commandFor, planOf, recordingText } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import type { FirstFailure, Totals } from './tally.ts'
@@ -77,16 +77,16 @@ function sentenceOf({ mission, invariants }: Totals, { failure }: FirstFailure):
     assert(violation !== undefined, `a claim ${failure.id} that broke has a first breach`)
     return describeViolation(violation, mission)
   }
-  const figure = mission.figures[failure.id]
-  assert(figure !== undefined, `mission ${mission.id} has no figure ${failure.id}`)
-  return missedText(figure)
+  const metric = mission.metrics[failure.id]
+  assert(metric !== undefined, `mission ${mission.id} has no figure ${failure.id}`)
+  return missedText(metric)
 }
 
 /** Formats the sizes before and after shrinking, and the number of runs that it took, as one line. */
 export function shrunkText({ before, after, runs, smallest }: NonNullable<Found['shrunk']>): string {
   const from = (of: (size: Size) => string | number): string => `${of(before)} to ${of(after)}`
   return (
-    `Shrunk from ${from(size => size.inputs)} inputs, ${from(size => size.nodes)} nodes, ${from(size => figureText(size.ms, 'ms'))}, ${from(size => grouped(size.facts))} facts, ` +
+    `Shrunk from ${from(size => size.inputs)} inputs, ${from(size => size.nodes)} nodes, ${from(size => formatMetric(size.ms, 'ms'))}, ${from(size => grouped(size.facts))} facts, ` +
     `in ${runs} runs${smallest ? '' : '; more time would find a smaller one'}.`
   )
 }

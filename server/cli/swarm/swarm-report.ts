@@ -1,7 +1,7 @@
 import type { Found } from './first-failure.ts'
 import { shrunkText } from './first-failure.ts'
 import { objectiveText } from '../judged.ts'
-import { count, figureText, grouped, percent, table } from '../print.ts'
+import { count, formatMetric, grouped, percent, table } from '../print.ts'
 import { commandFor, titleOf } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
 import type { SimRequest } from '../sim-request.ts'
@@ -32,9 +32,9 @@ interface ShareOf {
 }
 
 /** Evaluates the objectives of the form "at most X in at least P percent of the seeds". */
-function sharesOf({ mission, figures, seeds }: Totals): ShareOf[] {
-  return [...figures].flatMap(([id, { values }]) =>
-    (mission.figures[id]?.shares ?? []).map(({ percent: wanted, atMost }) => {
+function sharesOf({ mission, metrics, seeds }: Totals): ShareOf[] {
+  return [...metrics].flatMap(([id, { values }]) =>
+    (mission.metrics[id]?.shares ?? []).map(({ percent: wanted, atMost }) => {
       // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
       const within = values.filter(value => value <= atMost).length
       return { id, wanted, atMost, within, met: within * 100 >= wanted * seeds }
@@ -70,8 +70,8 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
         { severity, seeds, violations, firstSeed: first?.seed ?? null },
       ]),
     ),
-    figures: Object.fromEntries(
-      [...totals.figures].map(([id, { values, met, judged }]) => {
+    metrics: Object.fromEntries(
+      [...totals.metrics].map(([id, { values, met, judged }]) => {
         const sorted = values.toSorted((a, b) => a - b)
         return [
           id,
@@ -164,19 +164,19 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
     grouped(total.violations),
     total.first === null ? '-' : String(total.first.seed),
   ])
-  const figureRows = [...totals.figures].map(([id, { values, met, judged }]) => {
-    const figure = mission.figures[id]
-    if (figure === undefined) return [id]
+  const metricRows = [...totals.metrics].map(([id, { values, met, judged }]) => {
+    const metric = mission.metrics[id]
+    if (metric === undefined) return [id]
     const sorted = values.toSorted((a, b) => a - b)
-    const at = (share: number): string => figureText(quantile(sorted, share), figure.unit)
+    const at = (share: number): string => formatMetric(quantile(sorted, share), metric.unit)
     return [
-      figure.title,
+      metric.title,
       at(0.5),
       at(0.9),
       at(0.99),
       at(1),
       judged === 0 ? '-' : percent(met, judged),
-      objectiveText(figure),
+      objectiveText(metric),
     ]
   })
   return [
@@ -189,7 +189,7 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
     '',
     ...table([['claim', 'severity', 'seeds', 'share', 'breaches', 'first seed'], ...invariantRows], [2, 3, 4, 5]),
     '',
-    ...table([['figure', 'median', '90%', '99%', 'most', 'met', 'objective'], ...figureRows], [1, 2, 3, 4, 5]),
+    ...table([['figure', 'median', '90%', '99%', 'most', 'met', 'objective'], ...metricRows], [1, 2, 3, 4, 5]),
     ...(shares.length === 0
       ? []
       : [
@@ -198,10 +198,10 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
             [
               ['share of seeds', 'within', 'share', 'wanted', ''],
               ...shares.map(({ id, wanted, atMost, within, met }) => {
-                const figure = mission.figures[id]
+                const metric = mission.metrics[id]
                 return [
-                  figure?.title ?? id,
-                  figureText(atMost, figure?.unit ?? 'count'),
+                  metric?.title ?? id,
+                  formatMetric(atMost, metric?.unit ?? 'count'),
                   percent(within, seeds),
                   `${wanted}%`,
                   met ? 'met' : 'missed',

@@ -1,12 +1,12 @@
 import { shownIn } from '#shared/shrink/failure.ts'
 import type { Failure, Round } from '#shared/shrink/failure.ts'
-import { figureFolds, foldFigures, meets } from '#shared/analysis/figures.ts'
+import { createMetricFolds, foldMissionMetrics, meets } from '#shared/analysis/figures.ts'
 import { playRound, startOf } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
 import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Figure } from '#shared/sim/model/figure.ts'
+import type { Metric } from '#shared/sim/model/figure.ts'
 
 /** The summary of one run. It is plain JSON, and small if nothing was violated. */
 export interface Tally {
@@ -37,16 +37,16 @@ export function tallyOf(mission: Mission, plan: RoundPlan): Tally {
 }
 
 function played(mission: Mission, plan: RoundPlan): Tally {
-  const folds = figureFolds(mission, startOf(plan))
+  const folds = createMetricFolds(mission, startOf(plan))
   const broken: Tally['broken'] = []
   const { sim, settings, inputs } = playRound(mission, plan, fact => {
-    foldFigures(folds, fact)
+    foldMissionMetrics(folds, fact)
     if (fact.kind !== 'breached') return
     const known = broken.find(({ first }) => first.claim === fact.claim)
     if (known === undefined) broken.push({ first: fact, violations: 1 })
     else known.violations++
   })
-  const values = folds.map(({ figure, state }) => figure.value(state, plan.durationMs))
+  const values = folds.map(({ metric, state }) => metric.value(state, plan.durationMs))
   const exposed =
     exposedBy(
       mission,
@@ -66,16 +66,16 @@ export function exposedBy(
   rules: string,
   round: Round,
   values: readonly { id: string; value: number | null }[],
-): Figure | null {
+): Metric | null {
   const { misses } = mission.misconceptions[rules] ?? {}
-  const figure = misses === undefined ? undefined : mission.figures[misses]
+  const metric = misses === undefined ? undefined : mission.metrics[misses]
   if (
     misses === undefined ||
-    figure === undefined ||
-    !values.some(({ id, value }) => id === misses && meets(figure, value) === false)
+    metric === undefined ||
+    !values.some(({ id, value }) => id === misses && meets(metric, value) === false)
   )
     return null
-  return shownIn(mission, round, { kind: 'figure', id: misses }) === null ? null : figure
+  return shownIn(mission, round, { kind: 'figure', id: misses }) === null ? null : metric
 }
 
 /** How often an invariant was violated, and its first violation. */
@@ -89,7 +89,7 @@ export interface InvariantTotal {
  * A metric's values over all seeds that had one. `evaluated` counts those compared with an objective, and `met` those
  * that met it.
  */
-export interface FigureTotal {
+export interface MetricTotal {
   values: number[]
   met: number
   judged: number
@@ -119,7 +119,7 @@ export class Totals {
   exposedSeeds = 0
   shownSeeds = 0
   readonly invariants: Map<string, InvariantTotal>
-  readonly figures: Map<string, FigureTotal>
+  readonly metrics: Map<string, MetricTotal>
   /** Seeds for which the simulation threw an error. */
   readonly errors: { seed: Seed; message: string }[] = []
   #exposed: FirstFailure | null = null
@@ -133,7 +133,7 @@ export class Totals {
         { severity, seeds: 0, violations: 0, first: null },
       ]),
     )
-    this.figures = new Map(Object.keys(mission.figures).map(id => [id, { values: [], met: 0, judged: 0 }]))
+    this.metrics = new Map(Object.keys(mission.metrics).map(id => [id, { values: [], met: 0, judged: 0 }]))
   }
 
   add(seed: Seed, { facts, broken, values, exposed, error }: Tally): void {
@@ -150,12 +150,12 @@ export class Totals {
       total.first ??= { seed, violation: first }
     }
     let at = 0
-    for (const [id, total] of this.figures) {
+    for (const [id, total] of this.metrics) {
       const value = values[at++] ?? null
-      const figure = this.mission.figures[id]
-      if (value === null || figure === undefined) continue
+      const metric = this.mission.metrics[id]
+      if (value === null || metric === undefined) continue
       total.values.push(value)
-      const met = meets(figure, value)
+      const met = meets(metric, value)
       if (met !== null) total.judged++
       if (met === true) total.met++
     }

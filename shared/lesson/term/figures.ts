@@ -10,15 +10,15 @@ import type { Range } from '../../report/par.ts'
 import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
 
 /** What the term table needs from one recording: about 300 bytes, with no names. */
-export interface RoundFigures {
+export interface RoundMetrics {
   level: Level
   /** The cluster's points, as in its report. */
   earned: number
-  seats: readonly SeatFigures[]
+  seats: readonly SeatMetrics[]
 }
 
 /** Metrics of the last student who had a seat. */
-interface SeatFigures {
+interface SeatMetrics {
   node: NodeId
   /** The percentage of the round that the student played. Rounded up, so 0 means never. */
   played: number
@@ -72,7 +72,7 @@ function playedMs({ recording, facts, endMs }: Replayed, seat: number): SimMs {
  * Computes the metrics of a recording from its text. Returns null if it is damaged or its mission has changed since. In
  * that case, call again with the server's `cachedFacts`, which yield everything except decision quality.
  */
-export function figuresOf(text: string, keptFacts?: string): RoundFigures | null {
+export function computeRoundMetrics(text: string, keptFacts?: string): RoundMetrics | null {
   const round = keptFacts === undefined ? replayedOf(text) : keptOf(text, keptFacts)
   if (round === null) return null
   const { recording, facts, endMs } = round

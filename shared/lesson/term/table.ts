@@ -3,7 +3,7 @@ import type { Level, NodeId } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, readOccasion } from '../../wire/work.ts'
 import type { ClassWork, HandedPiece, Item } from '../../wire/work.ts'
-import type { Decisions, RoundFigures } from './figures.ts'
+import type { Decisions, RoundMetrics } from './figures.ts'
 import { pointsFor } from './points.ts'
 import type { Points } from './points.ts'
 
@@ -13,7 +13,7 @@ import type { Points } from './points.ts'
 
 /** Results by recording id. An entry is absent until it is computed, and null if it cannot be. */
 export interface Reckoned {
-  figures: ReadonlyMap<string, RoundFigures | null>
+  figures: ReadonlyMap<string, RoundMetrics | null>
   pars: ReadonlyMap<string, Range | null>
 }
 
@@ -83,13 +83,13 @@ function itemsOf(pieces: readonly HandedPiece[]): Item[] {
  * For a student who was moved during the round, sums the time and decisions of all seats and names the one played
  * longest.
  */
-function partOf(student: string, { clusters }: SeatedRound, { figures, pars }: Reckoned): Part {
+function partOf(student: string, { clusters }: SeatedRound, { figures: metrics, pars }: Reckoned): Part {
   if (clusters.every(({ seats }) => seats.length === 0)) return { is: 'unknown' }
   const had: Played[] = []
   for (const { id, name, seats } of clusters)
     for (const [seat, who] of seats.entries()) {
       if (who !== student) continue
-      const round = figures.get(id)
+      const round = metrics.get(id)
       const own = round?.seats[seat]
       if (round === undefined) return { is: 'pending' }
       if (round === null || own === undefined) return { is: 'unknown' }

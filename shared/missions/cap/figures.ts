@@ -1,4 +1,4 @@
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
 import { isSure } from './claims/fresh-or-marked.ts'
@@ -17,8 +17,8 @@ const shareOf = (
   title: string,
   wish: Operation['kind'],
   counts: (reply: Reply | null) => boolean,
-  objective: Figure['objective'],
-): Figure => ({
+  objective: Metric['objective'],
+): Metric => ({
   title,
   unit: 'percent',
   init: (): Share => ({ wishes: {}, ended: 0, counted: 0 }),
@@ -39,13 +39,13 @@ const shareOf = (
   objective,
 })
 
-export const figures = {
-  unpaid: shareOf(english.figures.unpaid, 'withdraw', reply => reply?.kind !== 'paid', { atMost: 60 }),
-  marked: shareOf(english.figures.marked, 'balance', reply => reply?.kind === 'balance' && !reply.isSure, null),
-  posted: shareOf(english.figures.posted, 'post', reply => reply?.kind === 'posted', { atLeast: 90 }),
+export const metrics = {
+  unpaid: shareOf(english.metrics.unpaid, 'withdraw', reply => reply?.kind !== 'paid', { atMost: 60 }),
+  marked: shareOf(english.metrics.marked, 'balance', reply => reply?.kind === 'balance' && !reply.isSure, null),
+  posted: shareOf(english.metrics.posted, 'post', reply => reply?.kind === 'posted', { atLeast: 90 }),
   // Without a cut there is nothing to choose: a balance is answered, and it is sure.
-  recovery: recovery(english.figures.recovery, reply => isSure(reply as Reply), [
+  recovery: recovery(english.metrics.recovery, reply => isSure(reply as Reply), [
     { percent: 90, atMost: 60_000 },
     { percent: 100, atMost: 120_000 },
   ]),
-} as const satisfies { [id: string]: Figure }
+} as const satisfies { [id: string]: Metric }

@@ -7,7 +7,7 @@ import { countsOf } from './account.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
-import { figures } from './figures.ts'
+import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { PRICE_MAX, USUAL_PRICES, priceOf } from './prices.ts'
 import type { Prices } from './prices.ts'
@@ -65,7 +65,7 @@ const base: Omit<
     payer: ({ values }) => String(values['debtor'] ?? values['node']),
   },
   invariants,
-  figures,
+  metrics,
   bentClocks: false,
   chaos,
   chaosLimits,

@@ -1,7 +1,7 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Leading } from '../../sim/model/scenario.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { foldLease, leasedUntilMs, watchLeases } from './claims/lease-watch.ts'
@@ -31,8 +31,8 @@ const JUDGED_FROM_MS = 60_000
  * Share of the time in which no leader held a lease. Under the default plan well-playing bots come to about 45% of a
  * long round and 65% of three minutes; the objective leaves room for bad luck, not for endless split votes.
  */
-const leaderless: Figure = {
-  title: english.figures.leaderless,
+const leaderless: Metric = {
+  title: english.metrics.leaderless,
   unit: 'percent',
   init: (cluster): Leaderless => ({ leases: watchLeases(), cluster, coveredMs: 0, sinceMs: 0, untilMs: -1 }),
   fold(state, fact) {
@@ -70,8 +70,8 @@ interface Splits {
 }
 
 /** Terms in which two or more stood and nobody led. */
-const splitVotes: Figure = {
-  title: english.figures['split-votes'],
+const splitVotes: Metric = {
+  title: english.metrics['split-votes'],
   unit: 'count',
   init: (): Splits => ({ stood: {}, led: {} }),
   fold(state, fact) {
@@ -106,8 +106,8 @@ function change(state: Believers, atMs: SimMs, leads: NodeId[]): void {
 }
 
 /** Time in which two or more nodes believed that they led. */
-const believers: Figure = {
-  title: english.figures['two-believe'],
+const believers: Metric = {
+  title: english.metrics['two-believe'],
   unit: 'ms',
   init: (): Believers => ({ roles: {}, since: 0, twoMs: 0, leads: [] }),
   fold(state, fact: Fact) {
@@ -124,9 +124,9 @@ const believers: Figure = {
   objective: null,
 }
 
-export const figures = {
+export const metrics = {
   leaderless,
   recovery,
   'split-votes': splitVotes,
   'two-believe': believers,
-} as const satisfies { [id: string]: Figure }
+} as const satisfies { [id: string]: Metric }

@@ -5,7 +5,7 @@ import { usualPace } from '../usual/pace.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
-import { figures, leading } from './figures.ts'
+import { metrics, leading } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { knowsLeader, levels, mayGrant, rules } from './rules.ts'
 import { ballotMessages, majority } from '../voting/ballots.ts'
@@ -73,7 +73,7 @@ const base: Omit<
   },
   pay: { wrongCosts: 30 },
   invariants,
-  figures,
+  metrics,
   leading,
   bentClocks: false,
   chaos,

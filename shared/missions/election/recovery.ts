@@ -1,5 +1,5 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import { LEADER_RETURNS_MS } from './claims/leader-returns.ts'
 import { foldRecovery, recoveredInMs, watchRecovery } from './claims/recovery-watch.ts'
 import type { RecoveryWatch } from './claims/recovery-watch.ts'
@@ -15,8 +15,8 @@ interface State {
  * after it. While nobody is back there is nothing to say, until it has taken longer than the claim `leader-returns`
  * allows.
  */
-export const recovery: Figure = {
-  title: english.figures.recovery,
+export const recovery: Metric = {
+  title: english.metrics.recovery,
   unit: 'ms',
   init: (cluster): State => ({ watch: watchRecovery(), cluster }),
   fold(state, fact) {

@@ -1,7 +1,7 @@
 import { medianWait } from '../usual/median-wait.ts'
 import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import { behindDesk, lineFolds, newLine } from './claims/short-line.ts'
 import type { Line } from './claims/short-line.ts'
 import { PLACES } from './state.ts'
@@ -10,8 +10,8 @@ import { english } from './words/en.ts'
 type Counts = { charges: number; paid: number }
 
 /** What retries cost the bank: charges sent for each customer who was told “paid”. */
-const charges: Figure = {
-  title: english.figures.charges,
+const charges: Metric = {
+  title: english.metrics.charges,
   unit: 'count',
   init: (): Counts => ({ charges: 0, paid: 0 }),
   fold(state: Counts, fact) {
@@ -27,8 +27,8 @@ const charges: Figure = {
 
 type Longest = Line & { most: number }
 
-const longestLine: Figure = {
-  title: english.figures['longest-line'],
+const longestLine: Metric = {
+  title: english.metrics['longest-line'],
   unit: 'count',
   init: (): Longest => ({ ...newLine(), most: 0 }),
   fold(state: Longest, fact) {
@@ -40,12 +40,12 @@ const longestLine: Figure = {
   objective: { atMost: PLACES },
 }
 
-export const figures = {
+export const metrics = {
   charges,
-  'pay-time': medianWait(english.figures['pay-time'], 'paid', 25_000),
+  'pay-time': medianWait(english.metrics['pay-time'], 'paid', 25_000),
   'longest-line': longestLine,
-  recovery: recovery(english.figures.recovery, ({ kind }) => kind === 'paid', [
+  recovery: recovery(english.metrics.recovery, ({ kind }) => kind === 'paid', [
     { percent: 90, atMost: 40_000 },
     { percent: 100, atMost: 120_000 },
   ]),
-} as const satisfies { [id: string]: Figure }
+} as const satisfies { [id: string]: Metric }

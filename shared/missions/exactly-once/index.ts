@@ -6,7 +6,7 @@ import { allows } from './allows.ts'
 import { bankActionsIn } from './bank-actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
-import { figures } from './figures.ts'
+import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules } from './rules.ts'
 import { bankDrawing } from './shown/bank-drawing.ts'
@@ -63,7 +63,7 @@ const base: Omit<
   // No wrong idea serves more customers than good play, so any price will do. At 3 a guess must be right 3 times in 4.
   pay: { wrongCosts: 3, payer: ({ values }) => String(values['payer']), partners: ['bank'] },
   invariants,
-  figures,
+  metrics,
   bentClocks: false,
   chaos,
   chaosLimits,

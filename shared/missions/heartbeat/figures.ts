@@ -1,6 +1,6 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './claims/watch.ts'
@@ -208,8 +208,8 @@ const openMs = (since: { readonly [pair: string]: SimMs }, nowMs: SimMs): number
  * suspected it already took none. Once a crash went unnoticed for longer than the mission allows, a mean would hide it:
  * then it is the longest that one went unnoticed, so far.
  */
-const detection: Figure = {
-  title: english.figures.detection,
+const detection: Metric = {
+  title: english.metrics.detection,
   unit: 'ms',
   init,
   fold,
@@ -232,8 +232,8 @@ const detection: Figure = {
  * Suspicions a minute, in the whole cluster, that a longer timeout would have spared. Chen, Toueg and Aguilera count
  * every suspicion of a living node; here that would count the cuts and pauses of the plan, whatever the class does.
  */
-const mistakes: Figure = {
-  title: english.figures.mistakes,
+const mistakes: Metric = {
+  title: english.metrics.mistakes,
   unit: 'count',
   init,
   fold,
@@ -244,8 +244,8 @@ const mistakes: Figure = {
   objective: { atMost: 1 },
 }
 
-const mistakeTime: Figure = {
-  title: english.figures['mistake-time'],
+const mistakeTime: Metric = {
+  title: english.metrics['mistake-time'],
   unit: 'ms',
   init,
   fold,
@@ -259,8 +259,8 @@ const mistakeTime: Figure = {
 /**
  * Liveness: from the last heal until everybody believes right of everybody. Nothing to say while something is broken.
  */
-const agreement: Figure = {
-  title: english.figures.agreement,
+const agreement: Metric = {
+  title: english.metrics.agreement,
   unit: 'ms',
   init,
   fold,
@@ -278,12 +278,12 @@ const agreement: Figure = {
   ],
 }
 
-export const figures = {
+export const metrics = {
   detection,
   mistakes,
   'mistake-time': mistakeTime,
   accuracy: rightBeliefs,
   agreement,
 } as const satisfies {
-  [id: string]: Figure
+  [id: string]: Metric
 }

@@ -4,7 +4,7 @@ import type { Mission } from '../../sim/model/scenario.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
-import { figures } from './figures.ts'
+import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules, senderOf } from './rules.ts'
 import { arrive, doubtAtMs, doubtName, knownOf, silentMs, state, timing, timings, usualGapMs, waitMs } from './state.ts'
@@ -51,9 +51,9 @@ const base: Omit<
     deadlineMs: 20_000,
     operation: () => ({ kind: 'none' }),
   },
-  pay: { wrongCosts: 10, figure: 'accuracy', payer: ({ values }) => String(values['node']) },
+  pay: { wrongCosts: 10, metric: 'accuracy', payer: ({ values }) => String(values['node']) },
   invariants,
-  figures,
+  metrics,
   bentClocks: false,
   chaos,
   chaosLimits,

@@ -1,5 +1,5 @@
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './claims/watch.ts'
@@ -99,8 +99,8 @@ const rightPercent = ({ heldMs, rightMs }: BeliefTimes): number | null =>
  * answered right. It is right to suspect a peer that is dead, stands still or is cut off. If only the dead counted, a
  * class that never suspects anybody would win every round with a cut. A node that does not run is not asked.
  */
-export const rightBeliefs: Figure = {
-  title: english.figures.accuracy,
+export const rightBeliefs: Metric = {
+  title: english.metrics.accuracy,
   unit: 'percent',
   init: ({ nodes, timings }): State => ({
     nodes,

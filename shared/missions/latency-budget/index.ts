@@ -8,7 +8,7 @@ import { betsIn } from './bets.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
 import { diaryIn } from './diary.ts'
-import { figures } from './figures/index.ts'
+import { metrics } from './figures/index.ts'
 import { hindsightIn } from './hindsight.ts'
 import { misconceptions } from './misconceptions.ts'
 import { arrive, state } from './pages.ts'
@@ -63,7 +63,7 @@ const base: Omit<
   outcome: ({ kind }) => (kind === 'whole' ? 'served' : 'refused'),
   pay: { wrongCosts: 3, payer: ({ values }) => String(values['node']) },
   invariants,
-  figures,
+  metrics,
   bentClocks: false,
   chaos,
   chaosLimits,

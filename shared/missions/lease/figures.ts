@@ -1,15 +1,15 @@
 import { medianWait } from '../usual/median-wait.ts'
 import { recovery, whileAsked } from '../recovery.ts'
 import { summed } from '../summed.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import type { Message } from './types.ts'
 import { english } from './words/en.ts'
 
 type Leases = { granted: number; used: number; lastUsed: number }
 
 /** What a short lease or a wide margin costs: the share of leases under which nothing was stored. */
-const unused: Figure = {
-  title: english.figures.unused,
+const unused: Metric = {
+  title: english.metrics.unused,
   unit: 'percent',
   init: (): Leases => ({ granted: 0, used: 0, lastUsed: 0 }),
   fold(state: Leases, fact) {
@@ -30,8 +30,8 @@ const unused: Figure = {
 type Late = { fence: number; count: number }
 
 /** Writes with a token below the file's highest that it has stored all the same. */
-const letIn: Figure = {
-  title: english.figures['let-in'],
+const letIn: Metric = {
+  title: english.metrics['let-in'],
   unit: 'count',
   init: (): Late => ({ fence: 0, count: 0 }),
   fold(state: Late, fact) {
@@ -47,15 +47,15 @@ const letIn: Figure = {
   objective: { atMost: 0 },
 }
 
-export const figures = {
-  'add-time': medianWait(english.figures['add-time'], 'added', 60_000),
+export const metrics = {
+  'add-time': medianWait(english.metrics['add-time'], 'added', 60_000),
   unused,
   'let-in': letIn,
   recovery: whileAsked(
-    recovery(english.figures.recovery, () => true, [
+    recovery(english.metrics.recovery, () => true, [
       { percent: 90, atMost: 60_000 },
       { percent: 100, atMost: 150_000 },
     ]),
     { onlyKnown: true },
   ),
-} as const satisfies { [id: string]: Figure }
+} as const satisfies { [id: string]: Metric }

@@ -6,7 +6,7 @@ import type { Mission } from '../../sim/model/scenario.ts'
 import { allows } from './allows.ts'
 import { chaos } from './chaos.ts'
 import { invariants } from './claims/index.ts'
-import { figures } from './figures.ts'
+import { metrics } from './figures.ts'
 import { locking } from './locking.ts'
 import { misconceptions } from './misconceptions.ts'
 import { actionsIn, levels, rules } from './rules.ts'
@@ -67,7 +67,7 @@ const base: Omit<
     partners: ['lock', 'file'],
   },
   invariants,
-  figures,
+  metrics,
   bentClocks: false,
   chaos,
   chaosLimits: usualLimits,

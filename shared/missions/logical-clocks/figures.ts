@@ -1,6 +1,6 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
 import { deliveries } from './claims/shown.ts'
@@ -91,8 +91,8 @@ function fold(raw: object, fact: Fact): void {
 }
 
 /** Mean time from the making of an operation until every node has applied it. */
-const spreading: Figure = {
-  title: english.figures.spreading,
+const spreading: Metric = {
+  title: english.metrics.spreading,
   unit: 'ms',
   init,
   fold,
@@ -104,8 +104,8 @@ const spreading: Figure = {
 }
 
 /** Messages with operations for each operation that was placed. */
-const messages: Figure = {
-  title: english.figures.messages,
+const messages: Metric = {
+  title: english.metrics.messages,
   unit: 'count',
   init,
   fold,
@@ -117,8 +117,8 @@ const messages: Figure = {
 }
 
 /** Of the pairs that customers asked about, how many were called concurrent. */
-const concurrent: Figure = {
-  title: english.figures.concurrent,
+const concurrent: Metric = {
+  title: english.metrics.concurrent,
   unit: 'percent',
   init,
   fold,
@@ -133,8 +133,8 @@ const concurrent: Figure = {
  * Liveness: from the last heal until every operation made before it has been applied everywhere. Nothing to say while
  * something is broken.
  */
-const settled: Figure = {
-  title: english.figures.settled,
+const settled: Metric = {
+  title: english.metrics.settled,
   unit: 'ms',
   init,
   fold,
@@ -152,4 +152,4 @@ const settled: Figure = {
   ],
 }
 
-export const figures = { spreading, settled, messages, concurrent } as const satisfies { [id: string]: Figure }
+export const metrics = { spreading, settled, messages, concurrent } as const satisfies { [id: string]: Metric }

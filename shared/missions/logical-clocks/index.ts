@@ -5,7 +5,7 @@ import type { NodeEvent } from '../../sim/model/types.ts'
 import { actionsIn, opIn, opNumbered, rightAnswer } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
-import { figures } from './figures.ts'
+import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, nextAtMs, rules } from './rules.ts'
 import { broughtBy, entryOf, isKnown, isReady, nextStamp, pairOf, state, timings } from './state.ts'
@@ -68,7 +68,7 @@ const base: Omit<
   needs: () => 'itself',
   pay: { wrongCosts: 10 },
   invariants,
-  figures,
+  metrics,
   bentClocks: true,
   chaos,
   chaosLimits,

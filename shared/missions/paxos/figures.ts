@@ -1,11 +1,11 @@
 import { summed } from '../summed.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import { english } from './words/en.ts'
 
 type Counts = { tries: number; answered: number; left: number }
 
-const counting: Pick<Figure, 'init' | 'fold'> = {
+const counting: Pick<Metric, 'init' | 'fold'> = {
   init: (): Counts => ({ tries: 0, answered: 0, left: 0 }),
   fold(state: Counts, fact) {
     if (fact.kind === 'acted' && (fact.action.kind === 'prepare' || fact.action.kind === 'again')) state.tries++
@@ -15,8 +15,8 @@ const counting: Pick<Figure, 'init' | 'fold'> = {
 }
 
 /** What duels cost: numbers used for each customer who was answered or left. */
-const tries: Figure = {
-  title: english.figures.tries,
+const tries: Metric = {
+  title: english.metrics.tries,
   unit: 'count',
   ...counting,
   ...summed(
@@ -27,8 +27,8 @@ const tries: Figure = {
   objective: { atMost: 2 },
 }
 
-const inTime: Figure = {
-  title: english.figures['in-time'],
+const inTime: Metric = {
+  title: english.metrics['in-time'],
   unit: 'percent',
   ...counting,
   ...summed(
@@ -52,8 +52,8 @@ const waitedAt = ({ waiting, waitedMs, countedMs, isServed }: Recovery, nowMs: S
   isServed || waiting.length === 0 ? waitedMs : waitedMs + nowMs - countedMs
 
 /** Liveness: from the last heal to the first answer, without the time in which no customer waits. */
-const recovery: Figure = {
-  title: english.figures.recovery,
+const recovery: Metric = {
+  title: english.metrics.recovery,
   unit: 'ms',
   init: (): Recovery => ({ faults: [], waiting: [], waitedMs: 0, countedMs: 0, isServed: false }),
   fold(state: Recovery, fact) {
@@ -77,4 +77,4 @@ const recovery: Figure = {
   ],
 }
 
-export const figures = { 'in-time': inTime, tries, recovery } as const satisfies { [id: string]: Figure }
+export const metrics = { 'in-time': inTime, tries, recovery } as const satisfies { [id: string]: Metric }

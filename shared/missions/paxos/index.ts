@@ -5,7 +5,7 @@ import { acceptorActionsIn } from './acceptor.ts'
 import { allows } from './allows.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
-import { figures } from './figures.ts'
+import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { lateMessageIn } from './positions/late-letter.ts'
 import { twoGatesIn } from './positions/two-gates.ts'
@@ -55,7 +55,7 @@ const base: Omit<
   workload,
   pay: { wrongCosts: 3, payer: ({ values }) => values['node'] as string | undefined },
   invariants,
-  figures,
+  metrics,
   bentClocks: true,
   chaos,
   chaosLimits,

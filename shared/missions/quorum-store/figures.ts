@@ -2,7 +2,7 @@ import { addTime, newSteps, percentileMs } from '../percentiles.ts'
 import type { Steps } from '../percentiles.ts'
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import { recovery } from '../recovery.ts'
 import { summed } from '../summed.ts'
 import type { Operation, Reply } from './types.ts'
@@ -53,7 +53,7 @@ function fold(raw: object, fact: Fact): void {
   }
 }
 
-const time = (kind: Operation['kind'], title: string): Figure => ({
+const time = (kind: Operation['kind'], title: string): Metric => ({
   title,
   unit: 'ms',
   init,
@@ -67,8 +67,8 @@ const time = (kind: Operation['kind'], title: string): Figure => ({
 })
 
 /** Messages that coordinators sent for each answered operation. */
-const messages: Figure = {
-  title: english.figures.messages,
+const messages: Metric = {
+  title: english.metrics.messages,
   unit: 'count',
   init,
   fold,
@@ -79,13 +79,13 @@ const messages: Figure = {
   objective: null,
 }
 
-export const figures = {
-  'read-time': time('read', english.figures['read-time']),
-  'write-time': time('write', english.figures['write-time']),
+export const metrics = {
+  'read-time': time('read', english.metrics['read-time']),
+  'write-time': time('write', english.metrics['write-time']),
   messages,
-  recovery: recovery(english.figures.recovery, ({ kind }) => kind !== 'failed', [
+  recovery: recovery(english.metrics.recovery, ({ kind }) => kind !== 'failed', [
     { percent: 90, atMost: 40_000 },
     { percent: 99, atMost: 60_000 },
     { percent: 100, atMost: 120_000 },
   ]),
-} as const satisfies { [id: string]: Figure }
+} as const satisfies { [id: string]: Metric }

@@ -5,7 +5,7 @@ import type { NodeEvent } from '../../sim/model/types.ts'
 import { actionsIn } from './actions.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants, history } from './claims/index.ts'
-import { figures } from './figures.ts'
+import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { levels, rules } from './rules.ts'
 import {
@@ -87,7 +87,7 @@ const base: Omit<
   isSafeWith: cluster => quorumOf(cluster).read + quorumOf(cluster).write > cluster.nodes.length,
   pay: { wrongCosts: 100 },
   invariants,
-  figures,
+  metrics,
   bentClocks: true,
   chaos,
   chaosLimits,

@@ -1,4 +1,4 @@
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import type { Leading } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { recovery, whileAsked } from '../recovery.ts'
@@ -36,8 +36,8 @@ export const leading: Leading = {
 type Lengths = { of: { [node: NodeId]: number }; commit: number; most: number }
 
 /** The most entries by which a disk was ever shorter than what was committed. */
-const behind: Figure = {
-  title: english.figures.behind,
+const behind: Metric = {
+  title: english.metrics.behind,
   unit: 'count',
   init: ({ nodes }): Lengths => ({ of: Object.fromEntries(nodes.map(node => [node, 0])), commit: 0, most: 0 }),
   fold(state: Lengths, fact) {
@@ -54,8 +54,8 @@ const behind: Figure = {
 type Cuts = { last: { [node: NodeId]: { written: number; length: number } }; entries: number }
 
 /** Entries that were on a disk and were cut off it, all disks together. */
-const cutOff: Figure = {
-  title: english.figures['cut-off'],
+const cutOff: Metric = {
+  title: english.metrics['cut-off'],
   unit: 'count',
   init: (): Cuts => ({ last: {}, entries: 0 }),
   fold(state: Cuts, fact) {
@@ -72,8 +72,8 @@ const cutOff: Figure = {
   objective: null,
 }
 
-const elections: Figure = {
-  title: english.figures.elections,
+const elections: Metric = {
+  title: english.metrics.elections,
   unit: 'count',
   init: () => ({ stood: 0 }),
   fold(state: { stood: number }, fact) {
@@ -86,15 +86,15 @@ const elections: Figure = {
   objective: null,
 }
 
-export const figures = {
-  'answer-time': medianWait(english.figures['answer-time'], 'done', 20_000),
+export const metrics = {
+  'answer-time': medianWait(english.metrics['answer-time'], 'done', 20_000),
   elections,
   'cut-off': cutOff,
   behind,
   recovery: whileAsked(
-    recovery(english.figures.recovery, () => true, [
+    recovery(english.metrics.recovery, () => true, [
       { percent: 90, atMost: 60_000 },
       { percent: 100, atMost: 240_000 },
     ]),
   ),
-} as const satisfies { [id: string]: Figure }
+} as const satisfies { [id: string]: Metric }

@@ -11,7 +11,7 @@ import { voterActionsIn } from './actions/voter.ts'
 import { allows } from './allows.ts'
 import { chaos } from './chaos.ts'
 import { invariants, history } from './claims.ts'
-import { figures, leading } from './figures.ts'
+import { metrics, leading } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { figure7In } from './positions/figure-7.ts'
 import { figure8eIn, figure8In } from './positions/figure-8.ts'
@@ -65,7 +65,7 @@ const base: Omit<
   pay: { wrongCosts: 20, cascadeMs: 90_000 },
   history,
   invariants,
-  figures,
+  metrics,
   leading,
   bentClocks: true,
   chaos,

@@ -1,5 +1,5 @@
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { addTime, newSteps, percentileMs } from '../percentiles.ts'
 import type { Steps } from '../percentiles.ts'
@@ -10,8 +10,8 @@ import { english } from './words/en.ts'
 import { workload } from './workload.ts'
 
 /** How long customers wait. One who leaves without an answer has waited until the deadline. */
-const p95: Figure = {
-  title: english.figures.p95,
+const p95: Metric = {
+  title: english.metrics.p95,
   unit: 'ms',
   init: newSteps,
   fold(took: Steps, fact: Fact) {
@@ -28,8 +28,8 @@ const p95: Figure = {
 type Answers = { [node: NodeId]: number }
 
 /** The share of all answers that the busiest desk gave. */
-const busiest: Figure = {
-  title: english.figures.busiest,
+const busiest: Metric = {
+  title: english.metrics.busiest,
   unit: 'percent',
   init: () => ({}),
   fold(answers: Answers, fact: Fact) {
@@ -49,8 +49,8 @@ const busiest: Figure = {
 type Hops = { customers: number; hops: number }
 
 /** How often a customer is sent on, on average. */
-const hops: Figure = {
-  title: english.figures.hops,
+const hops: Metric = {
+  title: english.metrics.hops,
   unit: 'count',
   init: (): Hops => ({ customers: 0, hops: 0 }),
   fold(state: Hops, fact: Fact) {
@@ -90,8 +90,8 @@ const waitedAt = ({ waiting, waitedMs, countedMs }: Recovery, nowMs: SimMs): num
  * Liveness: after the last heal, the longest that any range kept customers waiting before its first answer. Time in
  * which nobody wants a range is not its fault: at L0 the next customer for it may come two minutes later.
  */
-const recovery: Figure = {
-  title: english.figures.recovery,
+const recovery: Metric = {
+  title: english.metrics.recovery,
   unit: 'ms',
   init: (): Recovery => ({ faults: [], ...calmSince(0) }),
   fold(state: Recovery, fact: Fact) {
@@ -124,4 +124,4 @@ const recovery: Figure = {
   ],
 }
 
-export const figures = { p95, busiest, hops, recovery } as const satisfies { [id: string]: Figure }
+export const metrics = { p95, busiest, hops, recovery } as const satisfies { [id: string]: Metric }

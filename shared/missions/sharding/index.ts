@@ -8,7 +8,7 @@ import { messageActions } from './actions/letters.ts'
 import { allows } from './allows.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants, history } from './claims/index.ts'
-import { figures } from './figures.ts'
+import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { alarms, levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
@@ -51,7 +51,7 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
     refusals: words.refusals,
     alarms,
     levels,
-    ...wordedIn({ rules, invariants, figures, misconceptions }, words),
+    ...wordedIn({ rules, invariants, metrics, misconceptions }, words),
     workload,
     history,
     // No other node can stand in for an owner that is down: that is the price of having no copies, and is not excused.

@@ -1,10 +1,10 @@
-import type { Figure } from '../../sim/model/figure.ts'
+import type { Metric } from '../../sim/model/figure.ts'
 import { addTime, newSteps, percentileMs } from '../percentiles.ts'
 import type { Steps } from '../percentiles.ts'
 import { summed } from '../summed.ts'
 
 /** The median time from a customer's asking to a reply of this kind. `atMostMs`: its objective. */
-export const medianWait = (title: string, reply: string, atMostMs: number): Figure => ({
+export const medianWait = (title: string, reply: string, atMostMs: number): Metric => ({
   title,
   unit: 'ms',
   init: newSteps,

@@ -6,7 +6,7 @@ import type { NodeId } from './types.ts'
 export type Sums = { readonly [name: string]: number }
 
 /** A metric: a number computed from the facts of one cluster, with its objective. */
-export interface Figure {
+export interface Metric {
   title: string
   unit: 'ms' | 'count' | 'percent'
   /** Returns the initial state of the fold, as plain JSON. */

@@ -8,7 +8,7 @@ import type { MissionStep } from './plan.ts'
 import type { Position } from './shown/position.ts'
 import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Counterfactual } from './shown/counterfactual.ts'
-import type { Figure } from './figure.ts'
+import type { Metric } from './figure.ts'
 import type { Fields } from './fields.ts'
 import type { Invariant, ClusterInfo } from './claim.ts'
 import type {
@@ -360,7 +360,7 @@ export interface Mission<S extends Shape = Shape> {
    * The scoring. Each correctly served request earns one point.
    * - `wrongCosts`: the penalty for each wrong answer, calibrated with `npm run bench -- par`.
    * - `cascadeMs`: violations within this time of a penalised one count as its consequences and are not penalised.
-   * - `figure`: the metric that earns the points instead, in a mission without clients.
+   * - `metric`: the metric that earns the points instead, in a mission without clients.
    * - `payer`: the node charged for a violation. Default: the node that gave the wrong answer, or else only the
    *   cluster.
    * - `partners`: roles that clients never contact but that contribute to every answer. They earn each point too.
@@ -369,7 +369,7 @@ export interface Mission<S extends Shape = Shape> {
   pay: {
     wrongCosts: number
     cascadeMs?: number
-    figure?: string
+    metric?: string
     payer?(violation: FactOf<'breached'>): NodeId | undefined
     partners?: readonly string[]
     priceOf?(reply: S['reply'] | null, round: Timings): number
@@ -389,7 +389,7 @@ export interface Mission<S extends Shape = Shape> {
   /** Absent if no consistency checker models the clients' operations. */
   history?: HistorySpec<S>
   invariants: { readonly [id: string]: Invariant }
-  figures: { readonly [id: string]: Figure }
+  metrics: { readonly [id: string]: Metric }
   /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
   bets?: { readonly [id: string]: Bet<S> }
   hindsight?: Hindsight<S>

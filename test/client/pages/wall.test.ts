@@ -11,7 +11,7 @@ const seats = [{ node: 'A', here: true, bot: false }]
 const told = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
 /** Renders a cluster's card after the round, as JSON. */
 const said = (its: Partial<WallCluster>): string => {
-  const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, figures: null, broken: [], ...its }
+  const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, metrics: null, broken: [], ...its }
   const given = { cluster, place, mission: undefined }
   return JSON.stringify([Island({ ...given, open: true, over: true }), Wrong(given)])
 }
@@ -49,7 +49,7 @@ test('lists each violated invariant and missed objective before repeated violati
   const said = wrongIn(
     {
       broken: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
-      figures: { leaderless: 85, 'split-votes': 9 },
+      metrics: { leaderless: 85, 'split-votes': 9 },
     },
     scenarios['election']!,
   )

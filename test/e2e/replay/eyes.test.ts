@@ -35,13 +35,13 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
    */
   function alike(one: Record<string, string[]>, other: Record<string, string[]>): string {
     const [a, b] = [one, other].map(texts => JSON.stringify(texts)) as [string, string]
-    const figures = /\d+(?:\.\d+)?/g
-    if (a.replace(figures, '#') !== b.replace(figures, '#')) return `${a}\n${b}`
-    const theirs = b.match(figures) ?? []
-    return (a.match(figures) ?? [])
+    const numberPattern = /\d+(?:\.\d+)?/g
+    if (a.replace(numberPattern, '#') !== b.replace(numberPattern, '#')) return `${a}\n${b}`
+    const theirs = b.match(numberPattern) ?? []
+    return (a.match(numberPattern) ?? [])
       .filter(
-        (figure, at) =>
-          Math.abs(Number(figure) - Number(theirs[at])) > 0.5 && Math.abs(Number(figure) - Number(theirs[at])) !== 1,
+        (value, at) =>
+          Math.abs(Number(value) - Number(theirs[at])) > 0.5 && Math.abs(Number(value) - Number(theirs[at])) !== 1,
       )
       .join(' ')
   }

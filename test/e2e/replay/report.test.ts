@@ -57,21 +57,21 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     const page = await opened('instructor')
     const line = (label: string): Promise<string> =>
       page.locator('.report-lines > div', { hasText: label }).locator('dd').innerText()
-    expect(await line('Requests asked')).toBe(String(heron.figures.clients?.asked))
+    expect(await line('Requests asked')).toBe(String(heron.metrics.clients?.asked))
     // Par appears beside the score, and the score's breakdown below.
-    const { right, wrong, total } = heron.figures.earned
+    const { right, wrong, total } = heron.metrics.earned
     expect(await page.locator('.report-glance').innerText()).toMatch(
       new RegExp(`Earned\\s+${total}\\s+par \\d+, by luck \\d+ to \\d+`),
     )
     await page.getByText(`Earned: ${right} customers served right, less 30 for each of ${wrong}`).waitFor()
     expect(await line('99 of 100 within')).toBe(
-      valueText({ value: heron.figures.clients?.latencyMs['99'] ?? null, unit: 'ms' }),
+      valueText({ value: heron.metrics.clients?.latencyMs['99'] ?? null, unit: 'ms' }),
     )
     expect(await page.locator('.report-table tr', { hasText: 'Without a leader' }).innerText()).toContain('met')
-    expect(await page.locator('.report-strip i').count()).toBe(heron.figures.clients?.answered)
+    expect(await page.locator('.report-strip i').count()).toBe(heron.metrics.clients?.answered)
     expect(
       await page.getByRole('img', { name: 'How soon customers were answered.' }).getAttribute('aria-label'),
-    ).toContain(`p50: ${valueText({ value: heron.figures.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
+    ).toContain(`p50: ${valueText({ value: heron.metrics.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
     const [violation] = heron.violations
     const link = page.getByRole('link', { name: `Watch it: ${violation?.invariant}` })
     expect(await page.locator('.breach p').innerText()).toBe(violation?.sentence)

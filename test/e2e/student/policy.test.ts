@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { needs } from '../../needs.ts'
 import { site } from '../browser.ts'
 import { seatedIn } from './seated.ts'
-import { figure, fits, now, plate } from './sliders.ts'
+import { metricRow, fits, now, plate } from './sliders.ts'
 
 /** Tests a round at L3, with its sliders and the cluster's metrics. */
 describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
@@ -20,7 +20,7 @@ describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
     await ada.keyboard.press('ArrowLeft')
     await ada.keyboard.press('ArrowLeft')
     await plate(ada, 'You beat every').getByText('4 s').waitFor()
-    await figure(ada, 'Right beliefs')
+    await metricRow(ada, 'Right beliefs')
       .getByText(/was \d+%/)
       .waitFor()
     // Select the peer by keyboard, in the stage's accessible list.

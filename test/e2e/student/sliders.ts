@@ -6,8 +6,8 @@ import { fitsAt, laptop, low } from '../browser.ts'
 
 export const plate = (page: Page, label: string) =>
   page.locator('.plate > div', { has: page.locator('dt', { hasText: label }) }).locator('dd b')
-export const figure = (page: Page, title: string) => page.locator('.policy-figures tr', { hasText: title })
-export const now = (page: Page, title: string) => figure(page, title).locator('.figure-now')
+export const metricRow = (page: Page, title: string) => page.locator('.policy-figures tr', { hasText: title })
+export const now = (page: Page, title: string) => metricRow(page, title).locator('.figure-now')
 
 /** Asserts that nothing is clipped and that every slider is tall enough for touch. */
 export async function fits(page: Page): Promise<void> {

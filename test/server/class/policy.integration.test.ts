@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { figureFolds } from '#shared/analysis/figures.ts'
+import { createMetricFolds } from '#shared/analysis/figures.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { classOf, done, factsOf, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
@@ -69,12 +69,12 @@ describe('help level L3', () => {
     expect(new Set(told.map(one => JSON.stringify(one))).size).toBe(2)
     for (const [index, values] of told.entries()) {
       const cluster = seatOf(`Student ${index + 1}`)
-      const folds = figureFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
-      for (const fact of factsOf(host, cluster)) for (const { figure, state } of folds) figure.fold(state, fact)
+      const folds = createMetricFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
+      for (const fact of factsOf(host, cluster)) for (const { metric, state } of folds) metric.fold(state, fact)
       // Skip `recovery`, whose value depends on the current time.
       const known = folds
         .filter(({ id }) => id !== 'recovery')
-        .map(({ id, figure, state }) => [id, figure.value(state, 0)])
+        .map(({ id, metric, state }) => [id, metric.value(state, 0)])
       expect([cluster, Object.entries(values ?? {}).filter(([id]) => id !== 'recovery')]).toEqual([cluster, known])
     }
     await done(host.command({ kind: 'end' }))
@@ -84,7 +84,7 @@ describe('help level L3', () => {
     const { opened, host, students } = await classOf(served.url, 1)
     const page = students[0]!
     const { token } = await page.first('welcome')
-    const ids = Object.keys(scenarios['heartbeat']?.figures ?? {})
+    const ids = Object.keys(scenarios['heartbeat']?.metrics ?? {})
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
       const told = page.all('figures').length

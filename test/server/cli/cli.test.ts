@@ -17,7 +17,7 @@ const simReport = z.object({
   facts: z.number(),
   digest: z.string(),
   violations,
-  figures: z.record(z.string(), z.object({ value: z.number().nullable() })),
+  metrics: z.record(z.string(), z.object({ value: z.number().nullable() })),
 })
 const replayReport = z.object({
   facts: z.number(),

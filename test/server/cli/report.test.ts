@@ -33,10 +33,10 @@ function own(): Report {
 describe('netsplit report', () => {
   test('prints all metrics, nodes and violations as tables, and exits 0 despite violations', async () => {
     const { status, out, err } = await reported('round.jsonl')
-    const { figures, seats, violations } = own()
+    const { metrics, seats, violations } = own()
     expect([status, err]).toEqual([0, ''])
     expect(out).toMatch(/^Who leads\? \(election\), cluster Headless, round 1: 5 nodes, seed 7, level L2, 05:00\.0\n/)
-    expect(out).toMatch(new RegExp(`Requests asked +${figures.clients?.asked}\n`))
+    expect(out).toMatch(new RegExp(`Requests asked +${metrics.clients?.asked}\n`))
     expect(out).toMatch(/Time without a leader +181\.8 s\n/)
     expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')

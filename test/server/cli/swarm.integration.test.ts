@@ -32,7 +32,7 @@ const report = z.object({
     z.string(),
     z.object({ seeds: z.number(), violations: z.number(), firstSeed: z.number().nullable() }),
   ),
-  figures: z.record(z.string(), z.unknown()),
+  metrics: z.record(z.string(), z.unknown()),
   first: z
     .object({
       kind: z.string(),

@@ -32,7 +32,7 @@ afterAll(() => served.stop())
 const forgotten = (): Promise<void> => wait(1_100)
 
 /** Fetches the metrics. `of` looks up a value by name and labels. */
-async function figures(): Promise<{ text: string; of(name: string): number }> {
+async function scrapeMetrics(): Promise<{ text: string; of(name: string): number }> {
   await forgotten()
   const text = await (await fetch(`${served.url}/metrics`, { headers: { authorization: 'Bearer the-token' } })).text()
   return {
@@ -49,12 +49,12 @@ async function figures(): Promise<{ text: string; of(name: string): number }> {
 
 describe('/metrics', () => {
   test('tracks a class without exposing codes, secrets, names or addresses', async () => {
-    const before = await figures()
+    const before = await scrapeMetrics()
     const { opened, host, students } = await classOf(served.url, 2)
     await startRound(host, 3)
     await done(students[0]!.act({ kind: 'stand' }))
     expect((await students[0]!.act({ kind: 'nonsense' })).ok).toBe(false)
-    const now = await figures()
+    const now = await scrapeMetrics()
     const more = (name: string): number => now.of(name) - before.of(name)
     expect([
       more('netsplit_classes'),
@@ -73,7 +73,7 @@ describe('/metrics', () => {
     await until('the end of the line', () => host.closed)
     // Other tests in this process may already have incremented the counter.
     const cuts = 'netsplit_lines_cut_total{why="malformed"}'
-    expect((await figures()).of(cuts)).toBe((before.of(cuts) || 0) + 1)
+    expect((await scrapeMetrics()).of(cuts)).toBe((before.of(cuts) || 0) + 1)
   })
 
   test('returns 401 with a hint if the token is missing', async () => {

@@ -56,21 +56,21 @@ function slowPercentile(tookMs: readonly number[], percent: number): number | nu
 describe('time series metrics', () => {
   test.each([1, 2, 3, 4, 5, 6])('match a brute-force computation from the facts, seed %i', seed => {
     const { facts, nodes } = factsOf(seed)
-    const figures = metricsOf(folded(facts, nodes), mission)
+    const metrics = metricsOf(folded(facts, nodes), mission)
     const replied = facts.filter((fact): fact is FactOf<'replied'> => fact.kind === 'replied')
     expect(replied.length).toBeGreaterThan(5)
-    for (const [at, fromMs] of figures.timesMs.entries()) {
+    for (const [at, fromMs] of metrics.timesMs.entries()) {
       const within = (fact: Fact, buckets: number): boolean =>
         fact.atMs < fromMs + BUCKET_MS && fact.atMs >= fromMs + BUCKET_MS - buckets * BUCKET_MS
       for (const percent of PERCENTILES)
-        expect(figures.latencyMs[String(percent)]?.[at]).toBe(
+        expect(metrics.latencyMs[String(percent)]?.[at]).toBe(
           slowPercentile(
             replied.filter(fact => within(fact, WINDOW_BUCKETS)).map(({ tookMs }) => tookMs),
             percent,
           ),
         )
-      expect(figures.errors.timeout[at]).toBe(facts.filter(fact => fact.kind === 'expired' && within(fact, 1)).length)
-      expect(figures.errors.unreachable[at]).toBe(
+      expect(metrics.errors.timeout[at]).toBe(facts.filter(fact => fact.kind === 'expired' && within(fact, 1)).length)
+      expect(metrics.errors.unreachable[at]).toBe(
         facts.filter(fact => fact.kind === 'unreached' && within(fact, 1)).length,
       )
     }
@@ -82,7 +82,7 @@ describe('time series metrics', () => {
             ? ['lost']
             : [],
       )
-      expect(figures.missed?.[node]).toBe(beats.length - 1 - beats.lastIndexOf('came'))
+      expect(metrics.missed?.[node]).toBe(beats.length - 1 - beats.lastIndexOf('came'))
     }
     const terms = nodes.map(node =>
       Number(
@@ -93,7 +93,7 @@ describe('time series metrics', () => {
         )?.term ?? 0,
       ),
     )
-    expect(nodes.map(node => figures.behind?.by[node])).toEqual(terms.map(term => Math.max(...terms) - term))
+    expect(nodes.map(node => metrics.behind?.by[node])).toEqual(terms.map(term => Math.max(...terms) - term))
   })
 
   test.each([1, 2, 4, 5])('report the queue depth that each node actually has, seed %i', seed => {

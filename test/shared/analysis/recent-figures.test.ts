@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { RECENT_MS, watchFigures } from '#shared/analysis/recent-figures.ts'
+import { RECENT_MS, watchMetrics } from '#shared/analysis/recent-figures.ts'
 import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -11,7 +11,7 @@ const LATE_MS = 20 * 60_000
 function lateIn(id: string) {
   const mission = scenarios[id]!
   const settings = settingsFor(mission, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student'])
-  const watch = watchFigures(mission, { seed: 7, settings })
+  const watch = watchMetrics(mission, { seed: 7, settings })
   const sim = start({ mission, faults, sink: fact => watch.take(fact) }, 7, settings)
   const after = (ms: number) => {
     sim.runUntil(LATE_MS + ms)
@@ -31,12 +31,13 @@ test.each([
   ],
   ['logical-clocks', 'messages', [{ kind: 'set-repeat', repeatMs: 2_000 }]],
   ['quorum-store', 'write-time', [{ kind: 'set-quorum', read: 1, write: 1 }]],
-])('%s: a late parameter change shows in the recent %s, but barely in the overall value', (id, figure, actions) => {
+])('%s: a late parameter change shows in the recent %s, but barely in the overall value', (id, metricId, actions) => {
   const { sim, after } = lateIn(id)
   const before = after(0)
   for (const seat of [0, 1, 2]) for (const action of actions) sim.submit({ kind: 'act', atMs: LATE_MS, seat, action })
   const now = after(RECENT_MS)
-  const moved = (of: 'values' | 'recent'): number => Math.abs((now[of][figure] ?? NaN) - (before[of][figure] ?? NaN))
+  const moved = (of: 'values' | 'recent'): number =>
+    Math.abs((now[of][metricId] ?? NaN) - (before[of][metricId] ?? NaN))
   expect(moved('recent')).toBeGreaterThan(4 * moved('values'))
 })
 

@@ -17,9 +17,9 @@ test.each([
 test('parses the digits of every numbering system that Intl supports', () => {
   const written = Intl.supportedValuesOf('numberingSystem')
     .map(numberingSystem => (234_789).toLocaleString('en', { numberingSystem, useGrouping: false }))
-    .filter(figures => /^\p{Nd}+$/u.test(figures))
+    .filter(digits => /^\p{Nd}+$/u.test(digits))
   expect(written.length).toBeGreaterThan(50)
-  expect(written.filter(figures => readCode(figures) !== '234789')).toEqual([])
+  expect(written.filter(digits => readCode(digits) !== '234789')).toEqual([])
 })
 
 test.each([

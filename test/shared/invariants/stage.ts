@@ -152,7 +152,7 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     },
     pay: { wrongCosts: 0 },
     invariants,
-    figures: {},
+    metrics: {},
     view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
     describeMessage: () => ({ text: '', why: null, stale: false }),
     tellRequest: () => ({ command: '', hold: '' }),

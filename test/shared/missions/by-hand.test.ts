@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { dialsOf } from '#client/model/student/sliders.ts'
 import type { Dial } from '#client/model/student/desk.ts'
 import { faults } from '#shared/faults/index.ts'
-import { figureFolds, figureValues, foldFigures } from '#shared/analysis/figures.ts'
+import { createMetricFolds, metricValues, foldMissionMetrics } from '#shared/analysis/figures.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -121,9 +121,9 @@ describe('a number that a rule sets too', () => {
 
 test('logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
   const mission = missionOf('logical-clocks')
-  const after = (repeatMs: number): { [figure: string]: number | null } => {
-    const folds = figureFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
-    const sim = atL3(mission, 7, fact => foldFigures(folds, fact))
+  const after = (repeatMs: number): { [metric: string]: number | null } => {
+    const folds = createMetricFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
+    const sim = atL3(mission, 7, fact => foldMissionMetrics(folds, fact))
     sim.submit({
       kind: 'fault',
       atMs: MINUTE_MS,
@@ -135,7 +135,7 @@ test('logical-clocks: who sends again more often has it everywhere sooner, and p
     for (const seat of [0, 1, 2])
       sim.submit({ kind: 'act', atMs: MINUTE_MS, seat, action: { kind: 'set-repeat', repeatMs } })
     sim.runUntil(15 * MINUTE_MS)
-    return figureValues(folds, sim.world.nowMs)
+    return metricValues(folds, sim.world.nowMs)
   }
   const often = after(2_000)
   const seldom = after(40_000)

@@ -122,7 +122,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       ...mission.lesson.questions.flatMap(({ ask, answers }) => [ask, ...answers]),
       ...Object.values(mission.rules).map(({ sentence }) => inWords(sentence, mission)),
       ...Object.values(mission.alarmNames ?? {}),
-      ...Object.values(mission.figures).map(({ title }) => title),
+      ...Object.values(mission.metrics).map(({ title }) => title),
     ]
     const here = all(english)
     const there = all(spanish)

@@ -44,9 +44,9 @@ describe('reportCsv', () => {
     }
     const [clusterHead = [], cluster = []] = parts[0] ?? []
     expect(cluster[clusterHead.indexOf('99 of 100 within (p99) [ms]')]).toBe(
-      String(report.figures.clients?.latencyMs['99']),
+      String(report.metrics.clients?.latencyMs['99']),
     )
-    expect(cluster[clusterHead.indexOf('Time without a leader [ms]')]).toBe(String(report.figures.leaderless?.ms))
+    expect(cluster[clusterHead.indexOf('Time without a leader [ms]')]).toBe(String(report.metrics.leaderless?.ms))
     expect(parts[2]?.[1]?.slice(0, 6)).toEqual([
       'Headless',
       '04:20.2',
@@ -172,7 +172,7 @@ describe('name visibility in a report', () => {
         told.includes(`missed by ${node}`),
         reportJson(elsewhere).includes(`missed by ${node}`),
       ]).toEqual([node, true, node === 'B', false])
-    expect((JSON.parse(told) as typeof judged).figures).toEqual((JSON.parse(all) as typeof judged).figures)
+    expect((JSON.parse(told) as typeof judged).metrics).toEqual((JSON.parse(all) as typeof judged).metrics)
     const tables = (named: Named): string[][][] => files([named]).map(file => readCsv(file))
     const [clusters = [], seats = [], violations = []] = tables(own)
     const [allClusters = [], allSeats = [], allViolations = []] = tables(teacher)

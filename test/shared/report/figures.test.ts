@@ -40,7 +40,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     endMs,
     recording: { header },
   } = replayed
-  const { figures, seats } = report
+  const { metrics, seats } = report
 
   test('requests, latencies and errors', () => {
     const { answered, refused, timeout, unreachable, open } = fates(facts)
@@ -48,9 +48,9 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     const served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : []))
     const tookMs = served.map(fact => fact.tookMs)
     const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
-    const { missed, excused } = figures.score
+    const { missed, excused } = metrics.score
     expect(missed + excused).toBe(refused + timeout + unreachable)
-    expect(figures.clients).toEqual(
+    expect(metrics.clients).toEqual(
       asked === 0
         ? null
         : {
@@ -65,7 +65,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
             tookMs: tookMs.toSorted((a, b) => a - b),
           },
     )
-    expect(figures.errors).toMatchObject({ timeout, unreachable, refused })
+    expect(metrics.errors).toMatchObject({ timeout, unreachable, refused })
     expect(seats.reduce((sum, { requests }) => sum + requests.answered, 0)).toBe(answered)
     for (const seat of seats) {
       const own = served.flatMap(fact => (fact.node === seat.node ? [fact.tookMs] : []))
@@ -83,18 +83,18 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
       expect(seats[seat]?.queue.most).toBe(queue.most)
       expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
     }
-    expect(figures.queue.most).toBe(Math.max(...queues.map(({ most }) => most)))
-    expect(figures.queue.mean).toBeCloseTo(mean(queues), 9)
+    expect(metrics.queue.most).toBe(Math.max(...queues.map(({ most }) => most)))
+    expect(metrics.queue.mean).toBeCloseTo(mean(queues), 9)
     const counted = scenarios[id]?.behind !== undefined
     const lags = counted
       ? header.nodes.map(node => overTime(facts, endMs, soFar => behindAt(node, replayed, soFar)))
       : []
     expect(seats.map(({ behind }) => behind !== null)).toEqual(seats.map(() => counted))
-    expect(figures.behind?.most ?? -Infinity).toBe(Math.max(...lags.map(({ most }) => most)))
+    expect(metrics.behind?.most ?? -Infinity).toBe(Math.max(...lags.map(({ most }) => most)))
     for (const [seat, lag] of lags.entries()) {
       expect(seats[seat]?.behind?.most).toBe(lag.most)
       expect(seats[seat]?.behind?.mean).toBeCloseTo(lag.mean, 9)
-      expect(figures.behind?.mean).toBeCloseTo(mean(lags), 9)
+      expect(metrics.behind?.mean).toBeCloseTo(mean(lags), 9)
     }
   })
 
@@ -103,7 +103,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     expect(seats.map(({ missedBeats }) => missedBeats)).toEqual(
       header.nodes.map(node => (beats ? longestMissed(node, replayed) : null)),
     )
-    expect(figures.missedBeats).toBe(
+    expect(metrics.missedBeats).toBe(
       beats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
     )
     for (const [seat, node] of header.nodes.entries()) {
@@ -116,26 +116,26 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
         9,
       )
     }
-    expect(figures.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
+    expect(metrics.upShare).toBeCloseTo(seats.reduce((sum, { upShare }) => sum + upShare, 0) / seats.length, 9)
   })
 
   test('clock skew and leaderless time', () => {
     const seen = looked(replayed, 250)
     // Each clock is rounded to whole ms.
-    expect(Math.abs(figures.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
+    expect(Math.abs(metrics.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
     for (const [seat, offset] of seen.offsets.entries())
       expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
     const { leading, ...mission } = scenarios[id]!
     const counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
     const { timeWithout, ...plain } = leading ?? {}
     const told = reportOf(replayed, leading === undefined ? mission : { ...mission, leading: plain as typeof leading })
-    expect(told.figures.leaderless).toEqual(leading === undefined ? null : counted)
+    expect(told.metrics.leaderless).toEqual(leading === undefined ? null : counted)
     // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
     // measure.
     const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
-    expect(percentOf(figures.leaderless)).toBe(
+    expect(percentOf(metrics.leaderless)).toBe(
       timeWithout === undefined
-        ? percentOf(told.figures.leaderless)
+        ? percentOf(told.metrics.leaderless)
         : report.missionMetrics.find(one => one.id === timeWithout)?.value,
     )
   })
@@ -144,7 +144,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
 test('the comparison detects a missing client timeout', () => {
   const { replayed } = made('election', 'monkey', 4)
   const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
-  const { errors } = reportOf({ ...replayed, facts: replayed.facts.toSpliced(lost, 1) }, scenarios['election']!).figures
+  const { errors } = reportOf({ ...replayed, facts: replayed.facts.toSpliced(lost, 1) }, scenarios['election']!).metrics
   expect(errors.timeout).not.toBe(fates(replayed.facts).timeout)
 })
 
@@ -157,7 +157,7 @@ test('counts a wrong answer for each violation that cites a reply, however old',
   const wrong = violations.filter(({ before, because }) =>
     [...before, ...because].some(n => facts[n]?.kind === 'replied'),
   )
-  expect(reportOf(replayed, fullMission).figures.errors.wrong).toBe(wrong.length)
+  expect(reportOf(replayed, fullMission).metrics.errors.wrong).toBe(wrong.length)
   expect(wrong.length).toBeGreaterThan(5)
   const burdens = watchBurdens(['A'], fullMission)
   const base = { before: [], atMs: 1_000 }
@@ -236,7 +236,7 @@ describe('rare fault combinations', () => {
     const seen = looked(replayed, 250)
     const start = replayed.recording.header.settings.clockOffsetsMs[1] ?? 0
     expect(report.seats[1]?.offsetMs).toBe(start - 18_000)
-    expect(Math.abs(report.figures.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
+    expect(Math.abs(report.metrics.skewMs - seen.skewMs)).toBeLessThanOrEqual(1)
     expect(Math.abs((seen.offsets[1] ?? 0) - (start - 18_000))).toBeLessThanOrEqual(1)
   })
 })

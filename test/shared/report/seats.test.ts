@@ -5,7 +5,7 @@ import { fromCache } from '#shared/recording/cached-facts.ts'
 import { readRecording, replay } from '#shared/recording/replay.ts'
 import { classOf } from '#shared/report/class.ts'
 import { reportOf } from '#shared/report/index.ts'
-import { figureGroups, qualityTogether, seatLines, valueText } from '#shared/report/lines.ts'
+import { metricGroups, qualityTogether, seatLines, valueText } from '#shared/report/lines.ts'
 import type { Report } from '#shared/report/report.ts'
 import { reportWords } from '#shared/report/words.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -20,7 +20,7 @@ const away: Input[] = [
 ]
 const linesOf = (reports: readonly Report[]): { [key: string]: number | string | null } =>
   Object.fromEntries(
-    figureGroups(reports, reportWords).flatMap(({ lines }) => lines.map(({ key, value, why }) => [key, value ?? why])),
+    metricGroups(reports, reportWords).flatMap(({ lines }) => lines.map(({ key, value, why }) => [key, value ?? why])),
   )
 const botRound = (seed: number, id = 'election', minutes = 3): Report =>
   reportOf(
@@ -150,34 +150,34 @@ describe('aggregateMetrics', () => {
 
   test('pools percentiles, adds counts and weights means by time', () => {
     const together = classOf(reports)
-    const tookMs = reports.flatMap(({ figures }) => figures.clients?.tookMs ?? [])
+    const tookMs = reports.flatMap(({ metrics }) => metrics.clients?.tookMs ?? [])
     for (const percent of [50, 95, 99, 99.9] as const)
       expect(together.clients?.latencyMs[`${percent}`]).toBe(percentile(tookMs, percent))
     const means =
-      reports.map(({ figures }) => figures.clients?.latencyMs['95'] ?? 0).reduce((sum, one) => sum + one, 0) / 3
+      reports.map(({ metrics }) => metrics.clients?.latencyMs['95'] ?? 0).reduce((sum, one) => sum + one, 0) / 3
     expect(together.clients?.latencyMs['95']).not.toBe(means)
-    expect(together.clients?.asked).toBe(reports.reduce((sum, { figures }) => sum + (figures.clients?.asked ?? 0), 0))
-    const ms = reports.reduce((sum, { figures }) => sum + (figures.leaderless?.ms ?? 0), 0)
+    expect(together.clients?.asked).toBe(reports.reduce((sum, { metrics }) => sum + (metrics.clients?.asked ?? 0), 0))
+    const ms = reports.reduce((sum, { metrics }) => sum + (metrics.leaderless?.ms ?? 0), 0)
     expect(together.leaderless).toEqual({ ms, share: ms / 660_000 })
     expect(together.upShare).toBeCloseTo(
-      reports.reduce((sum, { figures, endMs }) => sum + figures.upShare * endMs, 0) / 660_000,
+      reports.reduce((sum, { metrics, endMs }) => sum + metrics.upShare * endMs, 0) / 660_000,
       12,
     )
     expect(together.queue.mean).toBeCloseTo(
-      reports.reduce((sum, { figures, endMs }) => sum + figures.queue.mean * endMs, 0) / 660_000,
+      reports.reduce((sum, { metrics, endMs }) => sum + metrics.queue.mean * endMs, 0) / 660_000,
       12,
     )
     expect([together.queue.most, together.skewMs, together.missedBeats, together.behind?.most]).toEqual([
-      Math.max(...reports.map(({ figures }) => figures.queue.most)),
-      Math.max(...reports.map(({ figures }) => figures.skewMs)),
-      Math.max(...reports.map(({ figures }) => figures.missedBeats ?? 0)),
-      Math.max(...reports.map(({ figures }) => figures.behind?.most ?? 0)),
+      Math.max(...reports.map(({ metrics }) => metrics.queue.most)),
+      Math.max(...reports.map(({ metrics }) => metrics.skewMs)),
+      Math.max(...reports.map(({ metrics }) => metrics.missedBeats ?? 0)),
+      Math.max(...reports.map(({ metrics }) => metrics.behind?.most ?? 0)),
     ])
   })
 
   test("returns a single cluster's own metrics", () => {
-    const [{ figures } = { figures: null }] = reports
-    expect({ ...classOf(reports.slice(0, 1)), score: figures?.score }).toEqual(figures)
+    const [{ metrics } = { metrics: null }] = reports
+    expect({ ...classOf(reports.slice(0, 1)), score: metrics?.score }).toEqual(metrics)
   })
 })
 
@@ -186,11 +186,11 @@ test('the on-time share matches the score, with excused requests listed separate
   const lines = linesOf(reports)
   for (const report of reports)
     expect(linesOf([report])).toMatchObject({
-      inTime: report.figures.score.inTime,
-      excused: report.figures.score.excused,
+      inTime: report.metrics.score.inTime,
+      excused: report.metrics.score.excused,
     })
   const total = (key: 'served' | 'missed' | 'excused'): number =>
-    reports.reduce((sum, { figures }) => sum + figures.score[key], 0)
+    reports.reduce((sum, { metrics }) => sum + metrics.score[key], 0)
   expect(total('excused')).toBeGreaterThan(0)
   expect(lines).toMatchObject({
     excused: total('excused'),
@@ -212,7 +212,7 @@ test('every metric has either a value or a reason for its absence', () => {
   expect(linesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
   for (const report of [heartbeat, clocks])
     for (const lines of [
-      figureGroups([report], reportWords).flatMap(group => group.lines),
+      metricGroups([report], reportWords).flatMap(group => group.lines),
       ...report.seats.map(seat => seatLines(seat, report, reportWords)),
     ]) {
       expect(lines.filter(({ value, why }) => (value === null) === (why === null))).toEqual([])

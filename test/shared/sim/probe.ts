@@ -146,7 +146,7 @@ export const probe: Mission<Probe> = {
   },
   pay: { wrongCosts: 0 },
   invariants: {},
-  figures: {},
+  metrics: {},
   view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
   describeMessage: () => ({ text: '', why: null, stale: false }),
   tellRequest: () => ({ command: '', hold: '' }),

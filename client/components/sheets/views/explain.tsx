@@ -8,7 +8,7 @@ import { Halves, Lines, TextField } from '../parts/fields.tsx'
 import { SeeIt, useOwnNode } from '../parts/origin.tsx'
 import { viewOf } from '../parts/view.ts'
 
-function Figures({ given, words }: { given: Given; words: ExplainWords }) {
+function RoundMetrics({ given, words }: { given: Given; words: ExplainWords }) {
   if (given.kind === 'shards') {
     const [first] = given.unserved.toSorted((a, b) => a.atMs - b.atMs)
     return (
@@ -44,7 +44,7 @@ function Round(props: { given: Given; words: ExplainWords }) {
           <NodeGlyph key={node} letter={node} own={node === own} sizePx={52} />
         ))}
       </div>
-      <Figures {...props} />
+      <RoundMetrics {...props} />
     </>
   )
 }

@@ -4,7 +4,7 @@ import { ViolationItem, Button, Icon, Verdict } from '../../../components/index.
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { evidence } from '../../../model/replay/evidence.ts'
-import { figureText, objectiveText, sumText } from '../../../model/cluster/figure-words.ts'
+import { formatMetric, objectiveText, sumText } from '../../../model/cluster/figure-words.ts'
 import { isTried, safetyText } from '../../../model/cluster/standing-words.ts'
 import { texts } from '../../../texts/cockpit.ts'
 import { texts as common } from '../../../texts/common.ts'
@@ -62,7 +62,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
           ) : (
             <>
               <WatchThis session={session} replayOf={replayOf} pars={pars} />
-              <Figures session={session} replayOf={replayOf} pars={pars} />
+              <MetricsTable session={session} replayOf={replayOf} pars={pars} />
               {mission?.counterfactual !== undefined && <OfAllClusters mission={mission} ids={ids} />}
               <Broken session={session} replayOf={replayOf} />
             </>
@@ -86,7 +86,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
                 one.facts,
                 seen?.clusters ?? [],
                 cluster => cluster.clock.at(performance.now()),
-                figure => figureText(figure, texts.none),
+                metric => formatMetric(metric, texts.none),
               )
               return (
                 <li key={one.ask}>
@@ -247,10 +247,10 @@ function WatchThis({ session, replayOf, pars }: Kept) {
   )
 }
 
-function Figures({ session, replayOf, pars }: Kept) {
+function MetricsTable({ session, replayOf, pars }: Kept) {
   const clusters = session.cockpit.value?.clusters ?? []
   const asked = clusters.some(one => one.asked)
-  const named = clusters[0]?.figures(clusters[0].clock.at(performance.now())) ?? []
+  const named = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
   return (
     <table class="debrief-figures">
       <thead>
@@ -260,10 +260,10 @@ function Figures({ session, replayOf, pars }: Kept) {
               {title}
             </th>
           ))}
-          {named.map(figure => (
-            <th scope="col" key={figure.id}>
-              {figure.title}
-              {objectiveText(figure) !== null && <small>{objectiveText(figure)}</small>}
+          {named.map(metric => (
+            <th scope="col" key={metric.id}>
+              {metric.title}
+              {objectiveText(metric) !== null && <small>{objectiveText(metric)}</small>}
             </th>
           ))}
           <th scope="col">{words.replay}</th>
@@ -291,10 +291,10 @@ function Figures({ session, replayOf, pars }: Kept) {
                   <td>{score.p99Ms === null ? words.none : secondsText(score.p99Ms, 'tenths')}</td>
                 </>
               )}
-              {cluster.figures(cluster.clock.at(performance.now())).map(figure => (
-                <td key={figure.id}>
-                  {figureText(figure, words.none)}{' '}
-                  <Verdict objective={figure.objective} value={figure.value} missedOnly />
+              {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
+                <td key={metric.id}>
+                  {formatMetric(metric, words.none)}{' '}
+                  <Verdict objective={metric.objective} value={metric.value} missedOnly />
                 </td>
               ))}
               <td>

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { Verdict } from '../../../components/index.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { figureText, objectiveText } from '../../../model/cluster/figure-words.ts'
+import { formatMetric, objectiveText } from '../../../model/cluster/figure-words.ts'
 import { safetyText } from '../../../model/cluster/standing-words.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
 import { Charts } from './charts/charts.tsx'
@@ -11,7 +11,7 @@ import { SessionStrip } from '../session/strip.tsx'
 import { followFacts, followTime } from '../state/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 
-const texts = all.figures
+const texts = all.metrics
 
 /** Shows the selected cluster's metrics and charts, the steps of the session plan, and the fault timeline. */
 export function Metrics({ session, lobby, cluster }: InRound & { cluster: ClusterSeen }) {
@@ -34,7 +34,7 @@ function Numbers({ session, cluster }: { session: Session; cluster: ClusterSeen 
   followTime(session)
   followFacts(session)
   const score = cluster.score()
-  const figures: { label: string; value: string; note: string | null; verdict?: ComponentChildren }[] = [
+  const rows: { label: string; value: string; note: string | null; verdict?: ComponentChildren }[] = [
     {
       label: texts.safety,
       value: safetyText(score.safety),
@@ -49,16 +49,16 @@ function Numbers({ session, cluster }: { session: Session; cluster: ClusterSeen 
             note: texts.of(score.served, score.served + score.missed),
           },
         ]),
-    ...cluster.figures(cluster.clock.at(performance.now())).map(figure => ({
-      label: figure.title,
-      value: figureText(figure, all.none),
-      note: objectiveText(figure),
-      verdict: <Verdict objective={figure.objective} value={figure.value} missedOnly />,
+    ...cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => ({
+      label: metric.title,
+      value: formatMetric(metric, all.none),
+      note: objectiveText(metric),
+      verdict: <Verdict objective={metric.objective} value={metric.value} missedOnly />,
     })),
   ]
   return (
     <dl class="figures">
-      {figures.map(({ label, value, note, verdict }) => (
+      {rows.map(({ label, value, note, verdict }) => (
         <div key={label} title={note === null ? label : `${label}: ${note}`}>
           <dt>{label}</dt>
           <dd>

@@ -76,7 +76,7 @@ export function Results({ access, work, task }: TabProps & { task: Task }) {
                     <bdi>{student.name}</bdi>
                     {same.length > 0 && <Flag words={texts.sameAs(same.join(', '))} />}
                   </th>
-                  <Figures result={result} />
+                  <ScoreCells result={result} />
                   <Came result={result} handed={handed} />
                   <td>
                     {exercise.sheets.length === 0 ? '–' : texts.countOf(sheets.length, exercise.sheets.length)}
@@ -104,7 +104,7 @@ const Flag = ({ words }: { words: string }) => (
   </small>
 )
 
-function Figures({ result }: { result: HomeworkResult }) {
+function ScoreCells({ result }: { result: HomeworkResult }) {
   const { earned, par, agreed, offered } = result
   const share = qualityShare(result)
   return (

@@ -52,14 +52,14 @@ export function TheirRound({ from }: { from: Origin | null }) {
   )
 }
 
-function Summary({ report: { seats, figures, violations }, node }: { report: Report; node: string }) {
+function Summary({ report: { seats, metrics, violations }, node }: { report: Report; node: string }) {
   const seat = seats.find(one => one.node === node)
   const quality = seat?.quality ?? null
   const [worst] = violations
   return (
     <>
       <p>
-        {texts.earned(figures.earned.total, node, figures.earned.seats[seat?.seat ?? -1] ?? 0)}{' '}
+        {texts.earned(metrics.earned.total, node, metrics.earned.seats[seat?.seat ?? -1] ?? 0)}{' '}
         {quality !== null && quality.offered > 0 && texts.decided(quality.agreed, quality.offered)}
       </p>
       <p class="quiet">

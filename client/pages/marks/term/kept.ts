@@ -1,5 +1,5 @@
 import { config, z } from 'zod'
-import type { RoundFigures } from '#shared/lesson/term/figures.ts'
+import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import type { Choices } from '#shared/lesson/term/gradebook/match.ts'
 import { USUAL_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import type { Thresholds } from '#shared/lesson/term/homework-levels.ts'
@@ -22,7 +22,7 @@ export interface Scale {
  * its metrics are computed once and remain valid when an update changes the mission.
  */
 export interface Kept extends Scale {
-  figures: { readonly [recording: string]: RoundFigures }
+  figures: { readonly [recording: string]: RoundMetrics }
   pars: { readonly [recording: string]: Range }
   choices: Choices
 }

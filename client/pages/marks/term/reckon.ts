@@ -2,7 +2,7 @@
 // replaying them on the server would take processor time from running rounds. Results are cached in the browser, so
 // another browser computes them again.
 
-import type { RoundFigures } from '#shared/lesson/term/figures.ts'
+import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import type { Range } from '#shared/report/par.ts'
 import { recordingText } from '../../../link/api/recording-text.ts'
 import { watchWorker } from '../../../link/page/updates.ts'
@@ -15,7 +15,7 @@ const WORKERS_MAX = 4
 
 /** Results by recording id, filled in as they are computed. */
 export interface Reckoning {
-  figures: Map<string, RoundFigures | null>
+  metrics: Map<string, RoundMetrics | null>
   pars: Map<string, Range | null>
 }
 
@@ -30,7 +30,7 @@ interface Job {
  */
 export function reckon(ids: readonly string[], into: Reckoning, onStep: () => void, signal: AbortSignal): void {
   const jobs: Job[] = [
-    ...ids.filter(id => !into.figures.has(id)).map(id => ({ id, want: 'figures' as const })),
+    ...ids.filter(id => !into.metrics.has(id)).map(id => ({ id, want: 'figures' as const })),
     ...ids.filter(id => !into.pars.has(id)).map(id => ({ id, want: 'par' as const })),
   ]
   const work = async (): Promise<void> => {
@@ -42,7 +42,7 @@ export function reckon(ids: readonly string[], into: Reckoning, onStep: () => vo
       const told = await answerTo(job, worker, signal)
       if (signal.aborted) return
       if (job.want === 'par') into.pars.set(job.id, told?.par ?? null)
-      else into.figures.set(job.id, told?.figures ?? null)
+      else into.metrics.set(job.id, told?.metrics ?? null)
       onStep()
     }
     worker.terminate()
@@ -61,7 +61,7 @@ async function answerTo({ id, want }: Job, worker: Worker, signal: AbortSignal):
   const text = await recordingText(id, signal)
   if (text === null) return null
   const told = await ask({ want, text })
-  if (want === 'par' || told.figures !== null) return told
+  if (want === 'par' || told.metrics !== null) return told
   const keptFacts = await recordingText(id, signal, '/facts')
   return keptFacts === null ? null : ask({ want, text, keptFacts })
 }

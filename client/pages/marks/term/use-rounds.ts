@@ -26,10 +26,10 @@ const known = <T>(all: ReadonlyMap<string, T | null>): { [id: string]: T } =>
 /** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
 export function useReckoned(code: string, ids: readonly string[]): Reckoned {
   const reckoning = useMemo((): Reckoning => {
-    const { figures, pars } = keptTerm(code)
-    return { figures: new Map(Object.entries(figures)), pars: new Map(Object.entries(pars)) }
+    const { figures: metrics, pars } = keptTerm(code)
+    return { metrics: new Map(Object.entries(metrics)), pars: new Map(Object.entries(pars)) }
   }, [code])
-  const copy = (): Reckoned => ({ figures: new Map(reckoning.figures), pars: new Map(reckoning.pars) })
+  const copy = (): Reckoned => ({ figures: new Map(reckoning.metrics), pars: new Map(reckoning.pars) })
   const [shown, setShown] = useState(copy)
   useEffect(() => {
     const mine = new AbortController()
@@ -37,7 +37,7 @@ export function useReckoned(code: string, ids: readonly string[]): Reckoned {
     const draw = (): void => {
       timer = undefined
       setShown(copy())
-      keepTerm(code, { figures: known(reckoning.figures), pars: known(reckoning.pars) })
+      keepTerm(code, { figures: known(reckoning.metrics), pars: known(reckoning.pars) })
     }
     reckon(ids, reckoning, () => (timer ??= window.setTimeout(draw, DRAW_EVERY_MS)), mine.signal)
     return () => mine.abort()

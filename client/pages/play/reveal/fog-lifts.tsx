@@ -5,7 +5,7 @@ import { texts } from '../../../texts/reveal.ts'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
 import { Course } from './course.tsx'
 import { Details } from './details.tsx'
-import type { FiguresTold } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { KeyButton } from '../../../components/controls.tsx'
 import { LiftedMap } from './lifted-map.tsx'
 import { justBefore, MomentList } from './moment-list.tsx'
@@ -18,7 +18,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { clockText } from '#shared/i18n/format.ts'
-import { figureOf } from '../../../model/student/digit-key.ts'
+import { digitOf } from '../../../model/student/digit-key.ts'
 import { futuresOf } from '#shared/fork/futures.ts'
 import { originOf } from '#shared/fork/run.ts'
 import { revealSteps } from '#shared/reveal/reveal.ts'
@@ -76,7 +76,7 @@ interface Props {
   recording: Recording
   reveal: Reveal
   par: Par | null
-  figures: FiguresTold['values'] | null
+  metrics: MetricsUpdate['values'] | null
   /** Score of the previous attempt on the same network. */
   before?: number | undefined
   onAgain: () => void
@@ -85,7 +85,7 @@ interface Props {
 }
 
 /** Summarises a round: the student's beliefs against the true state, the key moments, the score and the next steps. */
-export function FogLifts({ mission, recording, reveal, par, figures, before, onAgain, onReplay }: Props) {
+export function FogLifts({ mission, recording, reveal, par, metrics, before, onAgain, onReplay }: Props) {
   const [isLifting, setLifting] = useState(true)
   const below = useRef<HTMLDivElement>(null)
   const shownMs = useMemo(() => performance.now(), [])
@@ -126,7 +126,7 @@ export function FogLifts({ mission, recording, reveal, par, figures, before, onA
   const press = (at: number): void => {
     if (performance.now() - shownMs >= STEADY_MS) ways[at]?.go()
   }
-  useKeys(event => (isLifting ? setLifting(false) : press((figureOf(event) ?? 0) - 1)))
+  useKeys(event => (isLifting ? setLifting(false) : press((digitOf(event) ?? 0) - 1)))
   return (
     <>
       <section class={isLifting ? 'reveal is-lifting' : 'reveal'} aria-label={texts.lifting}>
@@ -157,7 +157,7 @@ export function FogLifts({ mission, recording, reveal, par, figures, before, onA
             ))}
           </div>
         </div>
-        <Result mission={mission} reveal={reveal} par={par} before={before} figures={figures} />
+        <Result mission={mission} reveal={reveal} par={par} before={before} metrics={metrics} />
       </section>
       <div class="reveal-details" ref={below} tabIndex={-1}>
         <Details reveal={reveal} mission={mission} onReplay={onReplay} />

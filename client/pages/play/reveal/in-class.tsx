@@ -3,7 +3,7 @@ import { texts } from '../../../texts/reveal.ts'
 
 import { Playing } from '../../solo/playing.tsx'
 import { Button } from '../../../components/controls.tsx'
-import type { FiguresTold } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { FogLifts, StillFog, useReveal } from './fog-lifts.tsx'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -34,14 +34,14 @@ export function ClassReveal({
   id,
   node,
   par,
-  figures,
+  metrics,
   onDone,
   onAgain,
 }: {
   id: string | null
   node: NodeId
   par: Par | null
-  figures: FiguresTold['values'] | null
+  metrics: MetricsUpdate['values'] | null
   onDone: (how: 'shown' | 'failed') => void
   onAgain: (choice: SoloChoice) => void
 }) {
@@ -77,7 +77,7 @@ export function ClassReveal({
       recording={recording}
       reveal={reveal}
       par={par}
-      figures={figures}
+      metrics={metrics}
       onAgain={again}
       onReplay={hash => window.open(pathTo(`/replay/${id}${hash}`), '_blank', 'noopener')}
     />

@@ -1,7 +1,7 @@
-import { figureText, objectiveText } from '../../../model/cluster/figure-words.ts'
+import { formatMetric, objectiveText } from '../../../model/cluster/figure-words.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/reveal.ts'
-import type { FiguresTold } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { meets } from '#shared/analysis/figures.ts'
@@ -20,26 +20,26 @@ export function Result({
   },
   par,
   before,
-  figures,
+  metrics,
 }: {
   mission: Mission
   reveal: Reveal
   par: Par | null
   before: number | undefined
-  figures: FiguresTold['values'] | null
+  metrics: MetricsUpdate['values'] | null
 }) {
   const say = texts.number
-  const paid = mission.figures[mission.pay.figure ?? '']
+  const paid = mission.metrics[mission.pay.metric ?? '']
   const ownCost = moments
     .filter(one => one.kind !== 'breach' || mission.pay.payer?.(one.violation) === node)
     .reduce((sum, { cost }) => sum + cost, 0)
-  const missed = Object.entries(mission.figures).flatMap(([id, figure]) =>
-    meets(figure, figures?.[id] ?? null) === false
+  const missed = Object.entries(mission.metrics).flatMap(([id, metric]) =>
+    meets(metric, metrics?.[id] ?? null) === false
       ? [
           say.missedBy(
-            figure.title,
-            figureText({ unit: figure.unit, value: figures?.[id] ?? null }, ''),
-            objectiveText(figure) ?? '',
+            metric.title,
+            formatMetric({ unit: metric.unit, value: metrics?.[id] ?? null }, ''),
+            objectiveText(metric) ?? '',
           ),
         ]
       : [],
@@ -51,7 +51,7 @@ export function Result({
       </p>
       <strong class={String(total).length > 3 ? 'is-long' : undefined}>{total}</strong>
       <p>
-        {paid === undefined ? say.served(right) : say.figure(paid.title, right)}{' '}
+        {paid === undefined ? say.served(right) : say.metric(paid.title, right)}{' '}
         {wrong * wrongCosts > 0 && `${say.wrong(wrong, wrongCosts)} ${say.own(ownCost / wrongCosts)}`}{' '}
         {degraded > 0 && common.degraded(degraded)} {forfeited > 0 && say.forfeited(forfeited)} {say.parIs}{' '}
         {missed.length > 0 && <b>{say.missed(missed)}</b>}

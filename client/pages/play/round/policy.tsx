@@ -2,13 +2,13 @@ import type { ComponentChildren } from 'preact'
 import { meets } from '#shared/analysis/figures.ts'
 import { RECENT_MS } from '#shared/analysis/recent-figures.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { FiguresTold } from '#shared/wire/messages.ts'
+import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { OpenSlider } from '../../../components/controls.tsx'
 import { Verdict } from '../../../components/verdict.tsx'
 import { ViewPanels } from '../../../components/view-panels.tsx'
 import type { Desk } from '../../../model/student/desk.ts'
 import { settable, valueText } from '../../../model/student/sliders.ts'
-import { figureText, objectiveText } from '../../../model/cluster/figure-words.ts'
+import { formatMetric, objectiveText } from '../../../model/cluster/figure-words.ts'
 import type { Seat } from '../../../model/student/known.ts'
 import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
@@ -67,25 +67,25 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
           })}
         </div>
       )}
-      {!hasFiguresAside(seat) && <RecentFigures game={game} seat={seat} />}
+      {!hasMetricsAside(seat) && <RecentMetrics game={game} seat={seat} />}
     </div>
   )
 }
 
-const RecentFigures = ({ game: { student, dials }, seat }: { game: Game; seat: Seat }) => (
-  <MissionFigures mission={seat.mission} values={student.recentFigures.value} before={dials.before.value} />
+const RecentMetrics = ({ game: { student, dials }, seat }: { game: Game; seat: Seat }) => (
+  <MissionMetrics mission={seat.mission} values={student.recentMetrics.value} before={dials.before.value} />
 )
 
 /**
  * Whether the L3 metrics go beside the stage, which is the case when a mission's drawing needs the stage's full height.
  */
-export const hasFiguresAside = ({ mission, level }: Seat): boolean => level === 'L3' && mission.drawing !== undefined
+export const hasMetricsAside = ({ mission, level }: Seat): boolean => level === 'L3' && mission.drawing !== undefined
 
 /** Side panel with the metrics, in place of the client requests. */
-export const FiguresAside = ({ game, seat, children }: { game: Game; seat: Seat; children: ComponentChildren }) => (
-  <section class="side side-right" aria-label={texts.clusterFigures}>
-    <h2 class="side-head">{texts.clusterFigures}</h2>
-    <RecentFigures game={game} seat={seat} />
+export const MetricsAside = ({ game, seat, children }: { game: Game; seat: Seat; children: ComponentChildren }) => (
+  <section class="side side-right" aria-label={texts.clusterMetrics}>
+    <h2 class="side-head">{texts.clusterMetrics}</h2>
+    <RecentMetrics game={game} seat={seat} />
     {children}
   </section>
 )
@@ -109,10 +109,10 @@ export function TriedAside({ game, mission, onRules }: { game: Game; mission: Mi
   )
 }
 
-interface MissionFiguresProps {
+interface MissionMetricsProps {
   mission: Mission
-  values: FiguresTold['values'] | null
-  before?: FiguresTold['values'] | null
+  values: MetricsUpdate['values'] | null
+  before?: MetricsUpdate['values'] | null
   over?: boolean
 }
 
@@ -120,28 +120,28 @@ interface MissionFiguresProps {
  * Table of the cluster's metrics with their objectives. `before` has the values from when a parameter was last changed.
  * `isFinal` means that the values cover the whole round, so missing ones will never arrive.
  */
-export function MissionFigures({ mission, values, before = null, over = false }: MissionFiguresProps) {
+export function MissionMetrics({ mission, values, before = null, over = false }: MissionMetricsProps) {
   const none = over ? texts.noneAtAll : texts.none
   return (
-    <table class="policy-figures" aria-label={texts.clusterFigures}>
+    <table class="policy-figures" aria-label={texts.clusterMetrics}>
       <tbody>
-        {Object.entries(mission.figures).map(([id, figure]) => {
+        {Object.entries(mission.metrics).map(([id, metric]) => {
           const value = values?.[id] ?? null
           const was = before?.[id] ?? null
-          const met = meets(figure, value)
+          const met = meets(metric, value)
           return (
             <tr key={id}>
-              <th scope="row">{figure.title}</th>
+              <th scope="row">{metric.title}</th>
               <td class={value === null ? undefined : 'figure-now'}>
-                {figureText({ unit: figure.unit, value }, none)}
+                {formatMetric({ unit: metric.unit, value }, none)}
               </td>
               <td class={met === false ? 'is-missed' : undefined}>
-                {figure.objective !== null && (
+                {metric.objective !== null && (
                   <span class="figure-objective">
-                    <Verdict objective={figure.objective} value={value} /> {objectiveText(figure)}
+                    <Verdict objective={metric.objective} value={value} /> {objectiveText(metric)}
                   </span>
                 )}
-                {was !== null && <span>{texts.was(figureText({ unit: figure.unit, value: was }, none))}</span>}
+                {was !== null && <span>{texts.was(formatMetric({ unit: metric.unit, value: was }, none))}</span>}
               </td>
             </tr>
           )

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { Segmented } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import { figureOf } from '../../../model/student/digit-key.ts'
+import { digitOf } from '../../../model/student/digit-key.ts'
 import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
@@ -58,8 +58,8 @@ export function OptionKeys({ options, chosen, onChoose }: OptionKeysProps) {
 }
 
 /** Handles a digit key while a question is open. Set by the mounted `QuestionSheet`. */
-let answerKey: (figure: number) => void = () => undefined
-export const pressAnswer = (figure: number): void => answerKey(figure)
+let answerKey: (digit: number) => void = () => undefined
+export const pressAnswer = (digit: number): void => answerKey(digit)
 
 /**
  * Shows the instructor's question over the stage, with its options and a confidence picker, and afterwards the class's
@@ -79,8 +79,8 @@ export function QuestionSheet({ game }: { game: Game }) {
   const answer = (option: number, confidence: Confidence): void => {
     void game.answer(question.n, option, confidence).then(setRefusal)
   }
-  answerKey = figure => {
-    if (figure <= question.options.length) answer(figure - 1, sure)
+  answerKey = digit => {
+    if (digit <= question.options.length) answer(digit - 1, sure)
   }
   return (
     <section class="question" aria-label={texts.questionTitle}>
@@ -112,10 +112,10 @@ export function QuestionSheet({ game }: { game: Game }) {
 /** Shows the question outside a round, and handles its digit shortcuts itself. */
 export function QuestionAfter({ game }: { game: Game }) {
   useKeys(event => {
-    const figure = figureOf(event)
-    if (figure === null || game.student.question.value?.open !== true) return
+    const digit = digitOf(event)
+    if (digit === null || game.student.question.value?.open !== true) return
     event.preventDefault()
-    pressAnswer(figure)
+    pressAnswer(digit)
   })
   return <QuestionSheet game={game} />
 }

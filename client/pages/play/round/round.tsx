@@ -8,7 +8,7 @@ import { Stage } from '../../../components/stage/stage.tsx'
 import { deskOf, emptyDesk } from '../../../model/student/actions.ts'
 import type { Desk } from '../../../model/student/desk.ts'
 import { alarmWatch } from '../../../model/student/timers.ts'
-import { figureOf, latinKey } from '../../../model/student/digit-key.ts'
+import { digitOf, latinKey } from '../../../model/student/digit-key.ts'
 import { sceneOf } from '../../../model/student/scene.ts'
 import type { Seat } from '../../../model/student/known.ts'
 import type { StageScene } from '../../../stage/scene.ts'
@@ -20,7 +20,7 @@ import type { Game } from '../../../model/student/game.ts'
 import { Explained, Glossed, Meanings } from './glossed.tsx'
 import { Inbox } from './inbox.tsx'
 import { QuestionSheet, pressAnswer } from './question.tsx'
-import { FiguresAside, hasFiguresAside, TriedAside } from './policy.tsx'
+import { MetricsAside, hasMetricsAside, TriedAside } from './policy.tsx'
 import { Requests } from './requests.tsx'
 import { RuleSheet } from './rule-card.tsx'
 import { Scores } from './scores.tsx'
@@ -81,18 +81,18 @@ function OwnClock({ game }: { game: Game }) {
 function hearKey(event: KeyboardEvent, game: Game, desk: Desk, openRules: () => void): void {
   if (event.key === 'Escape') return game.hands.cancel()
   if (event.key === '?') return openRules()
-  const figure = figureOf(event)
-  if (figure === null) return pressGuess(latinKey(event))
+  const digit = digitOf(event)
+  if (digit === null) return pressGuess(latinKey(event))
   // While a question is open, the simulation is paused and the digits answer the question.
   if (game.student.question.value?.open === true) {
     event.preventDefault()
-    if (game.hands.isSteady(figure)) pressAnswer(figure)
+    if (game.hands.isSteady(digit)) pressAnswer(digit)
     return
   }
   event.preventDefault()
   if (game.stoodIn.value) game.playAgain()
-  if (desk.dials.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${figure}"]`)?.focus()
-  else game.hands.pressNumber(desk, figure)
+  if (desk.dials.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${digit}"]`)?.focus()
+  else game.hands.pressNumber(desk, digit)
 }
 
 /** Shows a notice for long enough to read it. */
@@ -183,7 +183,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   const asked = isAskedAt(seat.mission, nodes, self.id, self.roles)
   const told = useMemo(() => inRole(seat.mission, self.role), [seat.mission, self.role])
   const framed = seat.mission.drawing !== undefined
-  const figuresAside = hasFiguresAside(seat)
+  const metricsAside = hasMetricsAside(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
   useKeys(event => {
     if (watched !== true) hearKey(event, game, desk, openRules)
@@ -273,10 +273,10 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
           )}
           <Dock game={game} desk={desk} seat={seat} clockMs={self.clockMs} crashed={crashed} />
         </main>
-        {figuresAside ? (
-          <FiguresAside game={game} seat={seat}>
+        {metricsAside ? (
+          <MetricsAside game={game} seat={seat}>
             {aside?.()}
-          </FiguresAside>
+          </MetricsAside>
         ) : (
           <Requests
             game={game}

@@ -4,7 +4,7 @@ import { shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questio
 import { Button } from '../../../components/controls.tsx'
 import { refusalWords } from '../../../localized/refusals.ts'
 import { surveyWords } from '../../../localized/survey.ts'
-import { figureOf } from '../../../model/student/digit-key.ts'
+import { digitOf } from '../../../model/student/digit-key.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import { OptionKeys } from '../round/question.tsx'
@@ -58,9 +58,9 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   }
   const hear = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.altKey || event.metaKey || event.repeat) return
-    const figure = figureOf(event)
-    if (figure !== null) {
-      choose(figure - 1)
+    const digit = digitOf(event)
+    if (digit !== null) {
+      choose(digit - 1)
       heading.current?.focus()
     } else if (event.key === 'Enter' && event.target === heading.current) void goOn()
   }

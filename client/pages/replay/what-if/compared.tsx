@@ -4,8 +4,8 @@ import { Button } from '../../../components/index.ts'
 import type { Beside } from '../../../model/what-if/fork-view.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 import type { Round } from '../../../model/replay/replay.ts'
-import { figuresBeside, namesOf } from '../../../model/replay/side-by-side.ts'
-import type { FigureRow } from '../../../model/replay/side-by-side.ts'
+import { compareMetrics, namesOf } from '../../../model/replay/side-by-side.ts'
+import type { MetricComparison } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FirstViolations } from './branch.tsx'
 import { clockText } from '#shared/i18n/format.ts'
@@ -49,7 +49,7 @@ export function Compared({ round, branch, onSeek, onParting, onClose }: Compared
           </button>
         </p>
       )}
-      <Figures round={round} other={branch.round} names={names} />
+      <MetricsTable round={round} other={branch.round} names={names} />
       <FirstViolations round={round} name={names[0]} onSeek={onSeek} />
       <FirstViolations round={branch.round} name={names[1]} onSeek={onSeek} />
     </section>
@@ -57,12 +57,12 @@ export function Compared({ round, branch, onSeek, onParting, onClose }: Compared
 }
 
 /** Shows both rounds' metrics once they are computed. */
-function Figures({ round, other, names }: { round: Round; other: Round; names: readonly [string, string] }) {
-  const [rows, setRows] = useState<readonly FigureRow[] | null>(null)
+function MetricsTable({ round, other, names }: { round: Round; other: Round; names: readonly [string, string] }) {
+  const [rows, setRows] = useState<readonly MetricComparison[] | null>(null)
   useEffect(() => {
     const counting = new AbortController()
     setRows(null)
-    inSlices(figuresBeside(round, other), counting.signal, () => undefined)
+    inSlices(compareMetrics(round, other), counting.signal, () => undefined)
       .then(setRows)
       .catch((error: unknown) => {
         if (!counting.signal.aborted) throw error

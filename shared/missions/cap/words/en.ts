@@ -181,7 +181,7 @@ export const english = {
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     unpaid: 'Withdrawals not paid',
     marked: 'Balances marked',
     posted: 'Posts taken',

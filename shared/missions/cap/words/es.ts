@@ -162,7 +162,7 @@ export const spanish: CapWords = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     unpaid: 'Retiradas sin pagar',
     marked: 'Saldos marcados',
     posted: 'Mensajes aceptados',

@@ -228,7 +228,7 @@ export const english = {
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     leaderless: 'Without a leader',
     recovery: 'From repair to leader',
     'split-votes': 'Split votes',

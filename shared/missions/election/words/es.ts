@@ -210,7 +210,7 @@ export const spanish: ElectionWords = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     leaderless: 'Sin líder',
     recovery: 'De la reparación al líder',
     'split-votes': 'Votos divididos',

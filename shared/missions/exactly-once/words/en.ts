@@ -161,7 +161,7 @@ export const english = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     charges: 'Tries per payment',
     'pay-time': 'Time to pay',
     'longest-line': 'Longest line',

@@ -139,7 +139,7 @@ export const spanish: OnceWords = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     charges: 'Intentos por pago',
     'pay-time': 'Duración de un pago',
     'longest-line': 'Cola más larga',

@@ -164,7 +164,7 @@ export const english = {
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     detection: 'Until a crash is noticed',
     mistakes: 'False alarms a minute',
     'mistake-time': 'A mistake lasts',

@@ -148,7 +148,7 @@ export const spanish: HeartbeatWords = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     detection: 'Hasta notar una caída',
     mistakes: 'Falsas alarmas por minuto',
     'mistake-time': 'Un error dura',

@@ -1,7 +1,7 @@
 import { recovery } from '../../recovery.ts'
 import { summed } from '../../summed.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { Figure } from '../../../sim/model/figure.ts'
+import type { Metric } from '../../../sim/model/figure.ts'
 import { BUDGET_MS, hasSliders } from '../timings.ts'
 import { english } from '../words/en.ts'
 import { P99_PAGES_MIN, foldTail, newTail, tailOf } from './tail.ts'
@@ -13,8 +13,8 @@ type Tuning = { tail: TailState | null }
  * The p99 that the histogram shows, so that settings which were given up are not held against a cluster. Below L3 it
  * has no value: desks are slower there, and pages too few.
  */
-const p99: Figure = {
-  title: english.figures.p99,
+const p99: Metric = {
+  title: english.metrics.p99,
   unit: 'ms',
   init: ({ timings }): Tuning => ({ tail: hasSliders(timings) ? newTail() : null }),
   fold({ tail }: Tuning, fact) {
@@ -27,14 +27,14 @@ const p99: Figure = {
   objective: { atMost: BUDGET_MS },
 }
 
-const sinceHeal = recovery(english.figures.recovery, ({ kind }) => kind === 'whole', [
+const sinceHeal = recovery(english.metrics.recovery, ({ kind }) => kind === 'whole', [
   { percent: 90, atMost: 60_000 },
   { percent: 100, atMost: 120_000 },
 ])
 type Heals = { latest: object; earlierMs: number | null }
 
 /** At L3 a fault begins every few real seconds, so the last value stays until there is another. */
-const lastRecovery: Figure = {
+const lastRecovery: Metric = {
   ...sinceHeal,
   init: (cluster): Heals => ({ latest: sinceHeal.init(cluster), earlierMs: null }),
   fold(state: Heals, fact) {
@@ -51,7 +51,7 @@ const ratio = (
   unit: 'count' | 'percent',
   isAbove: (fact: Fact) => boolean,
   isBelow: (fact: Fact) => boolean,
-): Omit<Figure, 'title' | 'objective'> => ({
+): Omit<Metric, 'title' | 'objective'> => ({
   unit,
   init: (): Counts => ({ above: 0, below: 0 }),
   fold(state, fact) {
@@ -69,8 +69,8 @@ const isAnswer = (fact: Fact): boolean => fact.kind === 'replied'
 const isDegraded = (fact: Fact): boolean => fact.kind === 'replied' && fact.reply.kind === 'degraded'
 
 /** The objective that every level can meet. Like the histogram beside it, it begins anew with each setting. */
-const inBudget: Figure = {
-  title: english.figures['in-budget'],
+const inBudget: Metric = {
+  title: english.metrics['in-budget'],
   unit: 'percent',
   init: (): Counts => ({ above: 0, below: 0 }),
   fold(counts: Counts, fact) {
@@ -83,19 +83,19 @@ const inBudget: Figure = {
 }
 
 /** The tail, and the price of each thing that shortens it. */
-export const figures = {
+export const metrics = {
   p99,
   'in-budget': inBudget,
   asks: {
-    title: english.figures.asks,
+    title: english.metrics.asks,
     ...ratio('count', sends('get'), ({ kind }) => kind === 'requested'),
     objective: { atMost: 5 },
   },
-  degraded: { title: english.figures.degraded, ...ratio('percent', isDegraded, isAnswer), objective: null },
+  degraded: { title: english.metrics.degraded, ...ratio('percent', isDegraded, isAnswer), objective: null },
   'turned-away': {
-    title: english.figures['turned-away'],
+    title: english.metrics['turned-away'],
     ...ratio('percent', sends('busy'), sends('get')),
     objective: null,
   },
   recovery: lastRecovery,
-} as const satisfies { [id: string]: Figure }
+} as const satisfies { [id: string]: Metric }

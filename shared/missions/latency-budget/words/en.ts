@@ -146,7 +146,7 @@ export const english = {
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     p99: 'p99 as set now (L3)',
     'in-budget': 'Whole in 30 s',
     asks: 'Asks per page',

@@ -139,7 +139,7 @@ export const spanish: LatencyWords = {
   },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     p99: 'p99 actual (L3)',
     'in-budget': 'Enteras en 30 s',
     asks: 'Peticiones por página',

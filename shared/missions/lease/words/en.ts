@@ -217,7 +217,7 @@ export const english = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     'add-time': 'Time to add',
     unused: 'Leases without a write',
     'let-in': 'Old writes let in',

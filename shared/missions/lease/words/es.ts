@@ -202,7 +202,7 @@ export const spanish: LeaseWords = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     'add-time': 'Tiempo por suma',
     unused: 'Permisos sin escritura',
     'let-in': 'Escrituras viejas aceptadas',

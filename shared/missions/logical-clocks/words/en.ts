@@ -194,7 +194,7 @@ export const english = {
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     spreading: 'Until it is everywhere',
     settled: 'Until all books agree',
     messages: 'Messages an operation',

@@ -178,7 +178,7 @@ export const spanish: ClockWords = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     spreading: 'Hasta estar en todos',
     settled: 'Hasta coincidir los libros',
     messages: 'Mensajes por operación',

@@ -176,7 +176,7 @@ export const english = {
   facts,
   hindsight,
   positions,
-  figures: { 'in-time': 'Answers in time', tries: 'Tries per customer', recovery: 'Time to recover' },
+  metrics: { 'in-time': 'Answers in time', tries: 'Tries per customer', recovery: 'Time to recover' },
 }
 
 /** The words of the mission in any language. */

@@ -167,5 +167,5 @@ export const spanish: PaxosWords = {
   facts,
   hindsight,
   positions,
-  figures: { 'in-time': 'Respuestas a tiempo', tries: 'Intentos por cliente', recovery: 'Tiempo de recuperación' },
+  metrics: { 'in-time': 'Respuestas a tiempo', tries: 'Intentos por cliente', recovery: 'Tiempo de recuperación' },
 }

@@ -216,7 +216,7 @@ export const english = {
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     'read-time': 'A read takes',
     'write-time': 'A write takes',
     messages: 'Messages per answer',

@@ -190,7 +190,7 @@ export const spanish: QuorumWords = {
   invariants,
   facts,
   hindsight,
-  figures: {
+  metrics: {
     'read-time': 'Una lectura tarda',
     'write-time': 'Una escritura tarda',
     messages: 'Mensajes por respuesta',

@@ -173,7 +173,7 @@ export const english = {
   facts,
   positions,
   hindsight,
-  figures: {
+  metrics: {
     'answer-time': 'Time to an answer',
     elections: 'Elections started',
     'cut-off': 'Entries cut off',

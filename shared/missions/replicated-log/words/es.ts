@@ -157,7 +157,7 @@ export const spanish: LogWords = {
   facts,
   positions,
   hindsight,
-  figures: {
+  metrics: {
     'answer-time': 'Tiempo de respuesta',
     elections: 'Elecciones iniciadas',
     'cut-off': 'Entradas cortadas',

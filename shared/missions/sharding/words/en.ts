@@ -167,7 +167,7 @@ export const english = {
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     p95: 'Wait of the slowest 5% (p95)',
     busiest: 'Busiest desk',
     hops: 'Hops a customer',

@@ -168,7 +168,7 @@ export const spanish: ShardingWords = {
   },
   facts,
   hindsight,
-  figures: {
+  metrics: {
     p95: 'Espera del 5% más lento (p95)',
     busiest: 'Ventanilla más ocupada',
     hops: 'Saltos por cliente',

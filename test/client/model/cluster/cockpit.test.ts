@@ -86,7 +86,7 @@ describe('InstructorModel', () => {
     }
     expect(pieces.clusters[0]?.score()).toEqual(whole.clusters[0]?.score())
     expect(pieces.clusters[0]?.lamps(300_000)).toEqual(whole.clusters[0]?.lamps(300_000))
-    expect(pieces.clusters[0]?.figures(300_000)).toEqual(whole.clusters[0]?.figures(300_000))
+    expect(pieces.clusters[0]?.missionMetrics(300_000)).toEqual(whole.clusters[0]?.missionMetrics(300_000))
     expect(pieces.feed(50)).toEqual(whole.feed(50))
   })
 

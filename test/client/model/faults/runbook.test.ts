@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { figureOf } from '#client/model/student/digit-key.ts'
+import { digitOf } from '#client/model/student/digit-key.ts'
 import { already, dueIn, firstSentence, onlyCaused } from '#client/model/faults/runbook.ts'
 import type { Due, RunbookEntry } from '#client/model/faults/runbook.ts'
 import { familiesOf } from '#client/components/stage/packet-legend.tsx'
@@ -177,16 +177,16 @@ test("a legend lists only its mission's message families", () => {
 })
 
 test('maps a key to its digit by position or character', () => {
-  expect(figureOf({ code: 'Digit2', key: 'é' })).toBe(2)
-  expect(figureOf({ code: 'Numpad7', key: '7' })).toBe(7)
-  expect(figureOf({ code: '', key: '9' })).toBe(9)
+  expect(digitOf({ code: 'Digit2', key: 'é' })).toBe(2)
+  expect(digitOf({ code: 'Numpad7', key: '7' })).toBe(7)
+  expect(digitOf({ code: '', key: '9' })).toBe(9)
   for (const [code, key] of [
     ['Digit0', '0'],
     ['KeyA', 'a'],
     ['F1', 'F1'],
     ['', '12'],
   ] as const)
-    expect(figureOf({ code, key })).toBeNull()
+    expect(digitOf({ code, key })).toBeNull()
 })
 
 test('drops entries for uncaused faults together with the notes that follow them', () => {

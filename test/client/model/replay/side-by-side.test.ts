@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { compared } from '#client/model/what-if/fork-view.ts'
-import { figuresBeside, firstViolations, namesOf } from '#client/model/replay/side-by-side.ts'
+import { compareMetrics, firstViolations, namesOf } from '#client/model/replay/side-by-side.ts'
 import { roundSteps } from '#client/model/replay/replay.ts'
 import type { Round } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
@@ -63,22 +63,22 @@ describe('comparing two clusters', () => {
 
   test("matches each round's own report, and lists each invariant's first violation", () => {
     const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
-    const rows = runThrough(figuresBeside(heron, other))
+    const rows = runThrough(compareMetrics(heron, other))
     const rowOf = (key: string) => rows.find(row => row.key === key)?.values
     const [ours, theirs] = [heron, other].map(round => reportOf(round.replayed, election)) as [Report, Report]
     expect(rowOf('broke')).toEqual([String(ours.violations.length), String(theirs.violations.length)])
     // There are too few responses for a p99, so the slowest is shown instead.
-    expect(ours.figures.clients!.answered).toBeLessThan(100)
+    expect(ours.metrics.clients!.answered).toBeLessThan(100)
     expect(rowOf('p99')).toBeUndefined()
     expect(rowOf('slowest')).toEqual(
-      [ours, theirs].map(({ figures }) => valueText({ value: figures.clients!.tookMs.at(-1)!, unit: 'ms' })),
+      [ours, theirs].map(({ metrics }) => valueText({ value: metrics.clients!.tookMs.at(-1)!, unit: 'ms' })),
     )
-    expect(rowOf('inTime')).toEqual([ours, theirs].map(({ figures }) => `${figures.score.inTime}%`))
+    expect(rowOf('inTime')).toEqual([ours, theirs].map(({ metrics }) => `${metrics.score.inTime}%`))
     expect(rowOf('quality')?.[0]).toBe('100%')
     expect(rowOf('quality')?.[1]).toMatch(/^\d\d(\.\d)?%$/)
     expect(rows.filter(({ values }) => values.every(value => value === null))).toEqual([])
     expect(rows.map(({ label }) => label)).toEqual(
-      expect.arrayContaining(['Answered in time', election.figures['leaderless']!.title]),
+      expect.arrayContaining(['Answered in time', election.metrics['leaderless']!.title]),
     )
     const first = firstViolations(other)
     expect(first.map(({ invariant }) => invariant)).toEqual([

@@ -134,7 +134,7 @@ describe('SliderController', () => {
         })
       },
     })
-    const dials = makeDials({ ...tools, hands, figures: () => ({ 'read-time': 5_400 }) })
+    const dials = makeDials({ ...tools, hands, metrics: () => ({ 'read-time': 5_400 }) })
     const [read, write] = deskAt('quorum-store', 5_000).dials
     if (read === undefined || write === undefined) throw new Error('two numbers')
     return { acts, said, answers, hands, dials, read, write, state }

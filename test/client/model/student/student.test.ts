@@ -81,7 +81,7 @@ describe('StudentModel', () => {
   })
 
   test('freezes recent metrics during a pause but still updates the totals', () => {
-    const known = () => [student.figures.value, student.recentFigures.value]
+    const known = () => [student.metrics.value, student.recentMetrics.value]
     student.hear.self(snapshot())
     student.hear.figures({ values: { leaderless: 40 }, recent: { leaderless: 10 } })
     student.hear.frozen({ frozen: true })

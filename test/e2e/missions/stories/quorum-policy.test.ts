@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { needs } from '../../../needs.ts'
 import { laptop, low, site } from '../../browser.ts'
-import { figure, fits, now, plate } from '../../student/sliders.ts'
+import { metricRow, fits, now, plate } from '../../student/sliders.ts'
 import { beginMission } from './mission-class.ts'
 
 describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
@@ -30,17 +30,17 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
     // W applies to the whole cluster, so the other student sees it too.
     await expect.poll(() => bo.getByRole('slider', { name: 'W, copies to write' }).inputValue()).toBe('5')
     // The previous write latency appears beside the current one. Both students see the same cluster.
-    await figure(ada, 'A write takes')
+    await metricRow(ada, 'A write takes')
       .getByText(/was \d/)
       .waitFor()
     // Compare all metrics, since a single one may round to the same value for the rest of the round.
-    const figures = (): Promise<string> => ada.locator('.policy-figures').innerText()
-    const was = await figures()
-    await expect.poll(figures, { timeout: CLIENT_MS }).not.toBe(was)
+    const metrics = (): Promise<string> => ada.locator('.policy-figures').innerText()
+    const was = await metrics()
+    await expect.poll(metrics, { timeout: CLIENT_MS }).not.toBe(was)
     await expect.poll(() => now(bo, 'A write takes').count()).toBe(1)
     await expect
       .poll(() =>
-        figure(ada, 'A write takes')
+        metricRow(ada, 'A write takes')
           .getByRole('img', { name: /^(met|missed)$/ })
           .count(),
       )

@@ -1,5 +1,5 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import type { RoundFigures } from '#shared/lesson/term/figures.ts'
+import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { matchAll } from '#shared/lesson/term/gradebook/match.ts'
 import { readRoster } from '#shared/lesson/term/gradebook/roster.ts'
@@ -70,7 +70,7 @@ export const rounds: readonly SeatedRound[] = [
 ]
 
 /** Each seat is [percentage played, sound decisions, all decisions]. */
-const figures = (earned: number, ...seats: [number, number, number][]): RoundFigures => ({
+const roundMetrics = (earned: number, ...seats: [number, number, number][]): RoundMetrics => ({
   level: 'L1',
   earned,
   seats: seats.map(([played, agreed, offered], at) => ({
@@ -82,8 +82,8 @@ const figures = (earned: number, ...seats: [number, number, number][]): RoundFig
 
 export const reckoned: Reckoned = {
   figures: new Map([
-    ['r1', figures(-12, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
-    ['r2', figures(30, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
+    ['r1', roundMetrics(-12, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
+    ['r2', roundMetrics(30, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
   ]),
   pars: new Map([['r1', { total: 25, low: 22, high: 28 }]]),
 }

@@ -3,7 +3,7 @@ import { dialectOf } from '#shared/export/csv-dialect.ts'
 import { typedText } from '#shared/export/typed-text.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { TermTable } from '#shared/lesson/term/csv.ts'
-import { figuresOf } from '#shared/lesson/term/figures.ts'
+import { computeRoundMetrics } from '#shared/lesson/term/figures.ts'
 import { levelOf, USUAL_THRESHOLDS, withHomeworkLevels } from '#shared/lesson/term/homework-levels.ts'
 import { readPoints } from '#shared/lesson/term/points.ts'
 import { sortedBy, summaryOf, termOf } from '#shared/lesson/term/table.ts'
@@ -23,14 +23,14 @@ describe('computeRoundMetrics', () => {
   const played = (...more: Input[]) => play(mission, { seed: 4, level: 'L0', who: 'eager', minutes: 1, more }).recording
   const recording = played({ kind: 'seat', atMs: 45_000, seat: 0, playedBy: 'bot', reason: 'absent' })
   const replayed = replay(recording)
-  const figures = figuresOf(encodeRecording(recording))
+  const metrics = computeRoundMetrics(encodeRecording(recording))
 
   test("matches the report, and gives a bot's seat no time or decisions", () => {
     const report = reportOf(replayed, mission)
     const { offered = 0, agreed } = report.seats[0]?.quality ?? {}
     expect(offered).toBeGreaterThan(0)
-    expect(figures?.earned).toBe(report.figures.earned.total)
-    expect(figures?.seats.slice(0, 2)).toEqual([
+    expect(metrics?.earned).toBe(report.metrics.earned.total)
+    expect(metrics?.seats.slice(0, 2)).toEqual([
       { node: 'A', played: 75, decisions: { offered, agreed } },
       { node: 'B', played: 0, decisions: null },
     ])
@@ -41,7 +41,7 @@ describe('computeRoundMetrics', () => {
       { kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot', reason: 'absent' },
       { kind: 'seat', atMs: 54_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
     )
-    expect(figuresOf(encodeRecording(late))?.seats[0]?.played).toBe(10)
+    expect(computeRoundMetrics(encodeRecording(late))?.seats[0]?.played).toBe(10)
   })
 
   test('falls back to cached facts without decisions, and returns null for damaged input', () => {
@@ -51,10 +51,14 @@ describe('computeRoundMetrics', () => {
       header: { ...header, scenarioVersion: header.scenarioVersion + 1, seed: 5 },
     })
     const facts = JSON.stringify(packedAll(replayed.facts))
-    expect([figuresOf(other), figuresOf('nonsense'), figuresOf(other, '[]')]).toEqual([null, null, null])
-    expect(figuresOf(other, facts)).toEqual({
-      ...figures,
-      seats: figures?.seats.map(seat => ({ ...seat, decisions: null })),
+    expect([computeRoundMetrics(other), computeRoundMetrics('nonsense'), computeRoundMetrics(other, '[]')]).toEqual([
+      null,
+      null,
+      null,
+    ])
+    expect(computeRoundMetrics(other, facts)).toEqual({
+      ...metrics,
+      seats: metrics?.seats.map(seat => ({ ...seat, decisions: null })),
     })
   })
 })

@@ -28,7 +28,7 @@ describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) =
 
 describe('the recovery of sharding', () => {
   const recoveryMs = (seed: number, rules: string) =>
-    playWatched('sharding', { ...goodPlan(scenarios['sharding']!, seed), rules }).figures['recovery']
+    playWatched('sharding', { ...goodPlan(scenarios['sharding']!, seed), rules }).metrics['recovery']
 
   test('seed 610: two minutes in which nobody asks for a range do not count', () =>
     expect(recoveryMs(610, 'good')).toBeLessThan(30_000))

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { Seed } from '#shared/sim/model/types.ts'
-import { goodPlan, inWords, playWatched, repeat, missionOf, sharedFigures } from './rounds.ts'
+import { goodPlan, inWords, playWatched, repeat, missionOf, sharedMetrics } from './rounds.ts'
 
 /**
  * Bots that play well, under random chaos: no safety breach at all, and once it is over every figure that states its
@@ -9,16 +9,16 @@ import { goodPlan, inWords, playWatched, repeat, missionOf, sharedFigures } from
  */
 export function playGood(id: string, from: Seed, to: Seed, rules = 'good'): void {
   const mission = missionOf(id)
-  const shared = sharedFigures(mission)
+  const shared = sharedMetrics(mission)
   // Some figure of a mission must say how soon what it is for is back: safety alone is kept best by doing nothing.
   expect(shared.map(([name]) => name)).not.toEqual([])
   const values = new Map<string, { seed: Seed; value: number }[]>(shared.map(([name]) => [name, []]))
   for (let seed = from; seed <= to; seed++) {
     const plan = { ...goodPlan(mission, seed), rules }
-    const { violations, figures } = playWatched(id, plan)
+    const { violations, metrics } = playWatched(id, plan)
     if (violations.length > 0)
       expect.fail(`${violations.map(one => inWords(id, one)).join('\n')}\nRepeat: ${repeat(id, plan)}`)
-    for (const [name, all] of values) all.push({ seed, value: figures[name] ?? Infinity })
+    for (const [name, all] of values) all.push({ seed, value: metrics[name] ?? Infinity })
   }
   for (const [name, { title, shares = [] }] of shared) {
     for (const { percent, atMost } of shares) {

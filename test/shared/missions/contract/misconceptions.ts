@@ -1,4 +1,4 @@
-import { figureFold, meets } from '#shared/analysis/figures.ts'
+import { createMetricFold, meets } from '#shared/analysis/figures.ts'
 import { playRound, startOf, whereItShows } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
@@ -43,14 +43,14 @@ export function firstViolation(
 
 /** Whether the figure misses its objective at the end of the round, and by which value. */
 export function missed(mission: Mission, plan: RoundPlan, id: string): { value: number; missed: boolean } {
-  const figure = mission.figures[id]
-  if (figure === undefined || figure.objective === null)
+  const metric = mission.metrics[id]
+  if (metric === undefined || metric.objective === null)
     throw new Error(`mission ${mission.id} has no objective for a figure ${id}`)
-  const { state } = figureFold(mission, id, figure, startOf(plan))
-  playRound(mission, plan, fact => figure.fold(state, fact))
-  const value = figure.value(state, plan.durationMs)
+  const { state } = createMetricFold(mission, id, metric, startOf(plan))
+  playRound(mission, plan, fact => metric.fold(state, fact))
+  const value = metric.value(state, plan.durationMs)
   if (value === null) throw new Error(`figure ${id} has no value after a whole round`)
-  return { value, missed: meets(figure, value) === false }
+  return { value, missed: meets(metric, value) === false }
 }
 
 /**
@@ -60,15 +60,15 @@ export function missed(mission: Mission, plan: RoundPlan, id: string): { value: 
 export function shortestMiss(
   mission: Mission,
   rules: string,
-  figure: string,
+  metric: string,
 ): { plan: RoundPlan; facts: Fact[] } | null {
-  return shortestMissUnder(mission, rules, figure, 'none') ?? shortestMissUnder(mission, rules, figure, 'default')
+  return shortestMissUnder(mission, rules, metric, 'none') ?? shortestMissUnder(mission, rules, metric, 'default')
 }
 
 function shortestMissUnder(
   mission: Mission,
   rules: string,
-  figure: string,
+  metric: string,
   chaos: 'none' | 'default',
 ): { plan: RoundPlan; facts: Fact[] } | null {
   let best: { plan: RoundPlan; facts: Fact[] } | null = null
@@ -77,7 +77,7 @@ function shortestMissUnder(
     const facts: Fact[] = []
     playRound(mission, plan, fact => facts.push(fact))
     if (facts.length >= (best?.facts.length ?? Infinity)) continue
-    if (missed(mission, plan, figure).missed && !missed(mission, { ...plan, rules: 'good' }, figure).missed)
+    if (missed(mission, plan, metric).missed && !missed(mission, { ...plan, rules: 'good' }, metric).missed)
       best = { plan, facts }
   }
   return best

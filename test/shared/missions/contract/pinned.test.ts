@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { requestOf } from '#server/cli/sim-request.ts'
 import { pinned } from './pinned.ts'
-import { goodPlan, inWords, playWatched, repeat, missionOf, sharedFigures } from './rounds.ts'
+import { goodPlan, inWords, playWatched, repeat, missionOf, sharedMetrics } from './rounds.ts'
 
 for (const { mission, plan, why } of pinned) {
   test(`${mission}, seed ${plan.seed}: ${why}`, () => {
-    const { violations, figures } = playWatched(mission, plan)
+    const { violations, metrics } = playWatched(mission, plan)
     expect(
       violations.map(one => inWords(mission, one)),
       `${repeat(mission, plan)}`,
     ).toEqual([])
-    for (const [id, { shares }] of sharedFigures(missionOf(mission))) {
-      expect(figures[id] ?? Infinity, `${id}: ${repeat(mission, plan)}`).toBeLessThanOrEqual(
+    for (const [id, { shares }] of sharedMetrics(missionOf(mission))) {
+      expect(metrics[id] ?? Infinity, `${id}: ${repeat(mission, plan)}`).toBeLessThanOrEqual(
         shares?.find(({ percent }) => percent === 100)?.atMost ?? Infinity,
       )
     }

@@ -6,7 +6,7 @@ import { createWorld, nodeIds } from '#shared/sim/create.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Figure } from '#shared/sim/model/figure.ts'
+import type { Metric } from '#shared/sim/model/figure.ts'
 import { physics } from '../../sim/physics.ts'
 
 /** The mission of the registry with this id. */
@@ -45,12 +45,12 @@ export function goodPlan(mission: Mission, seed: Seed): RoundPlan {
 
 export interface Outcome {
   violations: FactOf<'breached'>[]
-  figures: { readonly [id: string]: number | null }
+  metrics: { readonly [id: string]: number | null }
 }
 
 /** Figures of a mission that state in how many rounds they keep within which bounds. */
-export function sharedFigures(mission: Mission): [id: string, Figure][] {
-  return Object.entries(mission.figures).filter(([, figure]) => (figure.shares ?? []).length > 0)
+export function sharedMetrics(mission: Mission): [id: string, Metric][] {
+  return Object.entries(mission.metrics).filter(([, metric]) => (metric.shares ?? []).length > 0)
 }
 
 /** Plays a round of bots under the eyes of physics. What goes wrong is thrown with the command that repeats it. */
@@ -61,18 +61,18 @@ export function playWatched(id: string, plan: RoundPlan): Outcome {
   const settings = botSettings(mission, plan)
   const laws = physics(createWorld(mission, plan.seed, settings), settings, faults)
   const cluster = { nodes: ids, timings: mission.timings(settings.level), majority: (ids.length >> 1) + 1 }
-  const figures = sharedFigures(mission).map(([name, figure]) => ({ name, figure, state: figure.init(cluster) }))
+  const metrics = sharedMetrics(mission).map(([name, metric]) => ({ name, metric, state: metric.init(cluster) }))
   try {
     const { sim } = playRound(mission, plan, (fact: Fact) => {
-      for (const { figure, state } of figures) figure.fold(state, fact)
+      for (const { metric, state } of metrics) metric.fold(state, fact)
       if (fact.kind === 'breached') violations.push(fact)
       laws.watch(fact)
     })
     laws.finish(sim.world)
     return {
       violations,
-      figures: Object.fromEntries(
-        figures.map(({ name, figure, state }) => [name, figure.value(state, plan.durationMs)]),
+      metrics: Object.fromEntries(
+        metrics.map(({ name, metric, state }) => [name, metric.value(state, plan.durationMs)]),
       ),
     }
   } catch (error) {

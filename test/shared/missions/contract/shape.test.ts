@@ -44,7 +44,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
       for (const row of table?.rows ?? []) expect(row).toHaveLength(width)
     }
     expect(questions.length).toBeGreaterThanOrEqual(3)
-    const known = [...Object.keys(mission.invariants), ...Object.keys(mission.figures)]
+    const known = [...Object.keys(mission.invariants), ...Object.keys(mission.metrics)]
     for (const question of questions) expect(known).toContain(question.facts)
     // Put to a class, a question is asked at once: nobody types answers while forty wait.
     for (const answers of [
@@ -71,7 +71,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     for (const level of LEVELS) for (const rule of mission.levels[level]) expect(mission.rules).toHaveProperty([rule])
     for (const one of Object.values(mission.misconceptions)) {
       for (const invariant of one.breaks) expect(mission.invariants).toHaveProperty([invariant])
-      expect(Object.keys(mission.figures)).toContain(one.misses ?? Object.keys(mission.figures)[0])
+      expect(Object.keys(mission.metrics)).toContain(one.misses ?? Object.keys(mission.metrics)[0])
     }
     for (const rule of Object.values(mission.rules)) {
       for (const trigger of rule.on)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { meets } from '#shared/analysis/figures.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { figures } from '#shared/missions/election/figures.ts'
+import { metrics } from '#shared/missions/election/figures.ts'
 import { holdsLease } from '#shared/missions/election/state.ts'
 import type { Self } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -9,7 +9,7 @@ import type { ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Draft, Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Figure } from '#shared/sim/model/figure.ts'
+import type { Metric } from '#shared/sim/model/figure.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 
@@ -21,12 +21,12 @@ const clusterOf = (nodes: number): ClusterInfo => ({
 })
 
 /** The value of a figure at a time, from facts made by hand. */
-function valueOf(figure: Figure, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
-  const state = figure.init(clusterOf(3))
+function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
+  const state = metric.init(clusterOf(3))
   drafts.forEach(([atMs, draft], n) =>
-    figure.fold(state, { ...(draft as Draft), before: [], because: [], n, atMs } as Fact),
+    metric.fold(state, { ...(draft as Draft), before: [], because: [], n, atMs } as Fact),
   )
-  return figure.value(state, nowMs)
+  return metric.value(state, nowMs)
 }
 const beat = (node: string, term: number, n = 1): object => ({
   kind: 'sent',
@@ -55,22 +55,22 @@ const acked = (node: string, from: string, term: number, n = 1): object => ({
 })
 
 describe('leaderless', () => {
-  const timeWithout: Figure = {
-    ...figures.leaderless,
-    value: (state, nowMs) => figures.leaderless.sums?.at(state, nowMs)['withoutMs'] ?? null,
+  const timeWithout: Metric = {
+    ...metrics.leaderless,
+    value: (state, nowMs) => metrics.leaderless.sums?.at(state, nowMs)['withoutMs'] ?? null,
   }
 
   test('is a share of the time, from the first minute on', () => {
-    expect([59_999, 60_000].map(nowMs => valueOf(figures.leaderless, [], nowMs))).toEqual([null, 100])
+    expect([59_999, 60_000].map(nowMs => valueOf(metrics.leaderless, [], nowMs))).toEqual([null, 100])
   })
 
   test.each([2, 5, 50])('tells good rules from endless split votes in a round of %i minutes', minutes => {
-    const figure = figures.leaderless
+    const metric = metrics.leaderless
     const durationMs = minutes * 60_000
     const met = ['good', 'in-step'].map(rules => {
-      const state = figure.init(clusterOf(5))
-      playRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact => figure.fold(state, fact))
-      return meets(figure, figure.value(state, durationMs))
+      const state = metric.init(clusterOf(5))
+      playRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact => metric.fold(state, fact))
+      return meets(metric, metric.value(state, durationMs))
     })
     expect(met).toEqual([true, false])
   })
@@ -106,9 +106,9 @@ describe('leaderless', () => {
         { seed, nodes: 5, durationMs: 200_000, rules: 'good', chaos: 'default' },
         () => {},
       )
-      const state = figures.leaderless.init(clusterOf(5))
+      const state = metrics.leaderless.init(clusterOf(5))
       const sim = start(
-        { mission: election, faults, sink: fact => figures.leaderless.fold(state, fact) },
+        { mission: election, faults, sink: fact => metrics.leaderless.fold(state, fact) },
         seed,
         settings,
       )
@@ -132,10 +132,10 @@ describe('leaderless', () => {
 })
 
 test('split votes are terms in which two stood and nobody led', () => {
-  expect(valueOf(figures['split-votes'], [], 1)).toBe(0)
+  expect(valueOf(metrics['split-votes'], [], 1)).toBe(0)
   expect(
     valueOf(
-      figures['split-votes'],
+      metrics['split-votes'],
       [
         [1, stand('A', 1)],
         [2, stand('B', 1)],
@@ -171,9 +171,9 @@ test("two believe that they lead from the second one's first heartbeat until one
     message: 'x',
     request: null,
   }
-  expect(valueOf(figures['two-believe'], both, 9_000)).toBe(4_000)
-  expect(valueOf(figures['two-believe'], [...both, [7_000, heard], [8_000, adopts]], 20_000)).toBe(3_000)
-  expect(valueOf(figures['two-believe'], [...both, [6_000, { kind: 'crashed', node: 'B' }]], 20_000)).toBe(1_000)
+  expect(valueOf(metrics['two-believe'], both, 9_000)).toBe(4_000)
+  expect(valueOf(metrics['two-believe'], [...both, [7_000, heard], [8_000, adopts]], 20_000)).toBe(3_000)
+  expect(valueOf(metrics['two-believe'], [...both, [6_000, { kind: 'crashed', node: 'B' }]], 20_000)).toBe(1_000)
 })
 
 test('until a leader is back says nothing while that may still be in time, and then how long it has been since the calm', () => {
@@ -184,10 +184,10 @@ test('until a leader is back says nothing while that may still be in time, and t
     ],
     [4_000, { kind: 'fault-ended', node: null, fault: 'f', type: 'loss', healed: true }],
   ]
-  expect(valueOf(figures.recovery, fault.slice(0, 1), 9_000)).toBeNull()
-  expect(valueOf(figures.recovery, fault, 244_000)).toBeNull()
-  expect(valueOf(figures.recovery, fault, 244_001)).toBe(240_001)
-  expect(valueOf(figures.recovery, [...fault, [10_000, beat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000)).toBe(
+  expect(valueOf(metrics.recovery, fault.slice(0, 1), 9_000)).toBeNull()
+  expect(valueOf(metrics.recovery, fault, 244_000)).toBeNull()
+  expect(valueOf(metrics.recovery, fault, 244_001)).toBe(240_001)
+  expect(valueOf(metrics.recovery, [...fault, [10_000, beat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000)).toBe(
     11_000,
   )
   // What a rate limit kept back leaves when it ends, and the calm begins when that has arrived.
@@ -196,6 +196,6 @@ test('until a leader is back says nothing while that may still be in time, and t
     { kind: 'released', node: null, message: 'x', from: 'A', to: 'B', copy: 0, inMs: 5_000 },
   ]
   expect(
-    valueOf(figures.recovery, [...fault, released, [10_000, beat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000),
+    valueOf(metrics.recovery, [...fault, released, [10_000, beat('A', 1)], [15_000, acked('A', 'B', 1)]], 90_000),
   ).toBe(6_000)
 })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { dialsOf } from '#client/model/student/sliders.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { meets } from '#shared/analysis/figures.ts'
-import { watchFigures } from '#shared/analysis/recent-figures.ts'
+import { watchMetrics } from '#shared/analysis/recent-figures.ts'
 import { faults } from '#shared/faults/index.ts'
 import { originOf } from '#shared/fork/run.ts'
 import { settingsFor } from '#shared/recording/header.ts'
@@ -40,7 +40,7 @@ const planOf = (minutes: number): RoundPlan => ({
 /** Five students at L3, in a round in which nothing breaks. */
 function cluster() {
   const settings = settingsFor(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
-  const watch = watchFigures(mission, { seed: 1, settings })
+  const watch = watchMetrics(mission, { seed: 1, settings })
   const sim = start({ mission: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
   return {
     sim,
@@ -60,12 +60,12 @@ describe('settings', () => {
     const measured = TRADE.map(([hedge, places]) => {
       const set = { ...wellSet('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) }
       const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...set }) }
-      const [figures, earned] = [watchFigures(tuned, startOf(plan)), watchEarned(tuned, startOf(plan))]
+      const [metrics, earned] = [watchMetrics(tuned, startOf(plan)), watchEarned(tuned, startOf(plan))]
       playRound(tuned, plan, fact => {
-        figures.take(fact)
+        metrics.take(fact)
         earned.take(fact)
       })
-      const { p99, asks } = figures.at(plan.durationMs).values
+      const { p99, asks } = metrics.at(plan.durationMs).values
       const { total } = earned.result(plan.durationMs)
       expect(Number(p99) <= BUDGET_MS).toBe(
         set.hedgeMs === wellSet('L3').hedgeMs && set.places === wellSet('L3').places,
@@ -108,10 +108,10 @@ describe('what is judged', () => {
   test('below L3 good play misses no objective, and a round that ends in a fault keeps its last recovery', () => {
     for (const seed of seedsTo(3)) {
       const plan: RoundPlan = { ...planOf(13), seed, level: 'L2' }
-      const watch = watchFigures(mission, startOf(plan))
+      const watch = watchMetrics(mission, startOf(plan))
       playRound(mission, plan, fact => watch.take(fact))
       const { values } = watch.at(plan.durationMs)
-      expect(Object.keys(values).filter(id => meets(mission.figures[id]!, values[id]!) === false)).toEqual([])
+      expect(Object.keys(values).filter(id => meets(mission.metrics[id]!, values[id]!) === false)).toEqual([])
       expect(values['recovery']).not.toBeNull()
     }
   })

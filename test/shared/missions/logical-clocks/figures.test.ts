@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest'
-import { figures } from '#shared/missions/logical-clocks/figures.ts'
+import { metrics } from '#shared/missions/logical-clocks/figures.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Draft, Fact } from '#shared/sim/model/facts.ts'
-import type { Figure } from '#shared/sim/model/figure.ts'
+import type { Metric } from '#shared/sim/model/figure.ts'
 import { entry } from './laid.ts'
 
 const cluster = { nodes: nodeIds(3), timings: logicalClocks.timings('L2'), majority: 2 }
 
 /** The value of a figure at a time, from facts made by hand, in a cluster of three. */
-function valueOf(figure: Figure, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
-  const state = figure.init(cluster)
+function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
+  const state = metric.init(cluster)
   drafts.forEach(([atMs, draft], n) =>
-    figure.fold(state, { ...(draft as Draft), before: [], because: [], n, atMs } as Fact),
+    metric.fold(state, { ...(draft as Draft), before: [], because: [], n, atMs } as Fact),
   )
-  return figure.value(state, nowMs)
+  return metric.value(state, nowMs)
 }
 const does = (node: string, action: object, message: string | null = null): object => ({
   kind: 'acted',
@@ -52,7 +52,7 @@ const ends = (fault: string): object => ({ kind: 'fault-ended', node: null, faul
 test('until it is everywhere: the mean from the making to the last of all nodes; what some node lacks is not counted yet', () => {
   expect(
     valueOf(
-      figures.spreading,
+      metrics.spreading,
       [
         [1_000, makes('A', 1)],
         [4_000, applies('B', 'A1')],
@@ -65,10 +65,10 @@ test('until it is everywhere: the mean from the making to the last of all nodes;
     [4_000, applies('B', 'A1')],
     [7_000, applies('C', 'A1')],
   ]
-  expect(valueOf(figures.spreading, first, 60_000)).toBe(6_000)
+  expect(valueOf(metrics.spreading, first, 60_000)).toBe(6_000)
   expect(
     valueOf(
-      figures.spreading,
+      metrics.spreading,
       [...first, [10_000, makes('B', 1)], [12_000, applies('A', 'B1')], [20_000, applies('C', 'B1')]],
       60_000,
     ),
@@ -78,7 +78,7 @@ test('until it is everywhere: the mean from the making to the last of all nodes;
 test('until it is everywhere: a node that applies it twice counts once', () => {
   expect(
     valueOf(
-      figures.spreading,
+      metrics.spreading,
       [
         [1_000, makes('A', 1)],
         [4_000, applies('B', 'A1')],
@@ -95,15 +95,15 @@ test('until all books agree: from the last heal until all that was made before i
     [12_000, makes('A', 1)],
     [14_000, applies('B', 'A1')],
   ]
-  expect(valueOf(figures.settled, broken, 60_000)).toBeNull()
+  expect(valueOf(metrics.settled, broken, 60_000)).toBeNull()
   const healed: [number, object][] = [...broken, [30_000, ends('f')]]
-  expect([valueOf(figures.settled, healed, 60_000), valueOf(figures.settled, healed, 151_000)]).toEqual([null, 121_000])
+  expect([valueOf(metrics.settled, healed, 60_000), valueOf(metrics.settled, healed, 151_000)]).toEqual([null, 121_000])
   // What is made after the heal is not waited for.
-  expect(valueOf(figures.settled, [...healed, [33_000, makes('B', 1)], [37_000, applies('C', 'A1')]], 90_000)).toBe(
+  expect(valueOf(metrics.settled, [...healed, [33_000, makes('B', 1)], [37_000, applies('C', 'A1')]], 90_000)).toBe(
     7_000,
   )
   // Nothing was missing when it healed.
-  expect(valueOf(figures.settled, [...broken, [16_000, applies('C', 'A1')], [30_000, ends('f')]], 90_000)).toBe(0)
+  expect(valueOf(metrics.settled, [...broken, [16_000, applies('C', 'A1')], [30_000, ends('f')]], 90_000)).toBe(0)
 })
 
 test('until all books agree: the last of two faults that overlap is the heal, and a new one begins anew', () => {
@@ -115,21 +115,21 @@ test('until all books agree: the last of two faults that overlap is the heal, an
     [21_000, applies('B', 'A1')],
     [22_000, applies('C', 'A1')],
   ]
-  expect(valueOf(figures.settled, two, 60_000)).toBeNull()
-  expect(valueOf(figures.settled, [...two, [40_000, ends('g')]], 60_000)).toBe(0)
+  expect(valueOf(metrics.settled, two, 60_000)).toBeNull()
+  expect(valueOf(metrics.settled, [...two, [40_000, ends('g')]], 60_000)).toBe(0)
   const again: [number, object][] = [...two, [40_000, ends('g')], [50_000, starts('h')], [55_000, makes('B', 1)]]
   expect([
-    valueOf(figures.settled, again, 60_000),
-    valueOf(figures.settled, [...again, [60_000, ends('h')]], 90_000),
+    valueOf(metrics.settled, again, 60_000),
+    valueOf(metrics.settled, [...again, [60_000, ends('h')]], 90_000),
   ]).toEqual([null, null])
 })
 
 test('messages an operation: operations sent, acknowledgements not, for each that a customer placed', () => {
   const operation = { kind: 'op', entry: entry('A1', [1, 1, 0, 0]) }
-  expect(valueOf(figures.messages, [[1_000, says(operation)]], 60_000)).toBeNull()
+  expect(valueOf(metrics.messages, [[1_000, says(operation)]], 60_000)).toBeNull()
   expect(
     valueOf(
-      figures.messages,
+      metrics.messages,
       [
         [1_000, says(operation)],
         [1_000, says(operation)],
@@ -145,10 +145,10 @@ test('messages an operation: operations sent, acknowledgements not, for each tha
 
 test('called concurrent: of the pairs that were answered; "too few" is no answer', () => {
   const said = (relation: string): object => answers({ kind: 'relation', first: 'A1', second: 'B1', relation })
-  expect(valueOf(figures.concurrent, [[1_000, answers({ kind: 'too-few' })]], 60_000)).toBeNull()
+  expect(valueOf(metrics.concurrent, [[1_000, answers({ kind: 'too-few' })]], 60_000)).toBeNull()
   expect(
     valueOf(
-      figures.concurrent,
+      metrics.concurrent,
       [
         [1_000, said('concurrent')],
         [2_000, said('before')],

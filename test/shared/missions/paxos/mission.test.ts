@@ -219,7 +219,7 @@ test('a student finds another gate reported, and a number below the promise, sev
 })
 
 test('recovery does not count time in which no customer waits', () => {
-  const { init, fold, value } = mission.figures['recovery']!
+  const { init, fold, value } = mission.metrics['recovery']!
   const state = init({ nodes: [], timings: {}, majority: 3 })
   for (const fact of [
     { kind: 'fault-started', atMs: 0, fault: 'cut' },

@@ -5,7 +5,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { mission, node } from './node.ts'
 
 test('recovery counts from the heal, and only while a customer waits', () => {
-  const recovery = mission.figures['recovery']!
+  const recovery = mission.metrics['recovery']!
   const state = recovery.init({} as ClusterInfo)
   for (const fact of [
     { kind: 'fault-started', fault: 'f', atMs: 0 },

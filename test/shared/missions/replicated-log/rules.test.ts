@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { callsForMore } from '#shared/missions/replicated-log/actions/leader.ts'
-import { figures } from '#shared/missions/replicated-log/figures.ts'
+import { metrics } from '#shared/missions/replicated-log/figures.ts'
 import { indexOf } from '#shared/missions/replicated-log/log.ts'
 import type { Acted, Action, Append, Disk, Operation } from '#shared/missions/replicated-log/types.ts'
 import { append, mission, node } from './node.ts'
@@ -104,13 +104,13 @@ describe('a leader', () => {
 })
 
 test('under the mission’s plan entries are cut off, the figure counts them, and none is in a log twice', () => {
-  const figure = figures['cut-off']
-  const state = figure.init({ nodes: [], timings: {}, majority: 3 })
+  const metric = metrics['cut-off']
+  const state = metric.init({ nodes: [], timings: {}, majority: 3 })
   const logs = new Map<string, Disk['log']>()
   const cutters = new Set<string>()
   let gone = 0
   playRound(mission, { seed: 2, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }, fact => {
-    figure.fold(state, fact)
+    metric.fold(state, fact)
     if (fact.kind === 'acted' && (fact.action as Acted).kind === 'cut') cutters.add(fact.node)
     if (fact.kind !== 'stored') return
     const { log } = fact.disk as Disk
@@ -118,7 +118,7 @@ test('under the mission’s plan entries are cut off, the figure counts them, an
     logs.set(fact.node, log)
   })
   expect(cutters.size).toBeGreaterThanOrEqual(2)
-  expect(figure.value(state, 300_000)).toBe(gone)
+  expect(metric.value(state, 300_000)).toBe(gone)
   for (const log of logs.values()) {
     const names = log.flatMap(({ command }) => (command === null ? [] : `${command.customer} ${command.number}`))
     expect(new Set(names).size).toBe(names.length)

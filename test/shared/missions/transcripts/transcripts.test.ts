@@ -49,12 +49,12 @@ const BEGINNING_MS = 45_000
 function missText(mission: Mission, plan: RoundPlan, id: string): string {
   const facts: Fact[] = []
   playRound(mission, plan, fact => facts.push(fact))
-  const figure = mission.figures[id]
+  const metric = mission.metrics[id]
   const [wrong, good] = [missed(mission, plan, id), missed(mission, { ...plan, rules: 'good' }, id)]
   return textOf(
     mission,
     plan,
-    `"${figure?.title}" comes to ${wrong.value} ${figure?.unit}; bots that play well need ${good.value} at this seed. It goes on as it begins:`,
+    `"${metric?.title}" comes to ${wrong.value} ${metric?.unit}; bots that play well need ${good.value} at this seed. It goes on as it begins:`,
     facts,
     facts.filter(fact => fact.atMs < BEGINNING_MS),
   )

@@ -5,7 +5,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { bench, probe } from '../probe.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
-import { figureFolds } from '#shared/analysis/figures.ts'
+import { createMetricFolds } from '#shared/analysis/figures.ts'
 import { recordRound, stepsOf } from '#shared/recording/play-headless.ts'
 import { seedsTo } from '../../../draws.ts'
 import { madeUp } from './made-up-position.ts'
@@ -107,7 +107,7 @@ test('metrics receive the same roles and parameters as the nodes', () => {
     5,
     settingsFor(mission, 5, 3, 60_000, 'L2', ['bot', 'bot', 'bot'], {}, { [name]: 1 }),
   )
-  expect(figureFolds(mission, world)[0]?.state).toMatchObject({
+  expect(createMetricFolds(mission, world)[0]?.state).toMatchObject({
     cluster: { timings: { [name]: 1 }, roles: Object.fromEntries(world.nodes.map(({ self }) => [self.id, self.role])) },
   })
 })

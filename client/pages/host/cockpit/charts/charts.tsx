@@ -7,7 +7,7 @@ import { Errors, Latency, Line, percents } from './clients.tsx'
 import { Behind, Missed, Queue } from './nodes.tsx'
 import { Skew } from './skew.tsx'
 
-const texts = all.figures
+const texts = all.metrics
 
 /**
  * Charts the selected cluster's last five minutes: latency, errors by cause, replication lag, queue length, missed
@@ -15,24 +15,24 @@ const texts = all.figures
  */
 export function Charts({ session, cluster }: { session: Session; cluster: ClusterSeen }) {
   followTime(session)
-  const figures = cluster.metrics()
+  const metrics = cluster.metrics()
   const nowMs = cluster.clock.at(performance.now())
   const { nodes } = cluster
-  const marks = cluster.above.faults.map(({ startedMs }) => startedMs).filter(at => at >= (figures.timesMs[0] ?? 0))
+  const marks = cluster.above.faults.map(({ startedMs }) => startedMs).filter(at => at >= (metrics.timesMs[0] ?? 0))
   return (
     <>
       <section class="charts" aria-label={texts.label}>
         {cluster.asked && (
           <>
-            <Latency figures={figures} marks={marks} />
-            <Errors figures={figures} />
+            <Latency metrics={metrics} marks={marks} />
+            <Errors metrics={metrics} />
           </>
         )}
-        {figures.behind !== null && (
-          <Behind title={texts.behind(figures.behind.unit)} nodes={nodes} values={figures.behind.by} />
+        {metrics.behind !== null && (
+          <Behind title={texts.behind(metrics.behind.unit)} nodes={nodes} values={metrics.behind.by} />
         )}
-        {cluster.asked && <Queue figures={figures} nodes={nodes} marks={marks} />}
-        {figures.missed !== null && <Missed nodes={nodes} values={figures.missed} />}
+        {cluster.asked && <Queue metrics={metrics} nodes={nodes} marks={marks} />}
+        {metrics.missed !== null && <Missed nodes={nodes} values={metrics.missed} />}
         <Skew nodes={nodes} offsetsMs={nodes.map(node => cluster.above.offsetMs(node, nowMs))} />
       </section>
       {cluster.asked && (

@@ -6,7 +6,7 @@ import { Chart } from '../../../../components/timeline/chart.tsx'
 import { texts as all } from '../../../../texts/cockpit.ts'
 import { theme } from '../../state/theme.ts'
 
-const texts = all.figures
+const texts = all.metrics
 /** Dash pattern of each latency percentile's line. */
 const dashes = { '50': undefined, '95': [2, 2], '99': undefined, '99.9': [5, 3] } as const
 export const percents = ['99.9', '99', '95', '50'] as const
@@ -32,7 +32,7 @@ export function Line({ percent }: { percent: keyof typeof dashes }) {
 }
 
 /** Charts the percentiles of client latency over time. */
-export function Latency({ figures: { latencyMs, timesMs }, marks }: { figures: Metrics; marks: readonly number[] }) {
+export function Latency({ metrics: { latencyMs, timesMs }, marks }: { metrics: Metrics; marks: readonly number[] }) {
   const last = (percent: string): number | null => latencyMs[percent]?.findLast(ms => ms !== null) ?? null
   const answered = last('99') !== null
   return (
@@ -71,7 +71,7 @@ export function Latency({ figures: { latencyMs, timesMs }, marks }: { figures: M
 }
 
 /** Charts failed requests as stacked bars, one per time bucket. The fill shows the cause. */
-export function Errors({ figures: { errors, timesMs } }: { figures: Metrics }) {
+export function Errors({ metrics: { errors, timesMs } }: { metrics: Metrics }) {
   const totals = Object.fromEntries(
     ERROR_CAUSES.map(cause => [cause, errors[cause].reduce((sum, count) => sum + count, 0)]),
   ) as { [C in ErrorCause]: number }

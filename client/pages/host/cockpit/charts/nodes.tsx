@@ -3,7 +3,7 @@ import { Chart } from '../../../../components/timeline/chart.tsx'
 import { texts as all } from '../../../../texts/cockpit.ts'
 import { theme } from '../../state/theme.ts'
 
-const texts = all.figures
+const texts = all.metrics
 /** Number of boxes drawn per node. Higher counts appear only as a number. */
 const missedMost = 4
 
@@ -15,11 +15,11 @@ const listed = (nodes: readonly string[], values: { readonly [node: string]: num
 
 /** Charts the queue length of the node whose queue is currently the longest. */
 export function Queue({
-  figures: { queue, queueNow, timesMs },
+  metrics: { queue, queueNow, timesMs },
   nodes,
   marks,
 }: {
-  figures: Metrics
+  metrics: Metrics
   nodes: readonly string[]
   marks: readonly number[]
 }) {

@@ -1,7 +1,7 @@
 import { inSeconds } from '#shared/i18n/format.ts'
 import { texts as all } from '../../../../texts/cockpit.ts'
 
-const texts = all.figures
+const texts = all.metrics
 /** Extent of the axis on each side of zero. */
 const skewReachS = 5
 /** Clocks closer than this fraction of the axis share one label. */

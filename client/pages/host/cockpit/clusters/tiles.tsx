@@ -1,8 +1,8 @@
 import { meets } from '#shared/analysis/figures.ts'
 import { MiniTopology, Verdict } from '../../../../components/index.ts'
 import type { LobbyView } from '../../../../link/room/connection.ts'
-import type { ClusterSeen, FigureSeen } from '../../../../model/cluster/cockpit.ts'
-import { figureText, objectiveText } from '../../../../model/cluster/figure-words.ts'
+import type { ClusterSeen, MetricReading } from '../../../../model/cluster/cockpit.ts'
+import { formatMetric, objectiveText } from '../../../../model/cluster/figure-words.ts'
 import { texts } from '../../../../texts/cockpit.ts'
 import { needsNow } from './attention.tsx'
 import { followTime } from '../../state/session.ts'
@@ -53,7 +53,7 @@ export function Tiles({
           >
             <span class="tile-head">
               <b>{cluster.name}</b>
-              <Missed figures={cluster.figures(atMs)} />
+              <Missed metrics={cluster.missionMetrics(atMs)} />
               <small>{texts.tiles.earned(cluster.earned(atMs).total)}</small>
             </span>
             <MiniTopology nodes={nodes} cutAfter={cutAfter(cluster, atMs)} />
@@ -66,10 +66,10 @@ export function Tiles({
 }
 
 /** Shows a cross if the cluster misses an objective. The tooltip names the objective. */
-function Missed({ figures }: { figures: readonly FigureSeen[] }) {
-  const missed = figures.find(figure => meets(figure, figure.value) === false)
+function Missed({ metrics }: { metrics: readonly MetricReading[] }) {
+  const missed = metrics.find(metric => meets(metric, metric.value) === false)
   return missed === undefined ? null : (
-    <span class="tile-missed" title={`${missed.title}: ${figureText(missed, '')}, ${objectiveText(missed)}`}>
+    <span class="tile-missed" title={`${missed.title}: ${formatMetric(missed, '')}, ${objectiveText(missed)}`}>
       <Verdict objective={missed.objective} value={missed.value} />
     </span>
   )
