@@ -240,7 +240,7 @@ export class ClassSession implements Commandable {
     if (!this.allowances.takeOpening(who.rank, performance.now()))
       throw new JoinRefused(REFUSED.full, 'This class was opened too often. Wait a few seconds, then try again.')
     const before = this.connections.hosts.get(who.device)
-    if (before !== undefined) this.round?.leaveCockpit(before)
+    if (before !== undefined) this.round?.unsubscribeInstructor(before)
     this.connections.enter(who, page)
     page.send('hostWelcome', {
       nextSeq: this.commandNumbers.next(hostAuthor(who.device)),
@@ -251,7 +251,7 @@ export class ClassSession implements Commandable {
     page.send('plan', { plan: this.record.plan ?? null })
     this.#sessionTeller.tell(page)
     this.connections.tellNews()
-    this.round?.showCockpit(page)
+    this.round?.subscribeInstructor(page)
     this.questions.tellHost(page)
     this.survey.tellHost(page)
     page.send('idle', this.idle.told)
@@ -298,7 +298,7 @@ export class ClassSession implements Commandable {
   leave(who: Who, page: Page): void {
     if (!this.connections.leave(who, page)) return
     if (who.role === 'host') {
-      this.round?.leaveCockpit(page)
+      this.round?.unsubscribeInstructor(page)
       return this.#tellHostsCount()
     }
     this.newcomers.leave(who.id)

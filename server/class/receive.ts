@@ -26,7 +26,7 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       return
     case 'resync':
       session.residency.want(who.role)
-      if (who.role === 'host') session.round?.showCockpit(page)
+      if (who.role === 'host') session.round?.subscribeInstructor(page)
       else session.seats.show(who.id)
       return
     case 'act': {

@@ -91,7 +91,7 @@ export class RoundLifecycle {
     this.#class.idle.clear()
     this.current = round
     this.#class.scores.follow(round)
-    for (const page of this.#class.connections.hosts.values()) round.showCockpit(page)
+    for (const page of this.#class.connections.hosts.values()) round.subscribeInstructor(page)
     for (const id of this.#class.connections.students.keys()) this.#class.seats.show(id)
   }
 

@@ -4,7 +4,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
-import type { CockpitCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
 
@@ -39,7 +39,7 @@ const packed = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
  * Streams a round to the instructor views: every fact of every cluster in order, the running fault plans, and the
  * bookmarks. Each page has its own position in the stream.
  */
-export class CockpitView {
+export class InstructorFeed {
   readonly #clusters: readonly Cluster[]
   readonly #round: Named
   readonly #told = new Map<Page, Told>()
@@ -85,7 +85,7 @@ export class CockpitView {
     this.#told.delete(page)
   }
 
-  #cluster(cluster: Cluster, facts: PackedFact[], wallMs: number): CockpitCluster {
+  #cluster(cluster: Cluster, facts: PackedFact[], wallMs: number): InstructorCluster {
     return {
       cluster: cluster.index,
       name: cluster.header.cluster,

@@ -8,7 +8,7 @@ import { Cluster } from './cluster/cluster.ts'
 import type { Replayer } from './cluster/cluster.ts'
 import type { OwnPlan } from './cluster/cluster-plans.ts'
 import { ClusterPump } from './cluster-pump.ts'
-import { CockpitView } from './cockpit-view.ts'
+import { InstructorFeed } from './cockpit-view.ts'
 import type { Page } from './page.ts'
 import { RoundInputs } from './round-inputs.ts'
 import type { Make } from './round-inputs.ts'
@@ -51,7 +51,7 @@ export class Round {
   readonly seatPages: SeatPages
   readonly #ports: RoundPorts
   readonly #log: RoundLog
-  readonly #cockpit: CockpitView
+  readonly #instructorFeed: InstructorFeed
   readonly #pump: ClusterPump
   readonly #inputs: RoundInputs
   readonly #watermarks: Watermarks
@@ -98,13 +98,13 @@ export class Round {
       return made
     })
     this.#speed = this.clusters[0]?.pace.speed ?? speed
-    this.#cockpit = new CockpitView(this.clusters, { round, mission, level: settings.level })
+    this.#instructorFeed = new InstructorFeed(this.clusters, { round, mission, level: settings.level })
     this.#pump = new ClusterPump(this.seatPages, {
       now: () => ports.now(),
       mayMove: () => this.#state.is === 'running' || this.#state.is === 'still',
       ran: cluster => {
         this.#tellReseated()
-        this.#cockpit.flushSoon(cluster)
+        this.#instructorFeed.flushSoon(cluster)
       },
       ended: cluster => this.#close(cluster),
       broke: (cluster, error) => this.#break(cluster, error),
@@ -154,12 +154,12 @@ export class Round {
 
   // Instructor view.
 
-  showCockpit(page: Page): void {
-    this.#cockpit.show(page, this.#ports.now())
+  subscribeInstructor(page: Page): void {
+    this.#instructorFeed.show(page, this.#ports.now())
   }
 
-  leaveCockpit(page: Page): void {
-    this.#cockpit.forget(page)
+  unsubscribeInstructor(page: Page): void {
+    this.#instructorFeed.forget(page)
   }
 
   // Inputs.
@@ -272,7 +272,7 @@ export class Round {
       cluster.pace.set(Math.max(toMs, cluster.nowMs), this.#ports.now())
       this.#pump.leap(cluster, toMs)
     }
-    this.#cockpit.tick(this.#ports.now())
+    this.#instructorFeed.tick(this.#ports.now())
     this.#ports.changed()
   }
 
@@ -302,7 +302,7 @@ export class Round {
     if (!this.running) {
       this.#endTicks?.()
       this.#endTicks = null
-      this.#cockpit.tick(this.#ports.now())
+      this.#instructorFeed.tick(this.#ports.now())
       return
     }
     this.#watermarks.writeAhead(this.#ports.now())
@@ -315,7 +315,7 @@ export class Round {
     this.#watermarks.writeAhead(wall)
     if (wall - this.#lastTimesMs < TIMES_WALL_MS) return
     this.#lastTimesMs = wall
-    this.#cockpit.tick(wall)
+    this.#instructorFeed.tick(wall)
     if (wall - this.#lastLobbyMs < LOBBY_WALL_MS) return this.#ports.passed()
     this.#lastLobbyMs = wall
     this.#ports.changed()

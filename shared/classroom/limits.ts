@@ -15,7 +15,7 @@ export const STUDENTS_MAX = 84
  * Maximum number of open instructor pages, and separately of co-instructor pages. Each one receives every fact of every
  * cluster.
  */
-export const COCKPITS_MAX = 8
+export const INSTRUCTOR_PAGES_MAX = 8
 
 export const CLUSTERS_MAX = 12
 

@@ -176,7 +176,7 @@ export interface ToClient extends ToSeat {
   /** To instructors, on joining and on change: the session plan that the class follows. */
   session: SessionTold
   /** To instructors: the full state and history of every cluster in the round. */
-  cockpit: { round: number; mission: string; level: Level; clusters: CockpitCluster[] }
+  cockpit: { round: number; mission: string; level: Level; clusters: InstructorCluster[] }
   /**
    * To instructors: the new facts of one cluster, its simulated time, and the badges of the nodes that were active.
    * Badges are keyed by node id and not by seat, because numeric keys cause MessagePack's code to be recompiled thirty
@@ -236,7 +236,7 @@ export interface IdleSeat {
   isStoodIn: boolean
 }
 
-export interface CockpitCluster {
+export interface InstructorCluster {
   cluster: number
   name: string
   nodes: NodeId[]

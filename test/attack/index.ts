@@ -20,7 +20,7 @@ import { nextRound } from './rows/leaks/next-round.ts'
 import { pushedOut } from './rows/seats/pushed-out.ts'
 import { slippingBack } from './rows/seats/slipping-back.ts'
 import { ranks } from './rows/seats/ranks.ts'
-import { manyCockpits } from './rows/greed/many-cockpits.ts'
+import { manyInstructorViews } from './rows/greed/many-cockpits.ts'
 import { comingBack } from './rows/greed/coming-back.ts'
 import { slowRefusals } from './rows/greed/slow-refusals.ts'
 import { fullReplay } from './rows/greed/full-replay.ts'
@@ -93,7 +93,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'others-work': othersWork,
   'own-mark': ownMark,
   'much-work': muchWork,
-  'many-cockpits': manyCockpits,
+  'many-cockpits': manyInstructorViews,
   'coming-back': comingBack,
   'slow-refusals': slowRefusals,
   'full-replay': fullReplay,

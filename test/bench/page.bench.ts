@@ -88,10 +88,10 @@ async function measure(args: readonly string[]): Promise<void> {
         ),
         row(
           `cockpit of ${played.clusters} clusters, frames a second`,
-          played.cockpit.perSecond,
+          played.instructorView.perSecond,
           1,
           `${LIMITS.frames}`,
-          played.cockpit.perSecond >= LIMITS.frames,
+          played.instructorView.perSecond >= LIMITS.frames,
         ),
         ...(kept === null ? [] : growthRows(kept)),
       ],

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
 import { languageOf } from '#client/texts/language.ts'
-import { english as englishCockpit } from '#client/texts/cockpit.ts'
+import { english as englishInstructorView } from '#client/texts/cockpit.ts'
 import { english as englishCommon } from '#client/texts/common.ts'
 import { english as englishCourse } from '#client/texts/course.ts'
 import { english as englishDirect } from '#client/texts/direct.ts'
@@ -29,7 +29,7 @@ import { english as englishSurvey } from '#client/texts/survey.ts'
 import { english as englishVote } from '#client/texts/vote.ts'
 import { texts as spanishSurvey } from '#client/texts/es/survey.ts'
 import { texts as spanishVote } from '#client/texts/es/vote.ts'
-import { texts as spanishCockpit } from '#client/texts/es/cockpit.ts'
+import { texts as spanishInstructorView } from '#client/texts/es/cockpit.ts'
 import { texts as spanishCommon } from '#client/texts/es/common.ts'
 import { texts as spanishCourse } from '#client/texts/es/course.ts'
 import { texts as spanishDirect } from '#client/texts/es/direct.ts'
@@ -177,7 +177,7 @@ describe.each([
   ['slides', englishSlides, spanishSlides],
   ['wall', englishWall, spanishWall],
   ['direct', englishDirect, spanishDirect],
-  ['cockpit', englishCockpit, spanishCockpit],
+  ['cockpit', englishInstructorView, spanishInstructorView],
   ['common', englishCommon, spanishCommon],
   ['course', englishCourse, spanishCourse],
   ['solo', englishSolo, spanishSolo],

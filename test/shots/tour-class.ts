@@ -20,7 +20,7 @@ export interface Class extends Walk {
   host: TestPage
   others: TestPage[]
   student: Page
-  cockpit: Page
+  instructorView: Page
   wall: Page
   own: { id: string; node: string }
 }

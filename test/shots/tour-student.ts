@@ -69,7 +69,7 @@ export async function studentDown({ student, host, look }: Class): Promise<void>
 }
 
 /** The instructor sends a message and asks a question. */
-export async function studentAsked({ student, cockpit, wall, host, own, others, look }: Class): Promise<void> {
+export async function studentAsked({ student, instructorView, wall, host, own, others, look }: Class): Promise<void> {
   await until('the student to be back', () =>
     [...(host.lobby.clusters[0]?.seats ?? [])].some(seat => seat.student === own.id && seat.here),
   )
@@ -77,11 +77,11 @@ export async function studentAsked({ student, cockpit, wall, host, own, others, 
   await student.getByText('Look at your disk').waitFor()
   await look('round-told', student, true)
   await student.getByRole('button', { name: 'Put away' }).click()
-  await cockpit.getByRole('button', { name: 'Freeze and ask' }).click()
-  await cockpit.getByRole('dialog').waitFor()
-  await look('host-ask-form', cockpit)
-  await cockpit.getByRole('radio', { name: 'Yes or no' }).click()
-  await cockpit.getByRole('button', { name: 'Freeze and ask the class' }).click()
+  await instructorView.getByRole('button', { name: 'Freeze and ask' }).click()
+  await instructorView.getByRole('dialog').waitFor()
+  await look('host-ask-form', instructorView)
+  await instructorView.getByRole('radio', { name: 'Yes or no' }).click()
+  await instructorView.getByRole('button', { name: 'Freeze and ask the class' }).click()
   await student.getByText('Press its number, or click.').waitFor()
   await look('round-question', student, true)
   await student.waitForTimeout(STEADY_MS)
@@ -94,13 +94,13 @@ export async function studentAsked({ student, cockpit, wall, host, own, others, 
   )
   await wall.getByText('3 of 3 have answered').waitFor()
   await look('wall-question', wall)
-  await cockpit.getByText('3 of 3 have answered').waitFor()
-  await look('host-tally', cockpit)
-  await cockpit.getByRole('button', { name: 'Show the class' }).click()
+  await instructorView.getByText('3 of 3 have answered').waitFor()
+  await look('host-tally', instructorView)
+  await instructorView.getByRole('button', { name: 'Show the class' }).click()
   await student.getByRole('list', { name: 'What the class thinks' }).waitFor()
   await look('round-tally', student, true)
   await wall.getByRole('list', { name: 'What the class thinks' }).waitFor()
   await look('wall-tally', wall)
-  await cockpit.getByRole('button', { name: 'Go on with the round' }).click()
+  await instructorView.getByRole('button', { name: 'Go on with the round' }).click()
   await student.getByText('Your instructor asks').first().waitFor({ state: 'hidden' })
 }

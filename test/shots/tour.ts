@@ -92,15 +92,15 @@ export async function tour(
 
 async function lesson(walk: Walk): Promise<void> {
   const { url, look, visit } = walk
-  const cockpit = await visit('/host')
-  await cockpit.getByRole('button', { name: 'Open the class' }).waitFor()
-  await look('host-open', cockpit)
+  const instructorView = await visit('/host')
+  await instructorView.getByRole('button', { name: 'Open the class' }).waitFor()
+  await look('host-open', instructorView)
   const { code, secret } = await openAt(url, 'Distributed systems, day 1')
   const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
-  await cockpit.goto(`${url}/host#${code}.${secret}`)
-  await cockpit.reload()
-  await cockpit.getByRole('button', { name: 'Brief the class' }).waitFor()
-  await look('host-lobby-empty', cockpit)
+  await instructorView.goto(`${url}/host#${code}.${secret}`)
+  await instructorView.reload()
+  await instructorView.getByRole('button', { name: 'Brief the class' }).waitFor()
+  await look('host-lobby-empty', instructorView)
   const wallKey = (await host.first('hostWelcome')).links?.wall ?? ''
   const wall = await visit(`/wall#${code}.${wallKey}`)
   const student = await visit(`/?code=${code}`)
@@ -113,11 +113,11 @@ async function lesson(walk: Walk): Promise<void> {
   for (const name of ['Calm Badger', 'Quiet Fox']) others.push(await joinAt(url, code, { role: 'student', name }))
   await student.getByText('Quiet Fox').waitFor()
   await look('lobby', student, true)
-  await look('host-lobby', cockpit)
-  await cockpit.getByRole('button', { name: 'Session', exact: true }).click()
-  await cockpit.getByRole('dialog').waitFor()
-  await look('host-session-plans', cockpit)
-  await cockpit.keyboard.press('Escape')
+  await look('host-lobby', instructorView)
+  await instructorView.getByRole('button', { name: 'Session', exact: true }).click()
+  await instructorView.getByRole('dialog').waitFor()
+  await look('host-session-plans', instructorView)
+  await instructorView.keyboard.press('Escape')
   await wall.getByText('of 5 here').waitFor()
   await look('wall-lobby', wall)
   await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
@@ -127,8 +127,8 @@ async function lesson(walk: Walk): Promise<void> {
   await student.getByText('Your mission').waitFor()
   await look('briefing', student, true)
   await look('wall-briefing', wall)
-  await cockpit.getByRole('button', { name: 'Start the round' }).waitFor()
-  await look('host-briefing', cockpit)
+  await instructorView.getByRole('button', { name: 'Start the round' }).waitFor()
+  await look('host-briefing', instructorView)
   const seat = [...(host.lobby.clusters[0]?.seats ?? [])].find(({ node }) => node === 'A')
   const on: Class = {
     ...walk,
@@ -137,14 +137,14 @@ async function lesson(walk: Walk): Promise<void> {
     host,
     others,
     student,
-    cockpit,
+    instructorView,
     wall,
     own: { id: seat?.student ?? '', node: 'A' },
   }
   await done(host.command({ kind: 'start', chaos: false }))
-  await cockpit.getByRole('button', { name: 'Halt chaos' }).waitFor()
+  await instructorView.getByRole('button', { name: 'Halt chaos' }).waitFor()
   await look('round-quiet', student, true)
-  await look('host-round-calm', cockpit, true)
+  await look('host-round-calm', instructorView, true)
   await studentVotes(on)
   await hostRound(on)
   await studentDown(on)
@@ -155,14 +155,14 @@ async function lesson(walk: Walk): Promise<void> {
   await student.getByText('The round is over.').waitFor()
   await student.getByText('Watch your cluster from above').waitFor()
   await look('debrief', student, true)
-  await look('host-debrief', cockpit)
-  await cockpit
+  await look('host-debrief', instructorView)
+  await instructorView
     .getByRole('button', { name: /^Ask on all screens/ })
     .first()
     .click()
-  await cockpit.getByRole('dialog').waitFor()
-  await look('host-debrief-ask', cockpit)
-  await cockpit.keyboard.press('Escape')
+  await instructorView.getByRole('dialog').waitFor()
+  await look('host-debrief-ask', instructorView)
+  await instructorView.keyboard.press('Escape')
   await done(host.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
   await student.getByText('Your instructor asks').waitFor()
   await look('debrief-asked', student, true)
@@ -216,8 +216,8 @@ async function lesson(walk: Walk): Promise<void> {
   await student.getByRole('button', { name: 'Join again' }).waitFor()
   await look('removed', student)
   await done(host.command({ kind: 'close' }))
-  await cockpit.getByText('The class is over').waitFor()
-  await look('host-closed', cockpit)
+  await instructorView.getByText('The class is over').waitFor()
+  await look('host-closed', instructorView)
   await wall.getByText('The class is over.').waitFor()
   await look('wall-closed', wall)
 }

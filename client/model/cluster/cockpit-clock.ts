@@ -9,7 +9,7 @@ const JITTER_MS_MAX = 1_000
  * Estimates a cluster's simulated time between server updates. The caller passes in the wall-clock time. While the
  * simulation is paused, it returns exactly the last time received.
  */
-export interface CockpitClock {
+export interface ClusterClock {
   /** Records the simulated time that the server reported. */
   heard(simMs: SimMs, wallMs: number): void
   /** Sets the simulated ms per wall-clock ms; 0 while paused. */
@@ -17,7 +17,7 @@ export interface CockpitClock {
   at(wallMs: number): SimMs
 }
 
-export function cockpitClock(simMs: SimMs, wallMs: number): CockpitClock {
+export function createClusterClock(simMs: SimMs, wallMs: number): ClusterClock {
   let base = { simMs, wallMs }
   let speed = 0
   let shown = simMs

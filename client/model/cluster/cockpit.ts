@@ -21,11 +21,11 @@ import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
 import type { Level, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
-import type { CockpitCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
 import { above } from './observer.ts'
 import type { Above, ObservedViolation } from './observer.ts'
-import { cockpitClock } from './cockpit-clock.ts'
-import type { CockpitClock } from './cockpit-clock.ts'
+import { createClusterClock } from './cockpit-clock.ts'
+import type { ClusterClock } from './cockpit-clock.ts'
 import { isAsked } from './has-clients.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
 
@@ -65,7 +65,7 @@ export interface ClusterSeen {
   readonly above: Above
   /** Indexed by seat. The array is replaced whenever a badge changes. */
   readonly badges: readonly Badge[]
-  readonly clock: CockpitClock
+  readonly clock: ClusterClock
   readonly ended: boolean
   /** Whether the mission has clients. */
   readonly asked: boolean
@@ -98,7 +98,7 @@ export interface ClusterSeen {
  * The instructor page's state of a round, built from server messages. `version` increments when panels should
  * re-render. The caller passes in the wall-clock time.
  */
-export interface Cockpit {
+export interface InstructorModel {
   readonly version: ReadonlySignal<number>
   readonly round: number
   readonly clusters: readonly ClusterSeen[]
@@ -125,7 +125,7 @@ interface Folded extends ClusterSeen {
   take(facts: readonly PackedFact[]): boolean
 }
 
-export function cockpit(mission: Mission, level: Level): Cockpit {
+export function createInstructorModel(mission: Mission, level: Level): InstructorModel {
   const version = signal(0)
   let round = 0
   let speed = 0
@@ -202,7 +202,7 @@ export function cockpit(mission: Mission, level: Level): Cockpit {
   }
 }
 
-function foldCluster(start: CockpitCluster, mission: Mission, level: Level, wallMs: number): Folded {
+function foldCluster(start: InstructorCluster, mission: Mission, level: Level, wallMs: number): Folded {
   const { nodes, seed, chosen } = start
   const round = { seed, settings: { nodes: nodes.length, level, chosen } }
   const score: ScoreState = newScore(nodes)
@@ -238,7 +238,7 @@ function foldCluster(start: CockpitCluster, mission: Mission, level: Level, wall
     leadersSinceMs: 0,
     actedMs: node => acted.get(node) ?? null,
     above: above(nodes, mission, packetsKeptMs, start.clockOffsetsMs),
-    clock: cockpitClock(start.nowMs, wallMs),
+    clock: createClusterClock(start.nowMs, wallMs),
     take(facts) {
       // After a gap the server resends everything, so facts may arrive twice.
       const packed = facts.filter(fact => fact.n >= next)

@@ -15,7 +15,7 @@ import { bandWord } from './replay-words.ts'
 import { above } from '../cluster/observer.ts'
 import type { Above } from '../cluster/observer.ts'
 import { allMissions as missions } from '../../localized/all-missions.ts'
-import { texts as cockpitTexts } from '../../texts/cockpit.ts'
+import { texts as instructorViewTexts } from '../../texts/cockpit.ts'
 
 /** A violation with the steps that explain it. */
 export interface ViolationWalkthrough {
@@ -128,7 +128,7 @@ function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
 export function targetOf(fault: { params: { readonly [name: string]: unknown } }): string {
   const lists = Object.values(fault.params).filter((value): value is string[] => Array.isArray(value))
   const named = lists.map(list => list.join(' '))
-  const { to, eachToEach } = cockpitTexts.faults
+  const { to, eachToEach } = instructorViewTexts.faults
   return named[0] === named[1] && named[0]?.includes(' ') === true
     ? `${named[0]}, ${eachToEach}`
     : named.join(` ${to} `)

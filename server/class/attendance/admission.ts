@@ -3,7 +3,7 @@ import { cleanName, proposeName } from '#shared/classroom/names.ts'
 import { hasSeat, seatOf } from '#shared/classroom/seats.ts'
 import type { ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { REFUSED } from '#shared/wire/messages.ts'
-import { COCKPITS_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { INSTRUCTOR_PAGES_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import { fits, idOf } from '../../infra/secrets.ts'
 
@@ -88,8 +88,11 @@ export function admits(record: ClassRecord, hostSecretHash: string, options: Joi
     if (rank === null) return no(REFUSED.badSecret, "This is not the instructor's key of this class.")
     const name = rank === 'co' ? CO_PREFIX + device : device
     const others = inside.devices.filter(one => one !== name && one.startsWith(CO_PREFIX) === (rank === 'co'))
-    if (others.length >= COCKPITS_MAX)
-      return no(REFUSED.full, `This class is open on ${COCKPITS_MAX} pages with this key. Close one, then try again.`)
+    if (others.length >= INSTRUCTOR_PAGES_MAX)
+      return no(
+        REFUSED.full,
+        `This class is open on ${INSTRUCTOR_PAGES_MAX} pages with this key. Close one, then try again.`,
+      )
     return { ok: true, who: { role: 'host', device: name, rank } }
   }
   if (options.token !== undefined) {

@@ -6,7 +6,7 @@ type Rate = readonly [atOnce: number, perSecond: number]
 /** Message rate limits. A fast student clicks five times a second; an instructor may inspect nodes in several views. */
 const MESSAGES: { readonly [Role in Who['role']]: Rate } = { student: [60, 20], host: [120, 30] }
 /** Rate limit for opening the instructor view, which is expensive because each new view receives the whole round. */
-const COCKPIT_OPENINGS: Rate = [30, 0.5]
+const VIEW_OPENING_RATE: Rate = [30, 0.5]
 
 /**
  * Per-user rate limits within a class. They are keyed by credential, so reconnecting or changing the device name does
@@ -24,7 +24,7 @@ export class Allowances {
 
   /** Counts the opening of an instructor view. Returns false if it exceeds the limit. */
   takeOpening(rank: 'host' | 'co', nowMs: number): boolean {
-    return take(this.#openings, rank, COCKPIT_OPENINGS, nowMs)
+    return take(this.#openings, rank, VIEW_OPENING_RATE, nowMs)
   }
 
   /** Drops the bucket of a student who was removed from the roster. */

@@ -2,7 +2,7 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { unpackedAll } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
-import type { CockpitCluster, HostCommand, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, HostCommand, ToClient } from '#shared/wire/messages.ts'
 import { openAt, until } from '../../server/harness/classroom.ts'
 import { pause } from '../served.ts'
 import { BarePage, heardIn, typeOf } from './bare-page.ts'
@@ -136,7 +136,7 @@ export class School {
   observed(): Observed[] {
     const clusters: { facts: PackedFact[]; clockOffsetsMs: { [node: NodeId]: number }; told: Told[] }[] = []
     const nodes = new Map<number, NodeId>()
-    const open = ({ cluster, nodes: ids, clockOffsetsMs, facts }: CockpitCluster): void => {
+    const open = ({ cluster, nodes: ids, clockOffsetsMs, facts }: InstructorCluster): void => {
       clusters[cluster] = {
         facts: [...facts],
         clockOffsetsMs: Object.fromEntries(ids.map((node, seat) => [node, clockOffsetsMs[seat] ?? 0])),

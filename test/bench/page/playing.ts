@@ -12,7 +12,7 @@ const WATCHED_MS = 8_000
 
 export interface Played {
   student: { perSecond: number; worstGapMs: number }
-  cockpit: { perSecond: number; worstGapMs: number }
+  instructorView: { perSecond: number; worstGapMs: number }
   clusters: number
 }
 
@@ -40,9 +40,9 @@ export async function playing(browser: Browser, url: string): Promise<Played> {
   await above.page.goto(`${url}/host#${code}.${secret}`)
   await above.page.locator('.stage-host canvas').waitFor()
   await above.page.waitForTimeout(5_000)
-  const cockpit = await framesOf(above.page, WATCHED_MS)
+  const instructorView = await framesOf(above.page, WATCHED_MS)
   await above.context.close()
-  return { student, cockpit, clusters: CLUSTERS }
+  return { student, instructorView, clusters: CLUSTERS }
 }
 
 /** Returns the simulated times that the instructor has received. */
@@ -71,9 +71,9 @@ export async function memory(browser: Browser, url: string, minutes: number): Pr
   await done(host.command({ kind: 'start', chaos: true }))
   await done(host.command({ kind: 'speed', speed: 4 }))
   await student.page.locator('.stage-host canvas').waitFor()
-  const cockpit = await open(browser, null)
-  await cockpit.page.goto(`${url}/host#${code}.${secret}`)
-  await cockpit.page.locator('.stage-host canvas').waitFor()
+  const instructorView = await open(browser, null)
+  await instructorView.page.goto(`${url}/host#${code}.${secret}`)
+  await instructorView.page.locator('.stage-host canvas').waitFor()
   const taken: { student: number[]; cockpit: number[] } = { student: [], cockpit: [] }
   const sample = async (name: 'student' | 'cockpit', visit: Visit): Promise<void> => {
     taken[name].push(await heapMb(visit.cdp))
@@ -83,10 +83,10 @@ export async function memory(browser: Browser, url: string, minutes: number): Pr
     await until(`minute ${mark}`, () => (times(host).at(-1) ?? 0) >= mark * 60_000, minutes * 60_000)
     host.forget()
     await sample('student', student)
-    await sample('cockpit', cockpit)
+    await sample('cockpit', instructorView)
   }
   if (host.lobby.phase !== 'round') throw new Error('the round ended before its memory was measured')
   await student.context.close()
-  await cockpit.context.close()
+  await instructorView.context.close()
   return { minutes, ...taken }
 }

@@ -52,10 +52,10 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
   test("runs with the space bar, and two students' worksheets are submitted, graded and in the gradebook", async () => {
     const { url } = at.served
     const { code, secret } = await openAt(url)
-    const cockpit = await at.visit(`/host?renderer=canvas#${code}.${secret}`)
-    await cockpit.getByRole('button', { name: 'The lesson, 60 minutes' }).click()
+    const instructorView = await at.visit(`/host?renderer=canvas#${code}.${secret}`)
+    await instructorView.getByRole('button', { name: 'The lesson, 60 minutes' }).click()
     const wall = await at.visit(
-      (await cockpit.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
+      (await instructorView.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
     )
     const students = [await at.visit(`/?code=${code}`), await at.visit(`/?code=${code}`)] as const
     const [ada, ben] = students
@@ -63,7 +63,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
 
     async function shoot(
       name: string,
-      pages: { [who: string]: Page } = { cockpit, wall, student: ada },
+      pages: { [who: string]: Page } = { instructorView, wall, student: ada },
     ): Promise<void> {
       if (SHOTS === undefined) return
       mkdirSync(SHOTS, { recursive: true })
@@ -73,19 +73,19 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     }
     /** Presses Space once the instructor view announces `label` as the next step. */
     async function next(words: string | RegExp): Promise<void> {
-      await cockpit.locator('.session-next', { hasText: words }).waitFor()
-      await cockpit.keyboard.press('Space')
+      await instructorView.locator('.session-next', { hasText: words }).waitFor()
+      await instructorView.keyboard.press('Space')
     }
     const standsAt = (step: string): Promise<void> =>
-      cockpit.locator('.session-strip [aria-current="step"]', { hasText: step }).waitFor()
+      instructorView.locator('.session-strip [aria-current="step"]', { hasText: step }).waitFor()
     const onScreens = async (selector: string, pages: readonly Page[]): Promise<void> => {
       await Promise.all(pages.map(page => page.locator(selector).waitFor()))
     }
     async function cards(step: string, ...ids: string[]): Promise<void> {
       for (const id of ids) {
-        const skip = cockpit.getByRole('button', { name: 'Skip the vote' })
-        await ((await skip.isVisible()) ? skip.click() : cockpit.keyboard.press('Space'))
-        await onScreens(`[data-card="${id}"]`, [cockpit, wall, ...students])
+        const skip = instructorView.getByRole('button', { name: 'Skip the vote' })
+        await ((await skip.isVisible()) ? skip.click() : instructorView.keyboard.press('Space'))
+        await onScreens(`[data-card="${id}"]`, [instructorView, wall, ...students])
         await standsAt(step)
         await shoot(id)
       }
@@ -122,11 +122,11 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await ada.getByRole('button', { name: 'Join the class' }).click()
     await wall.getByText('1 of 5 here').waitFor()
     await shoot('code')
-    await cockpit.keyboard.press('Space')
+    await instructorView.keyboard.press('Space')
     // Ben joins late: the code is below the card in the projector view, and he then sees the card too.
     await wall.locator('.wall-slide > p', { hasText: code.slice(0, 3) }).waitFor()
     await ben.getByRole('button', { name: 'Join the class' }).click()
-    await onScreens('[data-card="definition"]', [cockpit, wall, ...students])
+    await onScreens('[data-card="definition"]', [instructorView, wall, ...students])
     await shoot('definition')
 
     await cards('Concepts 1', 'illusions')
@@ -134,37 +134,37 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await ada.getByRole('button', { name: /late, old, or never come/ }).click()
     await ben.getByRole('button', { name: /It can only come late/ }).click()
     await next('Talk, then vote again')
-    await cockpit.getByText('0 of 2 have answered').waitFor()
+    await instructorView.getByText('0 of 2 have answered').waitFor()
     for (const student of students) await student.getByRole('button', { name: /late, old, or never come/ }).click()
-    await cockpit.getByText('2 of 2 have answered').waitFor()
+    await instructorView.getByText('2 of 2 have answered').waitFor()
     await next('Show the votes')
     await next('Show the answer')
     await wall.getByText('The value can come late').waitFor()
     await shoot('vote')
     await next('Take the question off')
-    await cockpit.locator('.session-next', { hasText: 'What silence tells' }).waitFor()
+    await instructorView.locator('.session-next', { hasText: 'What silence tells' }).waitFor()
     await cards('Concepts 1', 'silence', 'replication-sharding', 'quorum')
 
-    await cockpit.getByRole('button', { name: 'Skip the vote' }).click()
+    await instructorView.getByRole('button', { name: 'Skip the vote' }).click()
     await Promise.all([wall, ...students].map(page => page.getByText('Your mission').waitFor()))
-    expect(await cockpit.locator('.runbook-list time').allTextContents()).toEqual(['0:00', '0:55'])
+    expect(await instructorView.locator('.runbook-list time').allTextContents()).toEqual(['0:00', '0:55'])
     await shoot('rules')
     await next('Start the round')
-    await cockpit.getByRole('button', { name: /^\+1 min/ }).click()
+    await instructorView.getByRole('button', { name: /^\+1 min/ }).click()
     await wall.locator('.wall-timer', { hasText: /^(5:00|4:[345]\d)$/ }).waitFor()
-    await cockpit.getByRole('radio', { name: '4x' }).click()
-    await cockpit.getByText('1 fault active').waitFor()
-    await cockpit.getByText('The round ends by itself. Then: The worst moment.').waitFor()
+    await instructorView.getByRole('radio', { name: '4x' }).click()
+    await instructorView.getByText('1 fault active').waitFor()
+    await instructorView.getByText('The round ends by itself. Then: The worst moment.').waitFor()
     await shoot('round')
-    await cockpit.locator('.stage-head', { hasText: /01:[45]\d/ }).waitFor()
-    await cockpit.getByRole('button', { name: 'End', exact: true }).click()
-    await cockpit.getByRole('button', { name: 'Really end' }).click()
+    await instructorView.locator('.stage-head', { hasText: /01:[45]\d/ }).waitFor()
+    await instructorView.getByRole('button', { name: 'End', exact: true }).click()
+    await instructorView.getByRole('button', { name: 'Really end' }).click()
     await wall.getByRole('button', { name: /^The answer/ }).waitFor()
     await standsAt('Debrief')
-    const [, asked, answer = ''] = await cockpit
+    const [, asked, answer = ''] = await instructorView
       .locator('dl.session-moment')
       .waitFor()
-      .then(() => cockpit.locator('.session-moment dd').allTextContents())
+      .then(() => instructorView.locator('.session-moment dd').allTextContents())
     await wall.locator('.wall-foot b', { hasText: asked ?? '' }).waitFor()
     await shoot('moment')
     await next('The answer')
@@ -174,9 +174,9 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await next(sheetTitle('partition-table', 'en'))
     await wall.getByText('0 handed in').waitFor()
     await handIn('partition-table', 'Open the sheet')
-    await Promise.all([wall, cockpit].map(page => page.getByText('2 handed in').waitFor()))
+    await Promise.all([wall, instructorView].map(page => page.getByText('2 handed in').waitFor()))
     await shoot('sheet')
-    for (const page of [cockpit, wall, ada]) expect(await barriers(page)).toEqual([])
+    for (const page of [instructorView, wall, ada]) expect(await barriers(page)).toEqual([])
 
     // Ada still has her sheet open when the class moves on.
     const behind = await openSheet(ada, 'Open the sheet')
@@ -184,19 +184,19 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await cards('Concepts 2', 'clocks')
     await behind.getByText('The class has gone on.').waitFor()
     expect(await behind.getByRole('timer').count()).toBe(0)
-    await cockpit.keyboard.press('a')
+    await instructorView.keyboard.press('a')
     await behind.getByText('A question is open.').waitFor()
     await shoot('called-back', { sheet: behind })
     await leave(behind)
     for (const words of ['Show the votes', 'Show the answer', 'Take the question off']) await next(words)
-    await cockpit.locator('.session-next', { hasText: 'Lamport clocks' }).waitFor()
+    await instructorView.locator('.session-next', { hasText: 'Lamport clocks' }).waitFor()
     await cards('Concepts 2', 'lamport')
-    await cockpit.reload()
+    await instructorView.reload()
     await standsAt('Concepts 2')
     await cards('Concepts 2', 'vectors', 'failures', 'slow-or-dead')
     await cards('Discuss', 'cap', 'degrade')
     await next('A blank wall')
-    await onScreens('.slide-blank', [cockpit, wall])
+    await onScreens('.slide-blank', [instructorView, wall])
     await shoot('pairs')
     await next('The five sentences')
     await Promise.all([wall, ada].map(page => page.getByText(/^The slowest answers decide/).waitFor()))
@@ -211,7 +211,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await shoot('home')
     for (const sheet of ['time-budget', 'explain'] as const) await handIn(sheet, sheetTitle(sheet, 'en'))
 
-    const [marks] = await Promise.all([cockpit.context().waitForEvent('page'), next('Go to the marks')])
+    const [marks] = await Promise.all([instructorView.context().waitForEvent('page'), next('Go to the marks')])
     for (const sheet of DELIVERABLES) {
       const piles = marks.locator('.marking-head select')
       await piles.selectOption(`sheet.${sheet}.r1`)

@@ -11,11 +11,11 @@ describe.skipIf(needs('chromium'))('a start position in a class', () => {
     const { code, secret } = await openAt(at.served.url)
     const host = await joinAt(at.served.url, code, { role: 'host', secret })
     await done(host.command({ kind: 'set-up', scenario: 'replicated-log', level: 'L2', clusterSize: 3 }))
-    const [cockpit, ada] = await Promise.all([
+    const [instructorView, ada] = await Promise.all([
       at.visit(`/host#${code}.${secret}`),
       at.visit(`/play?code=${code}#name=Ada`),
     ])
-    await cockpit.getByLabel('Start from').selectOption('figure-8')
+    await instructorView.getByLabel('Start from').selectOption('figure-8')
     await until('Ada, and five nodes', () => host.lobby.here === 1 && host.lobby.clusterSize === 5)
     await done(host.command({ kind: 'brief' }))
     await ada.getByRole('heading', { name: /Figure 8/ }).waitFor()
@@ -31,7 +31,7 @@ describe.skipIf(needs('chromium'))('a start position in a class', () => {
     }
     await expect.poll(isCommitted, { timeout: 30_000, interval: STEADY_MS }).toBe(true)
     await done(host.command({ kind: 'end' }))
-    for (const page of [ada, cockpit]) {
+    for (const page of [ada, instructorView]) {
       await page.getByRole('heading', { name: /Is it committed\?/ }).waitFor()
       await page.locator('.closing-round', { hasText: /committed too early.*A committed it at 0:/ }).waitFor()
     }

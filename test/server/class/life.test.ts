@@ -82,8 +82,8 @@ describe('the class lifecycle', () => {
     const nodes = await Promise.all(students.map(async one => (await one.first('self')).self.id))
     expect(nodes.sort()).toEqual(['A', 'A', 'B', 'B'])
     await done(host.command({ kind: 'end' }))
-    const cockpit = await host.first('recordings')
-    expect(cockpit.recordings).toHaveLength(2)
+    const instructorView = await host.first('recordings')
+    expect(instructorView.recordings).toHaveLength(2)
     for (const student of students) expect((await student.first('recordings')).recordings).toHaveLength(1)
   })
 

@@ -32,13 +32,16 @@ test("restores a debrief's results after a restart, even if the next mission is 
 
   served = await serve({ store })
   const back = await joinAt(served.url, code, { role: 'student', name: 'Ana', token })
-  const cockpit = await joinAt(served.url, code, { role: 'host', secret })
-  await until('the end of the reading', () => cockpit.lobby.phase === 'debrief' && cockpit.lobby.readback !== 'reading')
+  const instructorView = await joinAt(served.url, code, { role: 'host', secret })
+  await until(
+    'the end of the reading',
+    () => instructorView.lobby.phase === 'debrief' && instructorView.lobby.readback !== 'reading',
+  )
   const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${secret}` } })
   const wall = (await answer.json()) as WallView
   expect(wall.clusters[0]?.broken.map(({ claim: invariant }) => invariant)).toContain('quorum-to-lead')
-  expect([wall.mission, (await cockpit.first('cockpit')).mission]).toEqual(['election', 'election'])
-  expect(factsOf(cockpit, 0)).toEqual(factsOf(host, 0))
+  expect([wall.mission, (await instructorView.first('cockpit')).mission]).toEqual(['election', 'election'])
+  expect(factsOf(instructorView, 0)).toEqual(factsOf(host, 0))
   expect(await back.first('score')).toEqual(score)
   expect(await textOf('identity')).toBe(text)
 })

@@ -90,9 +90,9 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
   await ana.comeBack()
   expect([wallOf(session).clusters, session.round, session.residency.reading]).toEqual([wall, null, null])
   expect(ana.heard.score).toEqual([wall[0]!.score, wall[0]!.score])
-  const cockpit = await Visitor.host(session)
+  const instructorView = await Visitor.host(session)
   await session.residency.reading
-  expect([factsIn(session), cockpit.heard.cockpit?.length]).toEqual([facts, 1])
+  expect([factsIn(session), instructorView.heard.cockpit?.length]).toEqual([facts, 1])
 })
 
 test('evicts from the network that uses the most memory: unused rounds first, then the largest', () => {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { CockpitView } from '#server/round/cockpit-view.ts'
+import { InstructorFeed } from '#server/round/cockpit-view.ts'
 import type { Page } from '#server/round/page.ts'
 
 beforeEach(() => {
@@ -10,7 +10,7 @@ afterEach(() => {
 })
 
 test('sends at most one snapshot every 5 s, and none after the page has left', () => {
-  const view = new CockpitView([], { round: 1, mission: 'election', level: 'L2' })
+  const view = new InstructorFeed([], { round: 1, mission: 'election', level: 'L2' })
   const shown: number[] = []
   const page = {
     send: (kind: string) => {

@@ -139,7 +139,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, s
     },
   )
   let unpacker = new FactPacker()
-  round.showCockpit({
+  round.subscribeInstructor({
     close() {},
     send(type, body) {
       if (type === 'cockpit') unpacker = new FactPacker()

@@ -83,8 +83,8 @@ test('only an instructor creates, changes or withdraws homework, and only with v
 
 test("a typed name gives no access to another student's work, even after the class has closed", async () => {
   const { host, ada, ben, exercise } = await withHomework()
-  const cockpit = await joinAt(served.url, host.code, { role: 'host', secret: host.key })
-  await done(cockpit.command({ kind: 'close' }))
+  const instructorView = await joinAt(served.url, host.code, { role: 'host', secret: host.key })
+  await done(instructorView.command({ kind: 'close' }))
   const other = await sure(api.setExercise(host, wanted))
   const { students } = await sure(askClassWork(host))
   const passes = await sure(api.askPasses(host, exercise.id))

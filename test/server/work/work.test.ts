@@ -46,7 +46,7 @@ async function withAda(students = 1) {
     page: api.pieceWriter(ada, ITEM, 0),
     hers: { student: ada.id, item: ITEM },
     pieces: async () => (await sure(api.askClassWork(host))).pieces,
-    cockpit: () => joinAt(served.url, host.code, { role: 'host', secret: host.key }),
+    instructorView: () => joinAt(served.url, host.code, { role: 'host', secret: host.key }),
   }
 }
 
@@ -115,8 +115,8 @@ test('refuses an invalid or wrong worksheet and a look-alike name, without enrol
 })
 
 test('a closed class accepts work and grades, and new names only from its instructor', async () => {
-  const { host, page, hers, pieces, cockpit } = await withAda()
-  await (await cockpit()).command({ kind: 'close' })
+  const { host, page, hers, pieces, instructorView } = await withAda()
+  await (await instructorView()).command({ kind: 'close' })
   await expect.poll(async () => (await store.readClass(host.code))?.open).toBe(false)
   await sure(page.handIn(aSheet('from home')))
   await sure(api.markPiece(host, hers, { of: 1, level: 'minimum', line: '' }))
@@ -149,9 +149,9 @@ test('a full roster evicts a student without work', async () => {
 test('work is deleted with its student, with the names and with the class', async () => {
   const left = async (code: string) => (await store.listWork(code, null)).length
   for (const erase of [eraseNames, eraseClass]) {
-    const { host, ada, all, cockpit } = await withAda(2)
+    const { host, ada, all, instructorView } = await withAda(2)
     for (const one of all) await sure(api.pieceWriter(one, ITEM, 0).handIn(aSheet('mine')))
-    await done((await cockpit()).command({ kind: 'remove', student: ada.id }))
+    await done((await instructorView()).command({ kind: 'remove', student: ada.id }))
     expect(await left(host.code)).toBe(1)
     await sure(erase(host.code, host.key))
     expect([await left(host.code), (await api.askClassWork(host)).ok]).toEqual([0, false])

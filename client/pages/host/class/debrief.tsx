@@ -33,7 +33,7 @@ const VIOLATIONS_MAX = 60
 /** The debrief page: violations, metrics, replay links, discussion questions, and the setup of the next round. */
 export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView }) {
   // While the server is reloading the round, the facts that this page holds may be incomplete.
-  const seen = lobby.readback === '' ? session.cockpit.value : null
+  const seen = lobby.readback === '' ? session.classView.value : null
   followFacts(session)
   const replayOf = (cluster: number): string | null =>
     session.recordings.value?.recordings.find(one => one.cluster === cluster)?.id ?? null
@@ -163,7 +163,7 @@ interface Kept {
 }
 
 function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
-  const seen = session.cockpit.value
+  const seen = session.classView.value
   const feed = seen?.feed(VIOLATIONS_MAX) ?? []
   const broken = seen?.clusters.reduce((sum, one) => sum + one.score().violations, 0) ?? 0
   return (
@@ -203,7 +203,7 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
 
 /** Links to the most instructive moment of any cluster's replay, with the reason for choosing it. */
 function WatchThis({ session, replayOf, pars }: Kept) {
-  const seen = session.cockpit.value
+  const seen = session.classView.value
   const nowMs = (one: ClusterSeen): number => one.clock.at(performance.now())
   const isAtPosition = session.recordings.value?.position !== undefined
   const found = worthShowing(
@@ -248,7 +248,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
 }
 
 function MetricsTable({ session, replayOf, pars }: Kept) {
-  const clusters = session.cockpit.value?.clusters ?? []
+  const clusters = session.classView.value?.clusters ?? []
   const asked = clusters.some(one => one.asked)
   const named = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
   return (

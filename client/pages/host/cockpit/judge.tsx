@@ -19,7 +19,7 @@ const feedMost = 8
  * and the current runbook entry.
  */
 export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterSeen | null }) {
-  const seen = session.cockpit.value
+  const seen = session.classView.value
   followFacts(session)
   const [shown, setShown] = useState<FeedItem | null>(null)
   const place = useRef<HTMLElement>(null)

@@ -23,7 +23,7 @@ export function Round({ session, lobby }: InRound) {
   const [cutting, setCutting] = useState<Cutting>(null)
   const [menu, setMenu] = useState<MenuAt | null>(null)
   const [caught, setCaught] = useState<Caught | null>(null)
-  const seen = session.cockpit.value
+  const seen = session.classView.value
   const cluster = selectedCluster(session)
   const select = (index: number): void => {
     if (index < (seen?.clusters.length ?? 0)) {

@@ -134,7 +134,7 @@ export function StageBox(props: StageBoxProps) {
       {cutting !== null ? (
         <CutBar
           cluster={cluster}
-          clusters={session.cockpit.value?.clusters.length ?? 1}
+          clusters={session.classView.value?.clusters.length ?? 1}
           byKeyboard={cutting === 'keyboard'}
           drawn={drawn}
           onCut={cut}

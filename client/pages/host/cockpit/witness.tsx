@@ -15,7 +15,7 @@ const texts = all.judge
  * have prevented it.
  */
 export function Witness({ session, item, onClose }: { session: Session; item: FeedItem; onClose: () => void }) {
-  const cluster = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster)
+  const cluster = session.classView.value?.clusters.find(one => one.cluster === item.cluster)
   const mission = session.mission()
   const facts = witnessOf(session, item)
   const list = useRef<HTMLOListElement>(null)
@@ -113,6 +113,6 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
 
 /** Returns the numbers of the facts that a violation cites, in ascending order. */
 export function witnessOf(session: Session, item: FeedItem): number[] {
-  const violation = session.cockpit.value?.clusters.find(one => one.cluster === item.cluster)?.fact(item.n) ?? null
+  const violation = session.classView.value?.clusters.find(one => one.cluster === item.cluster)?.fact(item.n) ?? null
   return violation === null ? [] : [...new Set([...violation.because, ...violation.before])].toSorted((a, b) => a - b)
 }

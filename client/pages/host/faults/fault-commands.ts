@@ -91,7 +91,7 @@ export async function startWords(
 ): Promise<boolean> {
   const fault = faults[type]
   if (fault === undefined) return false
-  const all = session.cockpit.value?.clusters ?? []
+  const all = session.classView.value?.clusters ?? []
   const clusters = everywhere.value ? all : all.filter(one => one === selectedCluster(session))
   const asked = clusters.map(one =>
     session.command({

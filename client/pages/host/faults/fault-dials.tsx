@@ -48,7 +48,7 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
     cluster === null || mission === null
       ? texts.faults.noCluster
       : refusalOf(fault, resolvedFor(cluster, fault, values), cluster.nodes, mission)
-  const all = session.cockpit.value?.clusters ?? []
+  const all = session.classView.value?.clusters ?? []
   const clusters = everywhere.value ? all.length : 1
   const key = JSON.stringify(preview?.refusal === null ? preview.aim : null)
   useEffect(() => {

@@ -14,7 +14,7 @@ import type { Session } from '../state/session.ts'
  * clusters.
  */
 export function ActiveFaults({ session }: { session: Session }) {
-  const seen = session.cockpit.value
+  const seen = session.classView.value
   followTime(session)
   followFacts(session)
   const nowMs = performance.now()

@@ -125,7 +125,7 @@ function OtherPages({ session, running: { plan, at } }: { session: Session; runn
   )
   if (kind === 'lab') return link('/lab', texts.presenter.openLab)
   if (kind !== 'replay') return null
-  const worst = session.cockpit.value?.feed(1)[0]
+  const worst = session.classView.value?.feed(1)[0]
   const recording = session.recordings.value?.recordings.find(({ cluster }) => cluster === (worst?.cluster ?? 0))
   return recording === undefined
     ? null

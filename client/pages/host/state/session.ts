@@ -11,8 +11,8 @@ import { hostLink } from '../../../link/room/host-link.ts'
 import { inOrder } from '../../../link/room/in-order.ts'
 import type { HostLink } from '../../../link/room/host-link.ts'
 import { hearLooked } from './see-as.ts'
-import { cockpit } from '../../../model/cluster/cockpit.ts'
-import type { ClusterSeen, Cockpit } from '../../../model/cluster/cockpit.ts'
+import { createInstructorModel } from '../../../model/cluster/cockpit.ts'
+import type { ClusterSeen, InstructorModel } from '../../../model/cluster/cockpit.ts'
 import { faults } from '../../../localized/faults.ts'
 import { planErrorWords } from '../../../localized/plan-errors.ts'
 import { faultRefusalWords } from '../../../localized/refusals.ts'
@@ -32,7 +32,7 @@ const sayMs = 6_000
 export interface Session {
   readonly code: string
   readonly link: HostLink
-  readonly cockpit: ReadonlySignal<Cockpit | null>
+  readonly classView: ReadonlySignal<InstructorModel | null>
   readonly recordings: ReadonlySignal<ToClient['recordings'] | null>
   /** The fault plan of the next rounds, or null for the mission's own. */
   readonly plan: ReadonlySignal<ChaosPlan | null>
@@ -71,7 +71,7 @@ export interface Session {
 
 /** Connects to a class as an instructor. The caller must call `close`. */
 export function openSession(code: string, secret: string): Session {
-  const shown = signal<Cockpit | null>(null)
+  const shown = signal<InstructorModel | null>(null)
   const recordings = signal<ToClient['recordings'] | null>(null)
   const plan = signal<ChaosPlan | null>(null)
   const selected = signal(0)
@@ -155,7 +155,7 @@ export function openSession(code: string, secret: string): Session {
   function build(message: ToClient['cockpit']): void {
     const mission = missionNow(message.mission)
     if (mission === null) return
-    const next = cockpit(mission, message.level)
+    const next = createInstructorModel(mission, message.level)
     next.snapshot(message, performance.now())
     next.runs(speed(), performance.now())
     shown.value?.close()
@@ -197,7 +197,7 @@ export function openSession(code: string, secret: string): Session {
     sheet,
     running,
     serverMs: () => Date.now() + aheadMs,
-    cockpit: shown,
+    classView: shown,
     recordings,
     plan,
     selected,
@@ -240,12 +240,12 @@ export function followTime(session: Session): void {
 
 /** Makes the calling component re-render when facts arrive, at most ten times a second. */
 export function followFacts(session: Session): void {
-  void session.cockpit.value?.version.value
+  void session.classView.value?.version.value
 }
 
 /** Returns the selected cluster, or null before the first round. */
 export function selectedCluster(session: Session): ClusterSeen | null {
-  return session.cockpit.value?.clusters[session.selected.value] ?? null
+  return session.classView.value?.clusters[session.selected.value] ?? null
 }
 
 export const leaderOf = (cluster: ClusterSeen): string => cluster.leaders()[0] ?? cluster.nodes[0] ?? 'A'

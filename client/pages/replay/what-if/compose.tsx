@@ -21,7 +21,7 @@ import { faultName, grouped } from '../../../model/faults/groups.ts'
 import { neverAllowed, previewOf } from '../../../model/faults/preview.ts'
 import { leaderAt } from '../../../model/replay/replay.ts'
 import type { Round } from '../../../model/replay/replay.ts'
-import { texts as cockpit } from '../../../texts/cockpit.ts'
+import { texts as instructorView } from '../../../texts/cockpit.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { DecisionPart } from './compose-decision.tsx'
 import { clockText } from '#shared/i18n/format.ts'
@@ -159,7 +159,7 @@ function FaultPart({
         />
       ))}
       <label class="palette-field">
-        <span>{cockpit.faults.lasts}</span>
+        <span>{instructorView.faults.lasts}</span>
         <select
           value={String(lastsMs)}
           onChange={event =>

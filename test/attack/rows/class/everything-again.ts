@@ -1,12 +1,12 @@
 import { setTimeout as rest } from 'node:timers/promises'
-import { COCKPITS_MAX } from '#shared/classroom/limits.ts'
+import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
 import { classOf, done } from '../../../server/harness/classroom.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'
 
 /** A class of the maximum size runs at ten times normal speed, while its instructor pages resync at the rate limit. */
 const STUDENTS = 84
-const PAGES = COCKPITS_MAX - 1
+const PAGES = INSTRUCTOR_PAGES_MAX - 1
 const PLAYED_MS = 4_000
 const ASKED = 36
 const ASK_EVERY_MS = 55
@@ -31,10 +31,10 @@ export const everythingAgain: Attack = {
     await done(host.command({ kind: 'start', chaos: true }))
     await done(host.command({ kind: 'speed', speed: 10 }))
     await rest(PLAYED_MS)
-    const cockpits: RawLine[] = []
-    for (let n = 0; n < PAGES; n++) cockpits.push(await join({ role: 'host', secret, device: `cockpit${n}` }))
+    const instructorViews: RawLine[] = []
+    for (let n = 0; n < PAGES; n++) instructorViews.push(await join({ role: 'host', secret, device: `cockpit${n}` }))
     for (let n = 0; n < ASKED; n++) {
-      for (const one of cockpits) one.say('resync', {})
+      for (const one of instructorViews) one.say('resync', {})
       for (const { heard } of lines) heard.length = 0
       await rest(ASK_EVERY_MS)
     }

@@ -1,4 +1,4 @@
-import { COCKPITS_MAX } from '#shared/classroom/limits.ts'
+import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
 import { REFUSED } from '#shared/wire/messages.ts'
 import { classOf, joinAt } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
@@ -6,7 +6,7 @@ import type { Attack } from '../../attack.ts'
 
 const TRIES = 60
 
-export const manyCockpits: Attack = {
+export const manyInstructorViews: Attack = {
   tried: 'a co-instructor opens cockpits by the dozen, and then one of them again and again',
   async run({ victim: { url } }) {
     const { host, opened } = await classOf(url, 0)
@@ -21,7 +21,7 @@ export const manyCockpits: Attack = {
       )
     let open = 0
     while (open < TRIES && (await opens(co, `page${open}`))) open++
-    foiled(open === COCKPITS_MAX, `${open} cockpits are open`)
+    foiled(open === INSTRUCTOR_PAGES_MAX, `${open} cockpits are open`)
     let again = 0
     while (again < TRIES && (await opens(co, 'page0'))) again++
     foiled(again > 0 && again < TRIES, `a cockpit came back ${again} times`)

@@ -3,8 +3,8 @@ import { toChildArray } from 'preact'
 import type { ComponentChildren, VNode } from 'preact'
 import { Button } from '#client/components/index.ts'
 import { offsetText } from '#client/model/cluster/figure-words.ts'
-import { cockpit } from '#client/model/cluster/cockpit.ts'
-import type { Cockpit } from '#client/model/cluster/cockpit.ts'
+import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
+import type { InstructorModel } from '#client/model/cluster/cockpit.ts'
 import { everywhere } from '#client/pages/host/faults/fault-commands.ts'
 import { BentClocks } from '#client/pages/host/faults/faults-active.tsx'
 import { playRound } from '#shared/recording/play-headless.ts'
@@ -24,13 +24,13 @@ const bump = {
   params: { nodes: ['B'], byMs: -4_000 },
   durationMs: 10_000,
 } as const
-const open: Cockpit[] = []
+const open: InstructorModel[] = []
 afterEach(() => {
   for (const one of open.splice(0)) one.close()
   everywhere.value = false
 })
 
-function bent(): Cockpit['clusters'][number] {
+function bent(): InstructorModel['clusters'][number] {
   const facts: Fact[] = []
   const { settings } = playRound(
     bendable,
@@ -43,7 +43,7 @@ function bent(): Cockpit['clusters'][number] {
     },
     fact => facts.push(fact),
   )
-  const made = cockpit(bendable, 'L2')
+  const made = createInstructorModel(bendable, 'L2')
   open.push(made)
   made.snapshot(
     {

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { cockpit, PANELS_EVERY_MS } from '#client/model/cluster/cockpit.ts'
-import type { Cockpit } from '#client/model/cluster/cockpit.ts'
+import { createInstructorModel, PANELS_EVERY_MS } from '#client/model/cluster/cockpit.ts'
+import type { InstructorModel } from '#client/model/cluster/cockpit.ts'
 import { safetyText, standingText } from '#client/model/cluster/standing-words.ts'
-import { AHEAD_MS_MAX, cockpitClock } from '#client/model/cluster/cockpit-clock.ts'
+import { AHEAD_MS_MAX, createClusterClock } from '#client/model/cluster/cockpit-clock.ts'
 import {
   asksWhoLeads,
   castOf,
@@ -53,9 +53,9 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
     marks: [],
   })),
 })
-const open: Cockpit[] = []
-function opened(facts: Fact[] = [], clusters = 1): Cockpit {
-  const made = cockpit(election, 'L2')
+const open: InstructorModel[] = []
+function opened(facts: Fact[] = [], clusters = 1): InstructorModel {
+  const made = createInstructorModel(election, 'L2')
   open.push(made)
   made.snapshot(snapshot(facts, clusters), 0)
   return made
@@ -207,13 +207,13 @@ describe('InstructorModel', () => {
 
 describe('ClusterClock', () => {
   test('is stopped initially and then runs at the set speed', () => {
-    const clock = cockpitClock(1_000, 0)
+    const clock = createClusterClock(1_000, 0)
     expect(clock.at(500)).toBe(1_000)
     clock.runs(2, 500)
     expect(clock.at(600)).toBe(1_200)
   })
   test('ignores backward jitter but follows a real jump', () => {
-    const clock = cockpitClock(0, 0)
+    const clock = createClusterClock(0, 0)
     clock.runs(1, 0)
     expect(clock.at(500)).toBe(500)
     clock.heard(480, 500)
@@ -225,12 +225,12 @@ describe('ClusterClock', () => {
     expect(clock.at(700)).toBe(20)
   })
   test('stops when the server is silent', () => {
-    const clock = cockpitClock(0, 0)
+    const clock = createClusterClock(0, 0)
     clock.runs(1, 0)
     expect(clock.at(60_000)).toBe(AHEAD_MS_MAX)
   })
   test("shows exactly the server's time while paused", () => {
-    const clock = cockpitClock(0, 0)
+    const clock = createClusterClock(0, 0)
     clock.runs(4, 0)
     clock.at(1_000)
     clock.runs(0, 1_000)
@@ -238,7 +238,7 @@ describe('ClusterClock', () => {
     expect(clock.at(5_000)).toBe(3_960)
   })
   test('does not count a pause as silence', () => {
-    const clock = cockpitClock(0, 0)
+    const clock = createClusterClock(0, 0)
     clock.runs(1, 0)
     clock.runs(0, 100)
     clock.runs(1, 90_000)

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest'
-import { cockpit } from '#client/model/cluster/cockpit.ts'
-import type { Cockpit } from '#client/model/cluster/cockpit.ts'
+import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
+import type { InstructorModel } from '#client/model/cluster/cockpit.ts'
 import { evidence, NAMED_MOST } from '#client/model/replay/evidence.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -9,13 +9,13 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { playedBy } from '../../../shared/analysis/nights.ts'
 
 const election = scenarios['election'] as Mission
-const open: Cockpit[] = []
+const open: InstructorModel[] = []
 afterEach(() => {
   for (const one of open.splice(0)) one.close()
 })
 
-function clustersOf(rules: readonly string[]): Cockpit['clusters'] {
-  const made = cockpit(election, 'L2')
+function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
+  const made = createInstructorModel(election, 'L2')
   open.push(made)
   made.snapshot(
     {
@@ -46,7 +46,7 @@ function clustersOf(rules: readonly string[]): Cockpit['clusters'] {
   )
   return made.clusters
 }
-const say = (facts: string, clusters: Cockpit['clusters']): string | null =>
+const say = (facts: string, clusters: InstructorModel['clusters']): string | null =>
   evidence(
     facts,
     clusters,

@@ -4,7 +4,7 @@ import { passing } from '#client/model/replay/passing.ts'
 import { touchedBy } from '#client/model/faults/preview.ts'
 import { placeOf } from '#client/model/replay/fact-place.ts'
 import { clockOf, hearLooked, knownTo, seenScene } from '#client/pages/host/state/see-as.ts'
-import { cockpit } from '#client/model/cluster/cockpit.ts'
+import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
 import { faults } from '#shared/faults/index.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -71,7 +71,7 @@ describe('packetsVisibleTo', () => {
 })
 
 describe("stage from a node's viewpoint", () => {
-  const made = cockpit(election, 'L2')
+  const made = createInstructorModel(election, 'L2')
   made.snapshot(
     {
       round: 1,

@@ -15,7 +15,7 @@ const SHOWN_MAX = 3
 /** Returns the alerts for clusters that need the instructor's attention, most urgent first. */
 export function needsNow({ session, lobby }: InRound): Need[] {
   const mission = session.mission()
-  const clusters = session.cockpit.value?.clusters ?? []
+  const clusters = session.classView.value?.clusters ?? []
   const away = lobby.clusters.map(
     ({ seats }) => seats.filter(seat => seat.student !== '' && !seat.here && seat.playedBy === 'bot').length,
   )
@@ -40,7 +40,7 @@ export const idleWords = ({ forMs, letters: messages, requests }: IdleSeat): str
 /** Shows which clusters need the instructor's attention, why, and what to say to them. */
 export function Attention({ session, lobby, onSelect }: InRound & { onSelect: (index: number) => void }) {
   followTime(session)
-  const seen = session.cockpit.value?.clusters ?? []
+  const seen = session.classView.value?.clusters ?? []
   const mission = session.mission()
   const needs = needsNow({ session, lobby })
   return (

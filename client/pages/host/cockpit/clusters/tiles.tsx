@@ -21,7 +21,7 @@ export function Tiles({
   lobby: LobbyView
   onSelect: (index: number) => void
 }) {
-  const seen = session.cockpit.value
+  const seen = session.classView.value
   followTime(session)
   const nowMs = performance.now()
   const clusters = seen?.clusters ?? []
