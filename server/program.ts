@@ -1,7 +1,7 @@
 // The server process: reads its settings from the environment, starts the server, prints its URLs, and shuts down
 // gracefully on SIGINT or SIGTERM.
 
-import { reachableHosts } from './infra/reachable-hosts.ts'
+import { reachableAddresses } from './infra/reachable-hosts.ts'
 import { journal } from './infra/journal.ts'
 import { trustIn } from './infra/proxies.ts'
 import { KEEP_DAYS_MAX, KEEP_DAYS_USUAL } from './ownership/retention.ts'
@@ -81,9 +81,9 @@ function sentenceOf(error: unknown, port: number, host: string): string | null {
   }
 }
 
-function say(running: Running, hosts: readonly string[], path = ''): void {
+function say(running: Running, addresses: readonly string[], path = ''): void {
   const lines = [`Netsplit is ready on this machine:   http://localhost:${running.port}${path}/`]
-  for (const reachable of hosts)
+  for (const reachable of addresses)
     lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
   if (running.restored > 0)
     lines.push(
@@ -113,7 +113,7 @@ try {
     keepDays,
     basePath,
   })
-  say(running, await reachableHosts(host), basePath)
+  say(running, await reachableAddresses(host), basePath)
   let stopping = false
   const stop = (): void => {
     // A second signal exits immediately.

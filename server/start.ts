@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { defineRoom, defineServer, matchMaker } from '@colyseus/core'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
-import { reachableHosts } from './infra/reachable-hosts.ts'
+import { reachableAddresses } from './infra/reachable-hosts.ts'
 import { app } from './http/app.ts'
 import { ClassRoom } from './socket/class-room.ts'
 import { Classes, ROOM } from './ownership/classes.ts'
@@ -149,7 +149,7 @@ export async function startServer(options: StartOptions): Promise<Running> {
         classes,
         store,
         lease,
-        options.address ?? `http://${(await reachableHosts(options.host))[0] ?? '127.0.0.1'}:${port}`,
+        options.address ?? `http://${(await reachableAddresses(options.host))[0] ?? '127.0.0.1'}:${port}`,
       )
     const restored = classes.size
     classes.sweepOn()

@@ -4,8 +4,8 @@ import { texts } from '../texts/survey.ts'
 
 /** Describes the status of a pre- or post-survey for the instructor. Null means that it has not started. */
 export function sittingWords(sitting: SittingTold | null): string {
-  const { host } = texts
-  if (sitting === null) return host.notBegun
-  const state = (sitting.open ? host.open : host.closed)(sitting.answered)
-  return sitting.sums === null ? `${state} ${host.tooFew(SURVEY_STUDENTS_MIN)}` : state
+  const { instructor } = texts
+  if (sitting === null) return instructor.notBegun
+  const state = (sitting.open ? instructor.open : instructor.closed)(sitting.answered)
+  return sitting.sums === null ? `${state} ${instructor.tooFew(SURVEY_STUDENTS_MIN)}` : state
 }

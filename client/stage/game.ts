@@ -20,14 +20,14 @@ export type Game = Omit<StageHandle, 'rendererName'>
  * second is enough. Calls `onSlow` once if the frame rate in the first seconds is too low.
  */
 export function startGame(
-  host: HTMLElement,
+  container: HTMLElement,
   options: StageOptions,
   renderer: 'webgl' | 'canvas',
   onSlow: () => void,
 ): Game {
-  const palette = readPalette(host)
+  const palette = readPalette(container)
   const pixelScale = Math.min(2, devicePixelRatio || 1)
-  const size = { width: Math.max(1, host.clientWidth), height: Math.max(1, host.clientHeight) }
+  const size = { width: Math.max(1, container.clientWidth), height: Math.max(1, container.clientHeight) }
   const trial = { fromMs: 0, frames: 0 }
   let placed = placeScene(options.scene(), size)
   /** Null before Phaser has started and after `destroy`. */
@@ -61,7 +61,7 @@ export function startGame(
   document.addEventListener('visibilitychange', onShown)
 
   const pointer = followPointer(
-    host,
+    container,
     options,
     () => placed.spots,
     line => {
@@ -75,7 +75,7 @@ export function startGame(
     // black box.
     canvas: document.createElement('canvas'),
     type: renderer === 'webgl' ? Phaser.WEBGL : Phaser.CANVAS,
-    parent: host,
+    parent: container,
     banner: false,
     audio: { noAudio: true },
     backgroundColor: palette.stage,
@@ -101,14 +101,14 @@ export function startGame(
     if (!document.hidden && trial.frames / (trialMs / 1000) < framesPerSecondMin) onSlow()
   }, trialMs + 500)
   const resizing = new ResizeObserver(() => {
-    const { clientWidth: width, clientHeight: height } = host
+    const { clientWidth: width, clientHeight: height } = container
     if (width === 0 || height === 0 || (width === size.width && height === size.height)) return
     Object.assign(size, { width, height })
     game.scale.resize(width * pixelScale, height * pixelScale)
     poll()
     game.loop.tick()
   })
-  resizing.observe(host)
+  resizing.observe(container)
   // Repaint text that was drawn before the font loaded.
   document.fonts.ready.then(
     () => {

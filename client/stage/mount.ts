@@ -6,7 +6,7 @@ import type { StageHandle, StageOptions } from './scene.ts'
  * Renders scenes into `container` until destroyed. The renderer `auto` uses WebGL only if it is hardware-accelerated,
  * and falls back to Canvas if it is too slow. Sizes are in CSS pixels, and the container may be resized at any time.
  */
-export function mountStage(host: HTMLElement, options: StageOptions): StageHandle {
+export function mountStage(container: HTMLElement, options: StageOptions): StageHandle {
   const { renderer: asked = 'auto' } = options
   let renderer = asked === 'auto' ? (hardwareDraws() ? 'webgl' : 'canvas') : asked
   let cutDrawing = false
@@ -14,10 +14,10 @@ export function mountStage(host: HTMLElement, options: StageOptions): StageHandl
     if (asked !== 'auto' || renderer === 'canvas') return
     game.destroy()
     renderer = 'canvas'
-    game = startGame(host, options, renderer, () => undefined)
+    game = startGame(container, options, renderer, () => undefined)
     game.setCutDrawing(cutDrawing)
   }
-  let game = startGame(host, options, renderer, takeCanvas)
+  let game = startGame(container, options, renderer, takeCanvas)
   return {
     redraw: () => game.redraw(),
     destroy: () => game.destroy(),

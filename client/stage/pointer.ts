@@ -41,7 +41,7 @@ export interface Pointer {
 
 /** Tracks the pointer on `container` until stopped. Calls `showLine` during a drag, and with null when it ends. */
 export function followPointer(
-  host: HTMLElement,
+  container: HTMLElement,
   options: StageOptions,
   spots: () => Record<string, Spot>,
   showLine: (line: readonly [Point, Point] | null) => void,
@@ -50,9 +50,9 @@ export function followPointer(
   let from: Point | null = null
   let aimed = 'null'
   const pointOf = (event: PointerEvent): Point => {
-    const box = host.getBoundingClientRect()
+    const box = container.getBoundingClientRect()
     // The screen of a paused node is scaled down with CSS.
-    const scale = box.width / host.offsetWidth
+    const scale = box.width / container.offsetWidth
     return { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }
   }
   /** Returns the two sides of the dragged line, or null if it is too short or separates nothing. */
@@ -72,12 +72,12 @@ export function followPointer(
   const on = (
     type: 'pointerdown' | 'pointermove' | 'pointerup' | 'pointercancel',
     act: (event: PointerEvent) => void,
-  ) => host.addEventListener(type, act, listening)
+  ) => container.addEventListener(type, act, listening)
   on('pointerdown', event => {
     const at = pointOf(event)
     if (cutDrawing) {
       from = at
-      host.setPointerCapture(event.pointerId)
+      container.setPointerCapture(event.pointerId)
       return
     }
     const id = nodeAt(spots(), at.x, at.y)

@@ -100,7 +100,7 @@ export const english = {
     left: 'You left the class.',
   },
   proxy: {
-    changesHost: (own: string, seen: string): string =>
+    changesInstructor: (own: string, seen: string): string =>
       `A proxy changes the address ${own} to ${seen}, so the server refuses this page. Ask whoever runs the server to pass the Host header on as it came.`,
     noServer: (status: number): string =>
       `A proxy answers (${status}), but the server behind it does not. If this lasts, tell whoever runs the server.`,
@@ -115,11 +115,11 @@ export const english = {
       student: 'If that does not help, show this to your instructor, or to whoever runs the network:',
       instructor: 'If that does not help, hand this on to whoever runs the network:',
     },
-    request: (host: string): string => `Please allow WebSocket connections to ${host}.`,
+    request: (hostname: string): string => `Please allow WebSocket connections to ${hostname}.`,
     waits: 'Leave this page open. It comes in by itself as soon as it can.',
     test: 'Test this laptop',
-    short: (host: string): string =>
-      `This network blocks the game. Ask whoever runs it to allow WebSocket connections to ${host}. This page tries again by itself.`,
+    short: (hostname: string): string =>
+      `This network blocks the game. Ask whoever runs it to allow WebSocket connections to ${hostname}. This page tries again by itself.`,
   },
 }
 

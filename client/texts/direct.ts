@@ -105,7 +105,7 @@ export const english = {
     showOwn: 'Show it',
     pages: (pages: number): string =>
       pages === 1 ? 'You are the only instructor here.' : `${pages} pages of instructors are open.`,
-    onlyHost: 'Only the host of the class hands out its other links.',
+    onlyInstructor: 'Only the host of the class hands out its other links.',
   },
   scores: {
     label: "Safety and p99 on students' screens and the wall",

@@ -68,10 +68,10 @@ export const english = {
   },
   join: {
     label: 'How to join',
-    open: (host: string): [string, string, string] => ['Open', host, 'and type'],
+    open: (hostname: string): [string, string, string] => ['Open', hostname, 'and type'],
     code: (chars: string): string => `Code ${chars}`,
     camera: "Join with a phone's camera",
-    others: (hosts: string): string => `If that does not open: ${hosts}`,
+    others: (hostnames: string): string => `If that does not open: ${hostnames}`,
     trouble: 'Somebody cannot come in? Test their laptop:',
   },
   roster: {

@@ -44,22 +44,22 @@ export const english = {
     opening: 'The connection is being opened.',
     metrics: (median: string, worst: string): string => `${median} ms there and back, ${worst} ms at worst`,
     silent: 'The server does not answer.',
-    askSilent: (host: string): string =>
-      `Check that this laptop is on the right network and has no VPN on. If it is, ask your instructor whether the server runs at ${host}.`,
+    askSilent: (hostname: string): string =>
+      `Check that this laptop is on the right network and has no VPN on. If it is, ask your instructor whether the server runs at ${hostname}.`,
     shut: 'Pages arrive, but this network blocks the WebSocket connection that the game needs.',
-    askShut: (host: string): string =>
-      `Ask your network's administrator to allow WebSocket connections to ${host}. If this laptop uses a VPN, switch it off first.`,
+    askShut: (hostname: string): string =>
+      `Ask your network's administrator to allow WebSocket connections to ${hostname}. If this laptop uses a VPN, switch it off first.`,
     cut: (seconds: string): string => `The connection opened, and was cut after ${seconds} s.`,
-    askCut: (host: string): string =>
-      `Ask your network's administrator to let WebSocket connections to ${host} stay open for two hours.`,
+    askCut: (hostname: string): string =>
+      `Ask your network's administrator to let WebSocket connections to ${hostname} stay open for two hours.`,
     tryingAgain: (seconds: string): string =>
       `The connection was cut after ${seconds} s. It is being opened once more.`,
     back: (seconds: string): string =>
       `The connection was lost once, after ${seconds} s, and came back: the server restarted, or the network was away for a moment.`,
     askBack: 'The game comes back by itself after this. If it happens again and again, tell your instructor.',
     mute: 'The connection opened, but nothing comes back through it.',
-    askMute: (host: string): string =>
-      `Ask your network's administrator to let the messages of WebSocket connections to ${host} through, not only their beginning.`,
+    askMute: (hostname: string): string =>
+      `Ask your network's administrator to let the messages of WebSocket connections to ${hostname} through, not only their beginning.`,
     busy: 'Too many laptops are being tested at this moment.',
     askBusy: 'Wait a minute, then test again.',
     stalls: (seconds: string): string => `Answers stood still for up to ${seconds} s.`,

@@ -3,7 +3,7 @@ import type { Words } from './language.ts'
 
 /** Text of the slides between rounds, apart from the concept cards. */
 export const english = {
-  join: (host: string): string => `Join at ${host} with`,
+  join: (hostname: string): string => `Join at ${hostname} with`,
   blank: 'The wall is blank.',
   sheet: {
     kicker: 'Worksheet',

@@ -21,7 +21,7 @@ export const english = {
     solution: 'You see the right answers at the end of the course.',
     solved: 'The right answers',
   },
-  host: {
+  instructor: {
     words:
       'The same eight questions at the beginning and at the end of the course, without names. Students answer at their own pace, between rounds or at home, for as long as you leave them open.',
     notBegun: 'Not begun.',

@@ -4,7 +4,7 @@ import type { Words } from './language.ts'
 /** Text of the projector view. It must never include a student's name. */
 export const english = {
   pageTitle: 'The wall, Netsplit',
-  open: (host: string): [string, string, string] => ['Open', host, 'and type'],
+  open: (hostname: string): [string, string, string] => ['Open', hostname, 'and type'],
   here: (here: number, seats: number): [string, string] => [String(here), here <= seats ? `of ${seats} here` : 'here'],
   noAccount: 'No account, no email. You get a made-up name.',
   join: 'join:',

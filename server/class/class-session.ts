@@ -29,7 +29,7 @@ import { Newcomers } from './attendance/newcomers.ts'
 import { Questions } from './questions.ts'
 import { RecordStore } from './record-store.ts'
 import { receive } from './receive.ts'
-import { authorOf, hostAuthor } from './reply.ts'
+import { authorOf, instructorAuthor } from './reply.ts'
 import { DiskQuota } from './resources/disk-quota.ts'
 import type { DiskLimits } from './resources/disk-quota.ts'
 import type { MemoryBudget } from './resources/memory-budget.ts'
@@ -46,7 +46,7 @@ export interface ClassParts {
   store: Store
   classId: string
   ownerEpoch: number
-  hostSecretHash: string
+  instructorSecretHash: string
   record: ClassRecord
   /** The memory budget and the disk limits are shared by all classes on the server. */
   memory: MemoryBudget
@@ -118,7 +118,7 @@ export class ClassSession implements Commandable {
       parts.wallMs,
     )
     this.quota = new DiskQuota(parts.disk, {
-      low: text => this.connections.tellHost({ text, kind: 'warning' }),
+      low: text => this.connections.notifyInstructors({ text, kind: 'warning' }),
       exceeded: text => this.#rounds.cutShort(text),
     })
     this.#isLogUnread = parts.record.round > 0
@@ -148,8 +148,8 @@ export class ClassSession implements Commandable {
   get absent(): ReadonlySet<string> {
     return this.seats.absent
   }
-  get hostSecretHash(): string {
-    return this.#parts.hostSecretHash
+  get instructorSecretHash(): string {
+    return this.#parts.instructorSecretHash
   }
   get isServed(): boolean {
     return !this.#hasEnded
@@ -169,9 +169,9 @@ export class ClassSession implements Commandable {
 
   /** Checks whether a join would be admitted. Has no side effects. */
   admits(options: JoinOptions): Admission {
-    return admits(this.record, this.#parts.hostSecretHash, options, {
+    return admits(this.record, this.#parts.instructorSecretHash, options, {
       absent: this.absent,
-      devices: [...this.connections.hosts.keys()],
+      devices: [...this.connections.instructors.keys()],
       makesRoom: () => this.newcomers.givesWay(this.record) !== null,
       isElsewhere: (student, load) => this.connections.isElsewhere(student, load),
     })
@@ -192,7 +192,7 @@ export class ClassSession implements Commandable {
     if (this.record.round > 0 && this.admits(options).ok) await this.#prepareFor(options.role)
     const who = this.#admitted(options)
     this.network ||= page.network ?? ''
-    if (who.role === 'host') await this.#seatHost(who, page, options)
+    if (who.role === 'host') await this.#admitInstructor(who, page, options)
     else if (who.role === 'student') await this.#seatStudent(who.id, page, options)
     else return this.#seatNewcomer(who.name, page)
     return who
@@ -230,7 +230,7 @@ export class ClassSession implements Commandable {
     this.#isLogUnread = false
   }
 
-  async #seatHost(who: Extract<Who, { role: 'host' }>, page: Page, options: JoinOptions): Promise<void> {
+  async #admitInstructor(who: Extract<Who, { role: 'host' }>, page: Page, options: JoinOptions): Promise<void> {
     const links = who.rank === 'host' && options.role === 'host' ? keysOf(options.secret) : null
     if (links !== null && this.record.keys === undefined)
       await this.recordStore.change(record =>
@@ -239,27 +239,27 @@ export class ClassSession implements Commandable {
     this.#admitted(options)
     if (!this.allowances.takeOpening(who.rank, performance.now()))
       throw new JoinRefused(REFUSED.full, 'This class was opened too often. Wait a few seconds, then try again.')
-    const before = this.connections.hosts.get(who.device)
+    const before = this.connections.instructors.get(who.device)
     if (before !== undefined) this.round?.unsubscribeInstructor(before)
     this.connections.enter(who, page)
     page.send('hostWelcome', {
-      nextSeq: this.commandNumbers.next(hostAuthor(who.device)),
+      nextSeq: this.commandNumbers.next(instructorAuthor(who.device)),
       title: this.record.title,
       links,
     })
-    this.#tellHostsCount()
+    this.#sendInstructorCount()
     page.send('plan', { plan: this.record.plan ?? null })
     this.#sessionTeller.tell(page)
     this.connections.tellNews()
     this.round?.subscribeInstructor(page)
-    this.questions.tellHost(page)
-    this.survey.tellHost(page)
+    this.questions.sendToInstructor(page)
+    this.survey.sendToInstructor(page)
     page.send('idle', this.idle.told)
     this.#rounds.tellRecordings()
   }
 
-  #tellHostsCount(): void {
-    this.connections.toHosts('hosts', { pages: this.connections.hosts.size })
+  #sendInstructorCount(): void {
+    this.connections.sendToInstructors('hosts', { pages: this.connections.instructors.size })
   }
 
   async #seatNewcomer(name: string, page: Page): Promise<Who> {
@@ -299,7 +299,7 @@ export class ClassSession implements Commandable {
     if (!this.connections.leave(who, page)) return
     if (who.role === 'host') {
       this.round?.unsubscribeInstructor(page)
-      return this.#tellHostsCount()
+      return this.#sendInstructorCount()
     }
     this.newcomers.leave(who.id)
     this.seats.leave(who.id)

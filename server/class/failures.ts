@@ -42,13 +42,13 @@ export class Failures {
   /** Sets the displayed reason for a pause that the instructor did not request, and sends it to them as a notice. */
   explain(text: string): void {
     this.#context.round?.explain(text)
-    this.#context.connections.tellHost({ text, kind: 'info' })
+    this.#context.connections.notifyInstructors({ text, kind: 'info' })
     this.#context.changed()
   }
 
   #freeze(text: string): void {
     this.#context.round?.freeze(text)
-    this.#context.connections.tellHost({ text, kind: 'warning' })
+    this.#context.connections.notifyInstructors({ text, kind: 'warning' })
     this.#context.changed()
   }
 }

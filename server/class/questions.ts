@@ -97,7 +97,7 @@ export class Questions {
     const wasShown = this.#context.record.question?.shows === 'answer'
     const refusal = await changeUnseen(this.#context, by, record => markAnswer(record, right))
     if (wasShown) return this.#changed(refusal)
-    this.#tellHosts()
+    this.#sendToInstructors()
     return refusal
   }
 
@@ -156,7 +156,7 @@ export class Questions {
     if (context.record.question?.n !== question.n) return null
     this.#answers.set(`${at.cluster}.${at.seat}`, { option: given.option, confidence: given.confidence })
     this.tellStudent(id)
-    this.#tellHostsSoon()
+    this.#scheduleTallyUpdate()
     return null
   }
 
@@ -168,7 +168,7 @@ export class Questions {
     const kept = await turn.kept
     if (!kept.ok) return kept.reason
     this.tellStudent(id)
-    this.#tellHostsSoon()
+    this.#scheduleTallyUpdate()
     return null
   }
 
@@ -262,32 +262,32 @@ export class Questions {
   }
 
   tellAll(): void {
-    this.#tellHosts()
+    this.#sendToInstructors()
     for (const id of this.#context.connections.students.keys()) this.tellStudent(id)
   }
 
-  tellHost(page: Page): void {
+  sendToInstructor(page: Page): void {
     page.send('question', { question: this.seenBy({ role: 'host' }) })
   }
 
   /** Sends the question to a student who has joined, and updates the instructors' counts. */
   enter(id: string): void {
     this.tellStudent(id)
-    this.#tellHostsSoon()
+    this.#scheduleTallyUpdate()
   }
 
   tellStudent(id: string): void {
     this.#context.connections.students.get(id)?.send('question', { question: this.seenBy({ role: 'student', id }) })
   }
 
-  #tellHosts(): void {
-    this.#context.connections.toHosts('question', { question: this.seenBy({ role: 'host' }) })
+  #sendToInstructors(): void {
+    this.#context.connections.sendToInstructors('question', { question: this.seenBy({ role: 'host' }) })
   }
 
-  #tellHostsSoon(): void {
+  #scheduleTallyUpdate(): void {
     this.#telling ??= setTimeout(() => {
       this.#telling = null
-      this.#tellHosts()
+      this.#sendToInstructors()
     }, TALLY_WALL_MS)
   }
 

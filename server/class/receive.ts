@@ -7,7 +7,7 @@ import type { CommandNumbers } from './commands/command-numbers.ts'
 import type { IdleStudents } from './attendance/idle-students.ts'
 import { runCommand } from './commands/run-command.ts'
 import type { Commandable } from './commands/run-command.ts'
-import { answer, authorOf, hostAuthor } from './reply.ts'
+import { answer, authorOf, instructorAuthor } from './reply.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 import { placeBet } from './bets.ts'
 
@@ -70,7 +70,7 @@ export async function receive(session: Receiving, who: Who, page: Page, message:
       assert(who.role === 'host', UNCHECKED)
       if (who.rank === 'co' && command.kind === 'close')
         return page.send('nack', { seq, reason: 'Only the host can end the class.' })
-      const commanded = { author: hostAuthor(who.device), seq }
+      const commanded = { author: instructorAuthor(who.device), seq }
       return answer(page, seq, () =>
         session.commandNumbers.once(commanded, () => runCommand(session, commanded, command)),
       )

@@ -1,4 +1,4 @@
-import { HOST } from '#shared/classroom/class-record.ts'
+import { DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 import { NotStored } from '../round/class-log.ts'
 import { inputs } from '../infra/metrics.ts'
@@ -10,8 +10,8 @@ export function authorOf(student: string): string {
 }
 
 /** Returns the author of the commands from one instructor device. */
-export function hostAuthor(device: string): string {
-  return device === '' ? HOST : `${HOST}:${device}`
+export function instructorAuthor(device: string): string {
+  return device === '' ? DEFAULT_AUTHOR : `${DEFAULT_AUTHOR}:${device}`
 }
 
 /**

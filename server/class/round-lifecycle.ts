@@ -91,7 +91,7 @@ export class RoundLifecycle {
     this.#class.idle.clear()
     this.current = round
     this.#class.scores.follow(round)
-    for (const page of this.#class.connections.hosts.values()) round.subscribeInstructor(page)
+    for (const page of this.#class.connections.instructors.values()) round.subscribeInstructor(page)
     for (const id of this.#class.connections.students.keys()) this.#class.seats.show(id)
   }
 
@@ -137,7 +137,7 @@ export class RoundLifecycle {
     this.#unawaited(
       ended.then(
         () => {
-          connections.tellHost({ text, kind: 'warning' })
+          connections.notifyInstructors({ text, kind: 'warning' })
           connections.tellStudents({ text, kind: 'warning' })
         },
         (error: unknown) => {
@@ -183,7 +183,7 @@ export class RoundLifecycle {
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
     const { scenario: mission, position } = playing.setUp
     const played = { round: playing.round, mission, ...(position === undefined ? {} : { position }) }
-    this.#class.connections.toHosts('recordings', { ...played, recordings: all })
+    this.#class.connections.sendToInstructors('recordings', { ...played, recordings: all })
     for (const [id, page] of this.#class.connections.students) {
       const at = seatOf(this.#class.record, id)
       page.send('recordings', { ...played, recordings: all.filter(one => one.cluster === at?.cluster) })

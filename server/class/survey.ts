@@ -30,7 +30,7 @@ export class Survey {
     const refusal = await changeUnseen(this.#context, by, record => (open ? openSurvey : closeSurvey)(record, time))
     if (refusal !== null) return refusal
     for (const page of this.#context.connections.students.values()) this.#tellStudent(page)
-    this.#tellHosts()
+    this.#sendToInstructors()
     return null
   }
 
@@ -42,7 +42,7 @@ export class Survey {
     const receipt = this.#receiptOf(page, time)
     const kept = await this.#context.recordStore.change(
       record => answerSurvey(record, time, receipt, choices),
-      () => this.#tellHosts(),
+      () => this.#sendToInstructors(),
     )
     if (!kept.ok) return kept.reason
     this.#tellStudent(page)
@@ -56,12 +56,12 @@ export class Survey {
   }
 
   /** Sends the totals to an instructor's page that has just joined. */
-  tellHost(page: Page): void {
+  sendToInstructor(page: Page): void {
     if (this.#context.record.survey !== undefined) page.send('sittings', sittingsOf(this.#context.record))
   }
 
-  #tellHosts(): void {
-    this.#context.connections.toHosts('sittings', sittingsOf(this.#context.record))
+  #sendToInstructors(): void {
+    this.#context.connections.sendToInstructors('sittings', sittingsOf(this.#context.record))
   }
 
   #tellStudent(page: Page): void {

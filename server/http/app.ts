@@ -3,7 +3,7 @@ import express from 'express'
 import type { Express, NextFunction, Request, Response } from 'express'
 import { REFUSED } from '#shared/wire/messages.ts'
 import { parseJoin, parseOpening } from '#shared/wire/parse.ts'
-import { reachableHosts } from '../infra/reachable-hosts.ts'
+import { reachableAddresses } from '../infra/reachable-hosts.ts'
 import type { Classes } from '../ownership/classes.ts'
 import type { Forwarder } from './forward-to-owner.ts'
 import { onlyKeyShown } from './bearer-keys.ts'
@@ -88,7 +88,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
 
   // Lets an instructor view opened on localhost show an address that students can reach.
   web.get('/api/addresses', async (_request, response) => {
-    response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableHosts(host) })
+    response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableAddresses(host) })
   })
 
   web.post('/api/classes', json, async (request, response) => {

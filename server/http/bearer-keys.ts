@@ -61,7 +61,7 @@ export function whoShows(row: ClassRow, keys: readonly ShownKey[]): { asker: Ask
   for (const { code, key } of keys) {
     if (code !== null && code !== row.classId) continue
     const student = record === null ? null : studentOf(record, key)
-    const rank = rankOf(record, row.hostSecretHash, key)
+    const rank = rankOf(record, row.instructorSecretHash, key)
     if (rank !== null)
       asker = { role: 'instructor', rank: asker.role === 'instructor' && asker.rank === 'host' ? 'host' : rank }
     else if (student === null) wrong++

@@ -112,7 +112,7 @@ function createGauges(classes: Classes): Registry {
     sum(({ connections }) => connections.students.size),
   )
   gauge('netsplit_instructors', 'Pages of instructors that are connected.', () =>
-    sum(({ connections }) => connections.hosts.size),
+    sum(({ connections }) => connections.instructors.size),
   )
   gauge('netsplit_rounds', 'Rounds that are being played, paused ones too.', () =>
     sum(({ record }) => (record.phase === 'round' ? 1 : 0)),

@@ -28,12 +28,12 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   })
 
   web.get('/api/classes/:code/keeping', async (request, response) => {
-    const row = await hostsOwn(ports, request, response, 'binned too')
+    const row = await requirePrimaryInstructor(ports, request, response, 'binned too')
     if (row !== null) await tell(row, response)
   })
 
   web.post('/api/classes/:code/back', async (request, response) => {
-    const row = await hostsOwn(ports, request, response, 'binned too')
+    const row = await requirePrimaryInstructor(ports, request, response, 'binned too')
     if (row === null) return
     // A repeated request finds the class already restored.
     if ((await store.readClass(row.classId)) === null) {
@@ -43,14 +43,14 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
       } catch (error) {
         if (!(error instanceof StoreError) || error.code !== 'unknown-class') throw error
         // Since the read, another request has restored the class or it has been deleted permanently.
-        if ((await hostsOwn(ports, request, response)) === null) return
+        if ((await requirePrimaryInstructor(ports, request, response)) === null) return
       }
     }
     await tell(row, response)
   })
 
   web.put('/api/classes/:code/keeping', json, async (request, response) => {
-    const row = await hostsOwn(ports, request, response)
+    const row = await requirePrimaryInstructor(ports, request, response)
     if (row === null) return
     const wanted = parseKeep(request.body)
     if (!wanted.ok) return refuse(response, 400, wanted.reason)
@@ -72,7 +72,12 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
     ['/api/classes/:code', eraseClass],
   ] as const) {
     web.delete(path, async (request: Request<{ code: string }>, response: Response) => {
-      const row = await hostsOwn(ports, request, response, erase === eraseClass ? 'binned too' : 'found')
+      const row = await requirePrimaryInstructor(
+        ports,
+        request,
+        response,
+        erase === eraseClass ? 'binned too' : 'found',
+      )
       if (row === null) return
       const refusal = await erase(ports, row.classId)
       if (refusal === null) response.status(204).end()
@@ -107,7 +112,7 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
  * Returns the class if the request has its primary instructor's key. Otherwise sends an error response and returns
  * null. A soft-deleted class is found only if `which` is 'binned too'.
  */
-async function hostsOwn(
+async function requirePrimaryInstructor(
   ports: RecordingPorts,
   request: Request<{ code: string }>,
   response: Response,

@@ -9,7 +9,7 @@ import { lobbyClusters, lobbyFields } from '../class/lobby.ts'
 /** Returns whether a key grants access to the projector view: the projector key or either instructor key. */
 export function opensWall(session: ClassSession, key: string): boolean {
   const { keys } = session.record
-  const known = [session.hostSecretHash, ...(keys === undefined ? [] : [keys.coHash, keys.wallHash])]
+  const known = [session.instructorSecretHash, ...(keys === undefined ? [] : [keys.coHash, keys.wallHash])]
   return known.some(hash => fits(key, hash))
 }
 

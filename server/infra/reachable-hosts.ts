@@ -42,7 +42,7 @@ function rank(name: string, { address, netmask }: NetworkInterfaceInfo, routed: 
  * Returns the hosts at which others on the local network can reach a server that listens on `host`, likeliest first and
  * formatted for a URL. Returns none if it listens only on loopback.
  */
-export async function reachableHosts(
+export async function reachableAddresses(
   host: string,
   interfaces: Interfaces = networkInterfaces(),
   route = defaultRouteAddress,

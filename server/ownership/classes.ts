@@ -291,7 +291,7 @@ export class Classes {
     if (!title.ok) return { ok: false, status: 400, reason: title.reason }
     if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: FULL }
     const secret = newSecret()
-    const hostSecretHash = hashOf(secret)
+    const instructorSecretHash = hashOf(secret)
     const { co, wall } = keysOf(secret)
     const record = newClass(title.name, { coHash: hashOf(co), wallHash: hashOf(wall) })
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
@@ -300,7 +300,7 @@ export class Classes {
       this.#coming.add(code)
       try {
         const { ownerEpoch } = await this.#store.createClass(
-          { classId: code, createdAtMs, hostSecretHash, body: record },
+          { classId: code, createdAtMs, instructorSecretHash, body: record },
           this.#lease?.serverId,
         )
         this.#lease?.note(code, ownerEpoch)
@@ -309,7 +309,7 @@ export class Classes {
             store: this.#store,
             classId: code,
             ownerEpoch,
-            hostSecretHash,
+            instructorSecretHash,
             record,
             ...this.#parts,
           }),

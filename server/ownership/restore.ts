@@ -53,7 +53,7 @@ export async function restoreClass(
       store,
       classId,
       ownerEpoch,
-      hostSecretHash: row.hostSecretHash,
+      instructorSecretHash: row.instructorSecretHash,
       record,
       ...parts,
     })

@@ -42,10 +42,10 @@ export function storeOver(groups: Groups, release: () => void = () => {}): Store
       groups.ask({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
     putWork: async (...args) => groups.ask({ name: 'putWork', args }, args[2].bytes),
 
-    createClass: async ({ classId, createdAtMs, hostSecretHash, body }, serverId) =>
+    createClass: async ({ classId, createdAtMs, instructorSecretHash, body }, serverId) =>
       groups.ask({
         name: 'createClass',
-        args: [{ classId, createdAtMs, hostSecretHash, body: JSON.stringify(body) }, serverId ?? null],
+        args: [{ classId, createdAtMs, instructorSecretHash, body: JSON.stringify(body) }, serverId ?? null],
       }),
     claim: async (classId, serverId) => groups.ask({ name: 'claim', args: [classId, serverId ?? null] }),
     openClasses: async () => (await groups.ask({ name: 'openClasses', args: [] })).map(toRow),

@@ -14,13 +14,13 @@ export type JsonValue = null | boolean | number | string | object
 export interface ClassRow {
   readonly classId: string // the class code that students type
   readonly createdAtMs: number
-  readonly hostSecretHash: string
+  readonly instructorSecretHash: string
   readonly body: JsonValue
   readonly open: boolean
   readonly closedAtMs: number | null
 }
 
-export type NewClass = Pick<ClassRow, 'classId' | 'createdAtMs' | 'hostSecretHash' | 'body'>
+export type NewClass = Pick<ClassRow, 'classId' | 'createdAtMs' | 'instructorSecretHash' | 'body'>
 
 /** A record of a class's log: an input, a watermark, a digest or a round's header. */
 export interface NewRecord {

@@ -146,10 +146,11 @@ export interface Commanded {
 }
 
 /** The author of commands from an instructor page that has no device id. */
-export const HOST = 'host'
+export const DEFAULT_AUTHOR = 'host'
 
 /** Returns the id under which a command is listed in `appliedCommands`. */
-export const appliedMark = ({ author, seq }: Commanded): number | string => (author === HOST ? seq : `${author} ${seq}`)
+export const appliedMark = ({ author, seq }: Commanded): number | string =>
+  author === DEFAULT_AUTHOR ? seq : `${author} ${seq}`
 
 /** Records that an instructor's command has been applied. */
 export function applied(record: ClassRecord, commanded: Commanded): ClassRecord {

@@ -4,7 +4,7 @@
 export const BUILD_HEADER = 'Netsplit-Build'
 
 /** The `Host` that the server received, sent when it rejects a cross-origin request. A proxy may have rewritten it. */
-export const HOST_SEEN_HEADER = 'Netsplit-Host-Seen'
+export const RECEIVED_HOST_HEADER = 'Netsplit-Host-Seen'
 
 /**
  * Pages send their keys in this header instead of `Authorization`, which a school's proxy may need for its own login.

@@ -48,7 +48,7 @@ export interface ToServer {
   survey: { seq: number; time: SurveyTime; choices: readonly number[] }
   /** A student's bet. It does not affect the simulation and is settled after the round. */
   bet: { seq: number } & PlacedBet
-  command: { seq: number; command: HostCommand }
+  command: { seq: number; command: InstructorCommand }
   /** A student takes their node back from the stand-in bot. An `act` has the same effect. */
   play: { seq: number }
   /** An instructor requests a node's current view. The reply is `looked`. */
@@ -61,7 +61,7 @@ export interface ToServer {
   resync: Record<string, never>
 }
 
-export type HostCommand =
+export type InstructorCommand =
   /**
    * Configures the next round. `minutes` is its wall-clock length and defaults to five. `sameSeed` gives all clusters
    * the same seed, so that they can be compared.

@@ -9,7 +9,7 @@ import { SURVEY_SIZE_MAX } from './survey.ts'
 import { SURVEY_TIMES } from '../classroom/asking/sittings.ts'
 import { DISCLOSURES } from '../classroom/asking/question.ts'
 import { ROUND_MINUTES_MAX, STAND_IN_S, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
-import type { HostCommand, JoinOptions, ToServer } from './messages.ts'
+import type { InstructorCommand, JoinOptions, ToServer } from './messages.ts'
 import { line } from './line.ts'
 import { sessionCommands } from './session/shapes.ts'
 import { KEEPS } from './keeping.ts'
@@ -139,7 +139,7 @@ const command = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
   z.strictObject({ kind: z.literal('close') }),
   ...sessionCommands,
-]) satisfies z.ZodType<HostCommand>
+]) satisfies z.ZodType<InstructorCommand>
 
 const action = z.custom<ToServer['act']['action']>(
   value =>

@@ -47,13 +47,15 @@ export class Others {
 
 async function play(url: string): Promise<void> {
   const { code, secret } = await openAt(url, 'The others')
-  const host = await joinAt(url, code, { role: 'host', secret })
-  const pages: TestPage[] = [host]
+  const instructor = await joinAt(url, code, { role: 'host', secret })
+  const pages: TestPage[] = [instructor]
   for (let n = 1; n <= STUDENTS; n++) pages.push(await joinAt(url, code, { role: 'student', name: `Other ${n}` }))
   // Normal speed, and longer than any attack.
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }))
-  await done(host.command({ kind: 'brief' }))
-  await done(host.command({ kind: 'start', chaos: true }))
+  await done(
+    instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: STUDENTS, minutes: 60 }),
+  )
+  await done(instructor.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'start', chaos: true }))
   let waits: number[] = []
   const asked = new Map<string, number>()
   for (const [index, page] of pages.entries()) {

@@ -94,14 +94,14 @@ export class RawLine {
     origin?: string,
     from?: string,
   ): Promise<RawLine> {
-    const { hostname, port, host } = new URL(url)
+    const { hostname, port, host: instructor } = new URL(url)
     const line = new RawLine(
       connect({ port: Number(port), host: hostname, ...(from === undefined ? {} : { localAddress: from }) }),
     )
     line.socket.write(
       [
         `GET /${processId}/${roomId}?sessionId=${sessionId} HTTP/1.1`,
-        `Host: ${host}`,
+        `Host: ${instructor}`,
         'Upgrade: websocket',
         'Connection: Upgrade',
         'Sec-WebSocket-Version: 13',

@@ -1,5 +1,5 @@
 import { match } from './delay/match.ts'
-import { HOST, School } from './delay/school.ts'
+import { INSTRUCTOR_PAGE, School } from './delay/school.ts'
 import { typeOf } from './delay/bare-page.ts'
 import { BARE, bareCpuMs, sayBarely } from './room/bare.ts'
 import type { Frames } from './room/bare.ts'
@@ -176,12 +176,12 @@ function trafficOf(
     const line = (page: number): number => n * (CLASS + 1) + page
     for (const { page, frame } of school.traffic()) {
       if (frame.atMs < beganMs || frame.atMs > endMs) continue
-      if (page !== HOST) studentBytes += frame.bytes.length + FRAME_BYTES
+      if (page !== INSTRUCTOR_PAGE) studentBytes += frame.bytes.length + FRAME_BYTES
       if (!ANSWERS.has(typeOf(frame))) down.push([line(page), frame.atMs - beganMs, frame.bytes.length])
     }
     for (const { page, atMs, bytes } of school.patches()) {
       if (atMs < beganMs || atMs > endMs) continue
-      if (page !== HOST) studentBytes += bytes + FRAME_BYTES
+      if (page !== INSTRUCTOR_PAGE) studentBytes += bytes + FRAME_BYTES
       down.push([line(page), atMs - beganMs, bytes])
     }
     for (const { page, atMs, bytes } of school.said)

@@ -19,9 +19,9 @@ type BytesByFile = ReadonlyMap<string, number>
 /** Joins a new class through the join page and waits for the round's stage. Returns the bytes transferred. */
 async function visit(browser: Browser, url: string, missionId: string): Promise<{ join: number; later: BytesByFile }> {
   const { code, secret } = await openAt(url, 'Bench')
-  const host = await joinAt(url, code, { role: 'host', secret })
+  const instructor = await joinAt(url, code, { role: 'host', secret })
   // Set the mission first, or the page would also load the class's default mission.
-  await done(host.command({ kind: 'set-up', scenario: missionId, level: 'L2', clusterSize: 5 }))
+  await done(instructor.command({ kind: 'set-up', scenario: missionId, level: 'L2', clusterSize: 5 }))
   const { context, page, cdp, bytes } = await open(browser, null)
   await page.goto(`${url}/?code=${code}`)
   await page.waitForTimeout(SETTLE_MS)
@@ -37,12 +37,12 @@ async function visit(browser: Browser, url: string, missionId: string): Promise<
   })
   await page.getByRole('button', { name: 'Join the class' }).click()
   await page.getByText(', meet your node').waitFor()
-  await done(host.command({ kind: 'brief' }))
-  await done(host.command({ kind: 'start', chaos: true }))
+  await done(instructor.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'start', chaos: true }))
   await page.locator('.stage-host canvas').waitFor()
   await page.waitForTimeout(SETTLE_MS)
   await context.close()
-  await done(host.command({ kind: 'end' }))
+  await done(instructor.command({ kind: 'end' }))
   return { join, later }
 }
 

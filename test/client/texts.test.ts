@@ -13,7 +13,7 @@ import { english as englishSession } from '#client/texts/session.ts'
 import { texts as spanishSession } from '#client/texts/es/session.ts'
 import { english as englishSlides } from '#client/texts/slides.ts'
 import { texts as spanishSlides } from '#client/texts/es/slides.ts'
-import { english as englishHost } from '#client/texts/host.ts'
+import { english as englishInstructor } from '#client/texts/host.ts'
 import { english as englishJoin } from '#client/texts/join.ts'
 import { english as englishLab } from '#client/texts/lab.ts'
 import { english as englishSolo } from '#client/texts/solo.ts'
@@ -35,7 +35,7 @@ import { texts as spanishCourse } from '#client/texts/es/course.ts'
 import { texts as spanishDirect } from '#client/texts/es/direct.ts'
 import { texts as spanishHomework } from '#client/texts/es/homework.ts'
 import { texts as spanishHomeworkTab } from '#client/texts/es/homework-tab.ts'
-import { texts as spanishHost } from '#client/texts/es/host.ts'
+import { texts as spanishInstructor } from '#client/texts/es/host.ts'
 import { texts as spanishJoin } from '#client/texts/es/join.ts'
 import { texts as spanishLab } from '#client/texts/es/lab.ts'
 import { texts as spanishSolo } from '#client/texts/es/solo.ts'
@@ -169,7 +169,7 @@ const SAME = new Set([
 describe.each([
   ['play', englishPlay, spanishPlay],
   ['marks', englishMarks, spanishMarks],
-  ['host', englishHost, spanishHost],
+  ['host', englishInstructor, spanishInstructor],
   ['replay', englishReplay, spanishReplay],
   ['survey', englishSurvey, spanishSurvey],
   ['vote', englishVote, spanishVote],

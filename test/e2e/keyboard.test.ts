@@ -64,7 +64,7 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
     { timeout: 240_000 },
     async () => {
       const { code, secret } = await openAt(at.served.url)
-      const host = await joinAt(at.served.url, code, { role: 'host', secret, device: 'keys' })
+      const instructor = await joinAt(at.served.url, code, { role: 'host', secret, device: 'keys' })
       const page = await withoutMouse(at, '/')
       await page.getByRole('heading', { name: 'You are one machine' }).waitFor()
       await page.keyboard.type(code.toLowerCase())
@@ -72,10 +72,10 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
       await page.keyboard.press('Enter')
       await page.getByText('You are A.').waitFor()
       const peer = await joinAt(at.served.url, code, { role: 'student', name: 'Peer' })
-      await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
-      await done(host.command({ kind: 'brief' }))
+      await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
+      await done(instructor.command({ kind: 'brief' }))
       await page.getByText('Your mission').waitFor()
-      await done(host.command({ kind: 'start', chaos: false }))
+      await done(instructor.command({ kind: 'start', chaos: false }))
       await page.locator('.dock').waitFor()
       await done(peer.act({ kind: 'stand' }))
       await page.locator('.slip-hot').waitFor()
@@ -90,7 +90,7 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
       await page.keyboard.press('Enter')
       await page.getByText('A rule that fits now').waitFor()
       await page.keyboard.press('Enter')
-      await done(host.command({ kind: 'speed', speed: 4 }))
+      await done(instructor.command({ kind: 'speed', speed: 4 }))
       // A follower redirects client requests. A vote request that arrives meanwhile may take the shortcuts, so answer
       // it first.
       const redirect = page.locator('.ticket-hot .key').filter({ hasText: 'Redirect' })
@@ -112,22 +112,22 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
       }
       await sentOn.waitFor()
       await done(
-        host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 28_000 }),
+        instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 28_000 }),
       )
       await page.getByText('You have crashed.').first().waitFor()
       await tabTo(page, 'Term')
       await page.keyboard.press('Enter')
       await page.getByText('You will see.').waitFor()
       await page.getByText(/You foresaw it|Look again/).waitFor()
-      await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
+      await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
       await page.getByText('Your instructor asks').waitFor()
       await page.locator('.now', { hasText: 'Answer your instructor.' }).waitFor()
       await page.waitForTimeout(STEADY_MS)
       await page.keyboard.press('2')
       await page.getByText('Answered.').waitFor()
       await page.locator('.now', { hasText: 'The world stands still until your instructor goes on.' }).waitFor()
-      await done(host.command({ kind: 'resume' }))
-      await done(host.command({ kind: 'end' }))
+      await done(instructor.command({ kind: 'resume' }))
+      await done(instructor.command({ kind: 'end' }))
       await page.getByText('Watch your cluster from above').waitFor()
       await tabTo(page, 'Watch your cluster from above')
       const opened = page.context().waitForEvent('page')

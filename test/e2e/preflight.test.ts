@@ -44,7 +44,7 @@ describe.skipIf(needs('chromium'))('the preflight page', () => {
     const page = await visit(at.browser, `${proxy.url}/preflight`)
     await page.getByRole('heading', { name: 'The game does not work here yet.' }).waitFor()
     expect(await part(page, 'Connection').innerText()).toContain(
-      `Ask your network's administrator to ${ask} ${proxy.host}.`,
+      `Ask your network's administrator to ${ask} ${proxy.instructor}.`,
     )
     expect(await result(page)).toContain('Connection: does not work.')
     await page.context().close()

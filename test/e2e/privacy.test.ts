@@ -87,7 +87,7 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
     const played = await playedClass(at.served.url, 2)
     const { code, secret } = played.opened
     const [id = ''] = played.recordings
-    await done(played.host.command({ kind: 'close' }))
+    await done(played.instructor.command({ kind: 'close' }))
     const page = await at.visit(`/host#${code}.${secret}`)
     await page.getByRole('heading', { name: 'The class is over' }).waitFor()
     await page.getByRole('button', { name: 'Remove the names' }).waitFor()
@@ -121,31 +121,31 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
     } = await playedClass(at.served.url, 1)
     const wall = await at.visit(`/wall#${code}.${wallKey}`)
     const student = await at.visit(addressOfSeat(code, { name: 'Ann', token }))
-    const host = await at.visit(`/host#${code}.${secret}`)
+    const instructor = await at.visit(`/host#${code}.${secret}`)
     await wall.locator('.wall-reveal').waitFor()
     await student.getByRole('button', { name: 'Yes, I am' }).click()
     await student.getByText('The round is over.').waitFor()
-    await host.getByRole('heading', { name: /^Round 1/ }).waitFor()
+    await instructor.getByRole('heading', { name: /^Round 1/ }).waitFor()
     expect(
       (await ask(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })).status,
     ).toBeLessThan(300)
-    for (const page of [wall, student, host]) {
+    for (const page of [wall, student, instructor]) {
       await page.getByText('This class and its rounds were deleted.').waitFor()
       await expect.poll(() => page.getByText(/Replays stay|Try again|has no class|Keep or delete/).count()).toBe(0)
     }
-    await host.goto(`${at.served.url}/privacy#${code}`)
-    await host.getByText('This class and its rounds were deleted.').waitFor()
+    await instructor.goto(`${at.served.url}/privacy#${code}`)
+    await instructor.getByText('This class and its rounds were deleted.').waitFor()
   })
 
   test('does not report a closed class as deleted until it is', async () => {
     const {
       opened: { code, secret },
-      host,
+      instructor,
       wall: wallKey,
     } = await playedClass(at.served.url, 1)
     const wall = await at.visit(`/wall#${code}.${wallKey}`)
     await wall.locator('.wall-reveal').waitFor()
-    await done(host.command({ kind: 'close' }))
+    await done(instructor.command({ kind: 'close' }))
     await wall.getByText('Replays stay where they are.').waitFor()
     await ask(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })
     await wall.getByText('This class and its rounds were deleted.').waitFor()
@@ -160,11 +160,11 @@ describe.skipIf(needs('chromium'))('an expired class', () => {
   test('can be restored by its instructor, and the page reports an implausible server clock', async () => {
     const {
       opened: { code, secret },
-      host,
+      instructor,
     } = await playedClass(at.served.url, 1)
     const nowMs = Date.now()
-    await done(host.command({ kind: 'close' }))
-    await until('the line to end', () => host.closed)
+    await done(instructor.command({ kind: 'close' }))
+    await until('the line to end', () => instructor.closed)
     expect(await store.binUnused({ nowMs, closedBeforeMs: nowMs + 60_000, openBeforeMs: 0 })).toBe(code)
     const page = await at.visit(`/host#${code}.${secret}`)
     await page.getByText(/^Nobody used it for long\. Until .* you can bring it/).waitFor()

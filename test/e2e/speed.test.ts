@@ -16,7 +16,7 @@ import { annAt, back, inRound, seatOf } from './student/ann.ts'
  */
 
 const SEAT_MS = 5_000
-const HOST_MS = 3_000
+const INSTRUCTOR_VIEW_MS = 3_000
 /** Multiplier for the limits, since the server and browser may share two cores with other work. */
 const SLACK = 1.5
 const TEN_MINUTES_MS = 600_000
@@ -46,45 +46,45 @@ describe.skipIf(needs('chromium'))('page latency', () => {
   const playing = annAt(all)
 
   test('returns a laptop to its seat within five seconds after ten minutes of sleep', async () => {
-    const { page, air, host } = await playing()
+    const { page, air, instructor } = await playing()
     await page.clock.install()
     await page.reload()
     await inRound(page)
     // Simulate closing the lid: timers stop and all traffic is lost.
     await page.clock.pauseAt(Date.now() + 1_000)
     air.leaveRange()
-    await until('the bot', () => seatOf(host) === 'Ann A away bot')
+    await until('the bot', () => seatOf(instructor) === 'Ann A away bot')
     air.comeBack()
     const wokeMs = performance.now()
     await page.clock.fastForward(TEN_MINUTES_MS)
     await page.clock.resume()
-    await back(host)
+    await back(instructor)
     expect(performance.now() - wokeMs).toBeLessThan(SEAT_MS * SLACK)
     await page.getByText('You are back. Nothing you did was lost.').waitFor()
     expect(await page.getByText('another tab').count()).toBe(0)
   })
 
   test('restores the student within five seconds of a reload, and the instructor within three', async () => {
-    const { page, host, code, secret } = await playing()
+    const { page, instructor, code, secret } = await playing()
     let beganMs = performance.now()
     await page.reload()
     await inRound(page)
     expect(performance.now() - beganMs).toBeLessThan(SEAT_MS * SLACK)
-    await back(host)
+    await back(instructor)
     const instructorView = await all.visit(`/host#${code}.${secret}`)
     const stage = instructorView.locator('.stage-host canvas')
     await stage.waitFor()
     beganMs = performance.now()
     await instructorView.reload()
     await stage.waitFor()
-    expect(performance.now() - beganMs).toBeLessThan(HOST_MS * SLACK)
+    expect(performance.now() - beganMs).toBeLessThan(INSTRUCTOR_VIEW_MS * SLACK)
   })
 
   test('shows a violation in the instructor view within a second of its cause', async () => {
-    const { opened, host, students } = await classOf(all.served.url, 5)
+    const { opened, instructor, students } = await classOf(all.served.url, 5)
     const page = await all.visit(`/host#${opened.code}.${opened.secret}`)
     // At this level the leader's heartbeats are automatic, and the first one shows that it leads.
-    await startRound(host, 5, false, { level: 'L2' })
+    await startRound(instructor, 5, false, { level: 'L2' })
     await page.locator('.stage-label').nth(4).waitFor()
     await done(students[0]!.act({ kind: 'stand' }))
     const told = page

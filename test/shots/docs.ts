@@ -33,7 +33,7 @@ const CLASSMATES = 'Ben Chen Dara Emil Farah Gus Hana Ivo Jun Kira Luis Mina Noo
 
 interface Classroom {
   code: string
-  host: TestPage
+  instructorPage: TestPage
   classmates: Map<string, TestPage>
   instructor: Page
   projector: Page
@@ -66,8 +66,8 @@ async function open(path: string): Promise<Page> {
 
 async function gatherClass(): Promise<Classroom> {
   const { code, secret } = await openAt(served.url, 'Distributed systems')
-  const host = await joinAt(served.url, code, { role: 'host', secret, device: 'docs' })
-  const { links } = await host.first('hostWelcome')
+  const instructorPage = await joinAt(served.url, code, { role: 'host', secret, device: 'docs' })
+  const { links } = await instructorPage.first('hostWelcome')
   const instructor = await open(`/host#${code}.${secret}`)
   const projector = await open(`/wall#${code}.${links?.wall ?? ''}`)
   const student = await open(`/?code=${code}`)
@@ -76,60 +76,61 @@ async function gatherClass(): Promise<Classroom> {
   await student.getByText('You are A.').waitFor()
   const classmates = new Map<string, TestPage>()
   for (const name of CLASSMATES) classmates.set(name, await joinAt(served.url, code, { role: 'student', name }))
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5, minutes: 3 }))
-  await done(host.command({ kind: 'stand-in', afterS: 0 }))
+  await done(instructorPage.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5, minutes: 3 }))
+  await done(instructorPage.command({ kind: 'stand-in', afterS: 0 }))
   await instructor.getByText('15 students here').waitFor()
   await capture('lobby', instructor)
-  return { code, host, classmates, instructor, projector, student }
+  return { code, instructorPage, classmates, instructor, projector, student }
 }
 
 /** The nodes that lead the first cluster now. */
-function leadersOf(host: TestPage): readonly NodeId[] {
+function leadersOf(instructorPage: TestPage): readonly NodeId[] {
   const leaders = watchLeaders(election)
-  for (const fact of factsOf(host, 0)) leaders.take(fact)
+  for (const fact of factsOf(instructorPage, 0)) leaders.take(fact)
   return leaders.now()
 }
 
-async function playRound({ host, classmates, instructor, projector, student }: Classroom): Promise<void> {
+async function playRound({ instructorPage, classmates, instructor, projector, student }: Classroom): Promise<void> {
   const reach = (atMs: number): Promise<boolean> =>
-    until(`${atMs} ms of the round`, () => (factsOf(host, 0).at(-1)?.atMs ?? 0) >= atMs)
+    until(`${atMs} ms of the round`, () => (factsOf(instructorPage, 0).at(-1)?.atMs ?? 0) >= atMs)
   await instructor.getByRole('button', { name: 'Brief the class' }).click()
   await instructor.getByRole('button', { name: 'Start the round' }).waitFor()
-  await done(host.command({ kind: 'start', chaos: false }))
-  await done(host.command({ kind: 'pause' }))
-  for (const cluster of host.lobby.clusters)
-    for (const seat of cluster.seats) await done(host.command({ kind: 'bot', student: seat.student, on: true }))
-  await done(host.command({ kind: 'speed', speed: 4 }))
-  await done(host.command({ kind: 'resume' }))
+  await done(instructorPage.command({ kind: 'start', chaos: false }))
+  await done(instructorPage.command({ kind: 'pause' }))
+  for (const cluster of instructorPage.lobby.clusters)
+    for (const seat of cluster.seats)
+      await done(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
+  await done(instructorPage.command({ kind: 'speed', speed: 4 }))
+  await done(instructorPage.command({ kind: 'resume' }))
   await reach(45_000)
 
-  const seats = [...(host.lobby.clusters[0]?.seats ?? [])]
-  const [leader] = leadersOf(host)
+  const seats = [...(instructorPage.lobby.clusters[0]?.seats ?? [])]
+  const [leader] = leadersOf(instructorPage)
   // A partition between D, E and the rest is drawn as one line, both in the cluster and in the space-time diagram.
   const rival = seats.find(({ node }) => node === (leader === 'E' ? 'D' : 'E'))
   const rivalPage = classmates.get(rival?.name ?? '')
   if ((leader !== 'D' && leader !== 'E') || rival === undefined || rivalPage === undefined)
     throw new Error('the pictures need D or E as the first leader: try another seed')
   const params = { side: ['D', 'E'] }
-  await done(host.command({ kind: 'fault', cluster: 0, type: 'partition', params, durationMs: 75_000 }))
+  await done(instructorPage.command({ kind: 'fault', cluster: 0, type: 'partition', params, durationMs: 75_000 }))
   const playedByHand = seats.filter(({ node }) => node === 'A' || node === rival.node)
-  for (const seat of playedByHand) await done(host.command({ kind: 'bot', student: seat.student, on: false }))
-  await done(host.command({ kind: 'speed', speed: 1 }))
+  for (const seat of playedByHand) await done(instructorPage.command({ kind: 'bot', student: seat.student, on: false }))
+  await done(instructorPage.command({ kind: 'speed', speed: 1 }))
 
   await student.locator('.slip-hot').waitFor()
   await capture('student', student)
   await student.locator('.slip-hot .key').first().click()
   await done(rivalPage.act({ kind: 'stand' }))
-  await until('a leader on the majority side', () => leadersOf(host).some(node => node !== leader))
+  await until('a leader on the majority side', () => leadersOf(instructorPage).some(node => node !== leader))
   await student.waitForTimeout(RIVAL_DELAY_MS)
   await done(rivalPage.act({ kind: 'lead' }))
   await instructor.getByText('Show the witness').first().waitFor()
   await capture('instructor', instructor)
   await capture('projector', projector)
 
-  for (const seat of playedByHand) await done(host.command({ kind: 'bot', student: seat.student, on: true }))
-  await done(host.command({ kind: 'speed', speed: 4 }))
-  await until('the debrief', () => host.lobby.phase === 'debrief')
+  for (const seat of playedByHand) await done(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
+  await done(instructorPage.command({ kind: 'speed', speed: 4 }))
+  await until('the debrief', () => instructorPage.lobby.phase === 'debrief')
 }
 
 async function reviewRound({ instructor }: Classroom, recording: string): Promise<void> {
@@ -177,7 +178,7 @@ const browser = await launch()
 try {
   const classroom = await gatherClass()
   await playRound(classroom)
-  const { recordings } = await classroom.host.first('recordings')
+  const { recordings } = await classroom.instructorPage.first('recordings')
   const recording = recordings[0]?.id ?? ''
   await reviewRound(classroom, recording)
   await gradeSheets(classroom, recording)

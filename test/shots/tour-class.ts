@@ -17,7 +17,7 @@ export interface Walk {
 export interface Class extends Walk {
   code: string
   secret: string
-  host: TestPage
+  instructor: TestPage
   others: TestPage[]
   student: Page
   instructorView: Page

@@ -5,7 +5,7 @@ import type { Walk } from './tour-class.ts'
 /** Tours the course map: for a new class, after two missions in Spanish with the light theme, and in solo practice. */
 export async function course({ url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url)
-  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const instructorView = await visit(`/host#${code}.${secret}`)
   await instructorView.getByRole('button', { name: 'Map of the course' }).waitFor()
   await look('course-lobby', instructorView)
@@ -16,16 +16,16 @@ export async function course({ url, look, visit }: Walk): Promise<void> {
   await instructorView.getByRole('button', { name: 'Light' }).click()
   const played = stops.slice(0, 2)
   for (const { id } of played) {
-    await startRound(host, 5, false, { mission: id })
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await startRound(instructor, 5, false, { mission: id })
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
   }
   await instructorView.goto(`${url}/host?lang=es#${code}`)
   await instructorView.getByRole('button', { name: 'Mapa del curso' }).click()
   await instructorView.getByText('Jugadas: 2').waitFor()
   await instructorView.getByRole('radio', { name: /^Elección/ }).check()
   await look('course-played-light-es', instructorView, true)
-  await host.leave()
+  await instructor.leave()
   const practice = await visit('/solo')
   await practice.getByText('Begin here').waitFor()
   await look('course-practice', practice, true)

@@ -6,7 +6,7 @@ import type { Class } from './tour-class.ts'
  * Tours the instructor view during a round: a violation, drawing a partition, configuring and running a fault, and
  * viewing as a node.
  */
-export async function hostRound({ instructorView, wall, host, look }: Class): Promise<void> {
+export async function tourInstructorRound({ instructorView, wall, instructor, look }: Class): Promise<void> {
   await instructorView.getByText('Show the witness').first().waitFor()
   await look('host-breach', instructorView, true)
   await instructorView
@@ -43,12 +43,12 @@ export async function hostRound({ instructorView, wall, host, look }: Class): Pr
   await instructorView.getByText('What B knows').first().waitFor()
   await look('host-see-as', instructorView, true)
   await instructorView.getByRole('combobox', { name: /See as/ }).selectOption('')
-  await done(host.command({ kind: 'halt', cluster: null }))
+  await done(instructor.command({ kind: 'halt', cluster: null }))
   await instructorView.getByText('Baseline restored').waitFor()
 }
 
 /** Tours the instructor view's overlays (node menu, roster and links) and the session timer. */
-export async function hostSheets({ instructorView, host, wall, look }: Class): Promise<void> {
+export async function tourInstructorDialogs({ instructorView, instructor, wall, look }: Class): Promise<void> {
   await instructorView.getByRole('button', { name: 'Session', exact: true }).click()
   await instructorView.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
   await instructorView.locator('.session-strip [aria-current="step"]').waitFor()
@@ -79,11 +79,11 @@ export async function hostSheets({ instructorView, host, wall, look }: Class): P
   await look('host-share', instructorView)
   await instructorView.keyboard.press('Escape')
   await instructorView.getByRole('dialog').waitFor({ state: 'hidden' })
-  await done(host.command({ kind: 'scores', live: true }))
+  await done(instructor.command({ kind: 'scores', live: true }))
   await wall.getByText('earned').first().waitFor()
   await look('wall-scores', wall)
-  await done(host.command({ kind: 'pause' }))
+  await done(instructor.command({ kind: 'pause' }))
   await instructorView.getByText('All clusters stand still.').waitFor()
   await look('host-paused', instructorView, true)
-  await done(host.command({ kind: 'resume' }))
+  await done(instructor.command({ kind: 'resume' }))
 }

@@ -5,7 +5,7 @@ import { newContext } from '../e2e/laptops.ts'
 /** Tours a round in Spanish and in the light theme, and the screens for rejected students. */
 export async function others({ browser, url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url, 'Sistemas distribuidos')
-  const host = await joinAt(url, code, { role: 'host', secret, device: 'others' })
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'others' })
   const instructorView = await visit(`/host?lang=es#${code}.${secret}`)
   await instructorView.getByText('Aún no hay nadie').waitFor()
   await look('host-lobby-spanish', instructorView)
@@ -20,10 +20,10 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
     await bright.getByText('You are B.').waitFor()
     await look('lobby-light', bright)
     const third = await joinAt(url, code, { role: 'student', name: 'Tres' })
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
-    await done(host.command({ kind: 'speed', speed: 4 }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
     await done(third.act({ kind: 'stand' }))
     await student.locator('.slip-hot').waitFor()
     await look('play-spanish', student, true)
@@ -33,7 +33,7 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
     await instructorView.getByRole('button', { name: 'Empezar', exact: true }).waitFor()
     await look('host-spanish', instructorView, true)
     // The partition must last until a second instructor view has opened.
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     await instructorView.getByRole('button', { name: 'Empezar', exact: true }).click()
     await instructorView.locator('.fault-chip').first().waitFor()
     const day = await light.newPage()
@@ -47,7 +47,7 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
     await again.goto(`${url}/play?code=${code}`)
     await bright.getByText('opened in another tab').waitFor()
     await look('play-elsewhere', bright)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     await student.getByText('La ronda ha terminado.').waitFor()
     await look('debrief-spanish', student)
     await again.getByText('The round is over.').waitFor()
@@ -57,7 +57,7 @@ export async function others({ browser, url, look, visit }: Walk): Promise<void>
     const replay = await visit(`${(await student.locator('.debrief a.button').getAttribute('href')) ?? ''}?lang=es`)
     await replay.locator('.replay').waitFor()
     await look('replay-spanish', replay, true)
-    await done(host.command({ kind: 'close' }))
+    await done(instructor.command({ kind: 'close' }))
   } finally {
     await light.close()
   }

@@ -6,7 +6,7 @@ import { STEADY_MS } from '#client/model/student/selection.ts'
  * Two peers start an election in the same term and the student votes for both: an active card, a warning and a
  * violation.
  */
-export async function studentVotes({ student, others, host, look }: Class): Promise<void> {
+export async function studentVotes({ student, others, instructor, look }: Class): Promise<void> {
   for (const peer of others) await done(peer.act({ kind: 'stand' }))
   await student.locator('.slip-hot').waitFor()
   await student.locator('.slip').nth(1).waitFor()
@@ -32,35 +32,40 @@ export async function studentVotes({ student, others, host, look }: Class): Prom
   await student.locator('.key-warned').waitFor()
   await look('round-slip-warned', student, true)
   // The warning may have expired during the capture, so press until the violation occurs.
-  const broken = (): boolean => host.all('facts').some(({ facts }) => facts.some(({ kind }) => kind === 'breached'))
+  const broken = (): boolean =>
+    instructor.all('facts').some(({ facts }) => facts.some(({ kind }) => kind === 'breached'))
   for (let tries = 0; tries < 20 && !broken(); tries++) {
     await student.keyboard.press('1')
     await student.waitForTimeout(450)
   }
   await until('the breach', broken)
-  await done(host.command({ kind: 'speed', speed: 4 }))
+  await done(instructor.command({ kind: 'speed', speed: 4 }))
   await student.locator('.ticket').first().waitFor({ timeout: 60_000 })
   await look('round-request', student, true)
 }
 
 /** The node crashes and restarts, is paused and resumes; then the round is paused and the real network fails. */
-export async function studentDown({ student, host, look }: Class): Promise<void> {
-  await done(host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 24_000 }))
+export async function studentDown({ student, instructor, look }: Class): Promise<void> {
+  await done(
+    instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 24_000 }),
+  )
   await student.getByText('You have crashed.').first().waitFor()
   await look('round-crashed', student, true)
   await student.getByText('You restarted').first().waitFor()
   await look('round-restarted', student, true)
-  await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 30_000 }))
+  await done(
+    instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 30_000 }),
+  )
   await student.locator('.asleep').waitFor()
-  await done(host.command({ kind: 'pause' }))
+  await done(instructor.command({ kind: 'pause' }))
   await look('round-paused', student, true)
-  await done(host.command({ kind: 'resume' }))
+  await done(instructor.command({ kind: 'resume' }))
   await student.getByText('Only its clock tells').first().waitFor()
   await look('round-woken', student, true)
-  await done(host.command({ kind: 'pause' }))
+  await done(instructor.command({ kind: 'pause' }))
   await student.getByText('has stopped the world').first().waitFor()
   await look('round-stopped', student, true)
-  await done(host.command({ kind: 'resume' }))
+  await done(instructor.command({ kind: 'resume' }))
   await student.context().setOffline(true)
   await student.getByText('Your network is gone').first().waitFor({ timeout: 30_000 })
   await look('round-lost-network', student, true)
@@ -69,11 +74,19 @@ export async function studentDown({ student, host, look }: Class): Promise<void>
 }
 
 /** The instructor sends a message and asks a question. */
-export async function studentAsked({ student, instructorView, wall, host, own, others, look }: Class): Promise<void> {
+export async function studentAsked({
+  student,
+  instructorView,
+  wall,
+  instructor,
+  own,
+  others,
+  look,
+}: Class): Promise<void> {
   await until('the student to be back', () =>
-    [...(host.lobby.clusters[0]?.seats ?? [])].some(seat => seat.student === own.id && seat.here),
+    [...(instructor.lobby.clusters[0]?.seats ?? [])].some(seat => seat.student === own.id && seat.here),
   )
-  await done(host.command({ kind: 'message', student: own.id, text: 'Look at your disk before you answer.' }))
+  await done(instructor.command({ kind: 'message', student: own.id, text: 'Look at your disk before you answer.' }))
   await student.getByText('Look at your disk').waitFor()
   await look('round-told', student, true)
   await student.getByRole('button', { name: 'Put away' }).click()

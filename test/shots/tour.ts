@@ -7,7 +7,7 @@ import { cards } from './lesson/tour-cards.ts'
 import { asking } from './lesson/tour-asking.ts'
 import { course } from './tour-course.ts'
 import { homework } from '../e2e/homework/tour.ts'
-import { hostRound, hostSheets } from './tour-host.ts'
+import { tourInstructorRound, tourInstructorDialogs } from './tour-host.ts'
 import { marks } from './lesson/tour-marks.ts'
 import { missions } from './tour-missions.ts'
 import { others } from './tour-other.ts'
@@ -96,12 +96,12 @@ async function lesson(walk: Walk): Promise<void> {
   await instructorView.getByRole('button', { name: 'Open the class' }).waitFor()
   await look('host-open', instructorView)
   const { code, secret } = await openAt(url, 'Distributed systems, day 1')
-  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   await instructorView.goto(`${url}/host#${code}.${secret}`)
   await instructorView.reload()
   await instructorView.getByRole('button', { name: 'Brief the class' }).waitFor()
   await look('host-lobby-empty', instructorView)
-  const wallKey = (await host.first('hostWelcome')).links?.wall ?? ''
+  const wallKey = (await instructor.first('hostWelcome')).links?.wall ?? ''
   const wall = await visit(`/wall#${code}.${wallKey}`)
   const student = await visit(`/?code=${code}`)
   await student.getByText('Nobody is here yet.').waitFor()
@@ -120,38 +120,38 @@ async function lesson(walk: Walk): Promise<void> {
   await instructorView.keyboard.press('Escape')
   await wall.getByText('of 5 here').waitFor()
   await look('wall-lobby', wall)
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
+  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
   // Disable stand-in bots: a capture can outlast their delay, and a bot would then answer what the next stop needs.
-  await done(host.command({ kind: 'stand-in', afterS: 0 }))
-  await done(host.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
+  await done(instructor.command({ kind: 'brief' }))
   await student.getByText('Your mission').waitFor()
   await look('briefing', student, true)
   await look('wall-briefing', wall)
   await instructorView.getByRole('button', { name: 'Start the round' }).waitFor()
   await look('host-briefing', instructorView)
-  const seat = [...(host.lobby.clusters[0]?.seats ?? [])].find(({ node }) => node === 'A')
+  const seat = [...(instructor.lobby.clusters[0]?.seats ?? [])].find(({ node }) => node === 'A')
   const on: Class = {
     ...walk,
     code,
     secret,
-    host,
+    instructor,
     others,
     student,
     instructorView,
     wall,
     own: { id: seat?.student ?? '', node: 'A' },
   }
-  await done(host.command({ kind: 'start', chaos: false }))
+  await done(instructor.command({ kind: 'start', chaos: false }))
   await instructorView.getByRole('button', { name: 'Halt chaos' }).waitFor()
   await look('round-quiet', student, true)
   await look('host-round-calm', instructorView, true)
   await studentVotes(on)
-  await hostRound(on)
+  await tourInstructorRound(on)
   await studentDown(on)
   await studentAsked(on)
-  await hostSheets(on)
-  await done(host.command({ kind: 'end' }))
-  await until('the debrief', () => host.lobby.phase === 'debrief')
+  await tourInstructorDialogs(on)
+  await done(instructor.command({ kind: 'end' }))
+  await until('the debrief', () => instructor.lobby.phase === 'debrief')
   await student.getByText('The round is over.').waitFor()
   await student.getByText('Watch your cluster from above').waitFor()
   await look('debrief', student, true)
@@ -163,10 +163,10 @@ async function lesson(walk: Walk): Promise<void> {
   await instructorView.getByRole('dialog').waitFor()
   await look('host-debrief-ask', instructorView)
   await instructorView.keyboard.press('Escape')
-  await done(host.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
+  await done(instructor.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
   await student.getByText('Your instructor asks').waitFor()
   await look('debrief-asked', student, true)
-  await done(host.command({ kind: 'dismiss' }))
+  await done(instructor.command({ kind: 'dismiss' }))
   await student.getByText('Talk about it').waitFor()
   await wall.locator('.true-map').waitFor()
   await wall.keyboard.press('Space')
@@ -174,7 +174,7 @@ async function lesson(walk: Walk): Promise<void> {
   await wall.keyboard.press('Space')
   await wall.getByText('The fog has lifted').waitFor()
   await look('wall-debrief', wall)
-  const { recordings } = await host.first('recordings')
+  const { recordings } = await instructor.first('recordings')
   const replay = await visit(`/replay/${recordings[0]?.id ?? ''}`)
   await replay.locator('.stage-host canvas').waitFor()
   // Go to the first fact of the first violation's witness.
@@ -212,10 +212,10 @@ async function lesson(walk: Walk): Promise<void> {
   await replay.getByRole('button', { name: 'Show this history' }).click()
   await replay.locator('.replay-branch').waitFor()
   await look('replay-branch', replay)
-  await done(host.command({ kind: 'remove', student: on.own.id }))
+  await done(instructor.command({ kind: 'remove', student: on.own.id }))
   await student.getByRole('button', { name: 'Join again' }).waitFor()
   await look('removed', student)
-  await done(host.command({ kind: 'close' }))
+  await done(instructor.command({ kind: 'close' }))
   await instructorView.getByText('The class is over').waitFor()
   await look('host-closed', instructorView)
   await wall.getByText('The class is over.').waitFor()

@@ -34,7 +34,7 @@ async function pageOf(browser: Browser, url: string): Promise<Page> {
  */
 async function student(browser: Browser, url: string, to: string): Promise<void> {
   const { code, secret } = await openAt(url, 'First lesson')
-  const host = await joinAt(url, code, { role: 'host', secret, device: 'walk' })
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'walk' })
   const page = await pageOf(browser, url)
   const step = steps(page, 'student', to)
   await page.locator('input').first().waitFor()
@@ -46,11 +46,11 @@ async function student(browser: Browser, url: string, to: string): Promise<void>
   await page.locator('.button-primary').click()
   await page.getByText('meet your node').waitFor()
   await step('waits, and reads three things')
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
-  await done(host.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
+  await done(instructor.command({ kind: 'brief' }))
   await page.getByText('Your mission').waitFor()
   await step('the briefing')
-  await done(host.command({ kind: 'start', chaos: false }))
+  await done(instructor.command({ kind: 'start', chaos: false }))
   await page.locator('.dock').waitFor()
   await step('the round has begun')
   for (let pressed = 0; pressed < 40; pressed++) {
@@ -69,7 +69,7 @@ async function student(browser: Browser, url: string, to: string): Promise<void>
   await page.locator('.answers li').first().waitFor()
   await step('the first request is answered')
   await page.context().close()
-  await done(host.command({ kind: 'end' }))
+  await done(instructor.command({ kind: 'end' }))
 }
 
 /** Presses the primary button on each screen, then draws a partition with the mouse. */

@@ -52,7 +52,7 @@ export function Stage({
   theme,
   label = texts.stage.cluster,
 }: StageProps) {
-  const host = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const handle = useRef<StageHandle | null>(null)
   const latest = useRef({ scene, onPick, onCatch, onDrawCut, onAimCut, cutDrawing })
   latest.current = { scene, onPick, onCatch, onDrawCut, onAimCut, cutDrawing }
@@ -65,7 +65,7 @@ export function Stage({
   const ringed = focused === null ? undefined : spots[focused]
 
   useEffect(() => {
-    const element = host.current
+    const element = container.current
     if (!element) return
     let gone = false
     const refresh = () => {
@@ -114,7 +114,7 @@ export function Stage({
 
   return (
     <section class={cutDrawing ? 'stage is-cutting' : 'stage'} aria-label={label}>
-      <div class="stage-host" ref={host} aria-hidden="true" />
+      <div class="stage-host" ref={container} aria-hidden="true" />
       <div class="stage-labels" aria-hidden="true">
         {nodes.map(node => {
           const spot = spots[node.id]
@@ -143,10 +143,10 @@ export function Stage({
             }}
           />
         )}
-        {host.current &&
+        {container.current &&
           cuts.map(cut => {
-            const width = host.current?.clientWidth ?? 0
-            const height = host.current?.clientHeight ?? 0
+            const width = container.current?.clientWidth ?? 0
+            const height = container.current?.clientHeight ?? 0
             const tears = cut.label === '' ? [] : tearsOf(cut, spots, width, height)
             if (tears.length === 0) return null
             const at = cutLabelAt(

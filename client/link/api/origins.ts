@@ -9,8 +9,8 @@ export const origins = signal<readonly string[]>([])
 export const ownAddress = (): string => origins.value[0] ?? location.origin + basePath
 
 /** Tests whether a hostname refers to the local machine. */
-export const isLocal = (host: string): boolean =>
-  /^(?:(?:.+\.)?localhost|\[::1?\]|127(?:\.\d+){3}|0\.0\.0\.0)$/.test(host)
+export const isLocal = (hostname: string): boolean =>
+  /^(?:(?:.+\.)?localhost|\[::1?\]|127(?:\.\d+){3}|0\.0\.0\.0)$/.test(hostname)
 
 const askEveryMs = 3_000
 let isFollowing = false
@@ -25,7 +25,7 @@ export function followOrigins(): void {
   const port = location.port === '' ? '' : `:${location.port}`
   const ask = async (): Promise<void> => {
     const told = await askServer<{ addresses: string[] }>('/api/addresses', { answerMsMax: askEveryMs })
-    const found = told.ok ? told.value.addresses.map(host => `http://${host}${port}${basePath}`) : origins.value
+    const found = told.ok ? told.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`) : origins.value
     if (found.join() !== origins.value.join()) origins.value = found
     setTimeout(() => void ask(), askEveryMs)
   }

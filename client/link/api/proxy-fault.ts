@@ -1,4 +1,4 @@
-import { BUILD_HEADER, HOST_SEEN_HEADER } from '#shared/wire/headers.ts'
+import { BUILD_HEADER, RECEIVED_HOST_HEADER } from '#shared/wire/headers.ts'
 import { texts } from '../../texts/common.ts'
 
 /**
@@ -21,8 +21,8 @@ async function looksOurs(answer: Response): Promise<boolean> {
  */
 export async function proxyFault(answer: Response): Promise<string | null> {
   const { status, headers } = answer
-  const seen = headers.get(HOST_SEEN_HEADER)
-  if (seen !== null) return texts.proxy.changesHost(location.host, seen)
+  const seen = headers.get(RECEIVED_HOST_HEADER)
+  if (seen !== null) return texts.proxy.changesInstructor(location.host, seen)
   // Some proxies drop unknown headers.
   const isOurs = headers.has(BUILD_HEADER) || status === 204 || (await looksOurs(answer))
   return isOurs ? null : status >= 500 ? texts.proxy.noServer(status) : texts.proxy.inItsPlace(status)

@@ -1,4 +1,4 @@
-import type { HostCommand, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, ToClient } from '#shared/wire/messages.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 import { connect } from './connection.ts'
 import type { Link } from './connection.ts'
@@ -11,16 +11,16 @@ export function readHash(hash: string): { code: string; secret: string | null } 
   return isCode(code.toUpperCase()) ? { code: code.toUpperCase(), secret: secret === '' ? null : secret } : null
 }
 
-export interface HostLink extends Link {
+export interface InstructorConnection extends Link {
   /** Sends a command. Resolves to null on success, otherwise to the reason for the refusal. */
-  command(command: HostCommand): Promise<string | Refused | null>
+  command(command: InstructorCommand): Promise<string | Refused | null>
 }
 
-export function hostLink(
+export function connectAsInstructor(
   code: string,
   secret: string,
   on: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
-): HostLink {
+): InstructorConnection {
   // A new id for each page load, so that a duplicated tab does not displace the original.
   const device = Math.random().toString(36).slice(2, 10)
   const link = connect(code, () => ({ role: 'host', secret, device }), on)

@@ -89,7 +89,7 @@ const finding = (
 /** Assesses the WebSocket connection. `done` is true once the measurements are final. */
 export function lineFinding(
   { state, roundTripsMs, waitsMs, openMs, cutAfterMs }: LineSeen,
-  host: string,
+  serverAddress: string,
   done: boolean,
 ): Finding {
   const words = texts.line
@@ -97,17 +97,17 @@ export function lineFinding(
   const median = sorted[sorted.length >> 1]
   const worstMs = Math.max(waitsMs, sorted.at(-1) ?? 0)
   const details = median === undefined ? null : words.metrics(String(Math.round(median)), String(Math.round(worstMs)))
-  const cut = finding('bad', words.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), words.askCut(host), details)
+  const cut = finding('bad', words.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), words.askCut(serverAddress), details)
   switch (state) {
     // A connection that has not opened by the end counts as blocked.
     case 'opening':
       if (cutAfterMs !== null)
         return done ? cut : finding('measuring', words.tryingAgain(inSeconds(cutAfterMs, 'whole')), null, details)
-      return done ? finding('bad', words.shut, words.askShut(host)) : finding('measuring', words.opening)
+      return done ? finding('bad', words.shut, words.askShut(serverAddress)) : finding('measuring', words.opening)
     case 'silent':
-      return finding('bad', words.silent, words.askSilent(host))
+      return finding('bad', words.silent, words.askSilent(serverAddress))
     case 'shut':
-      return finding('bad', words.shut, words.askShut(host))
+      return finding('bad', words.shut, words.askShut(serverAddress))
     case 'busy':
       return finding('untested', words.busy, words.askBusy)
     case 'cut':
@@ -115,7 +115,7 @@ export function lineFinding(
     case 'open':
       if (median === undefined)
         return waitsMs > stallMsMax || done
-          ? finding('bad', words.mute, words.askMute(host))
+          ? finding('bad', words.mute, words.askMute(serverAddress))
           : finding('measuring', words.opening)
       if (worstMs > stallMsMax)
         return finding('fair', words.stalls(inSeconds(worstMs, 'whole')), words.askBetter, details)
@@ -184,12 +184,12 @@ export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen
 
 export type Findings = { readonly [Part in keyof Seen]: Finding }
 
-export function findingsOf(seen: Seen, host: string, done: boolean): Findings {
+export function findingsOf(seen: Seen, serverAddress: string, done: boolean): Findings {
   // A proxy that breaks the join also blocks the WebSocket, so do not blame the network.
   const line =
     seen.join.state === 'proxy' && seen.line.state === 'shut'
       ? finding('untested', texts.join.proxy)
-      : lineFinding(seen.line, host, done)
+      : lineFinding(seen.line, serverAddress, done)
   return {
     line,
     join: joinFinding(seen.join, line, done),
@@ -213,10 +213,10 @@ export function overallOf(findings: Findings): Verdict | null {
 }
 
 /** Formats the findings as plain text, to be sent to an administrator. */
-export function reportOf(findings: Findings, host: string, browser: string, at: Date): string {
+export function reportOf(findings: Findings, serverAddress: string, browser: string, at: Date): string {
   const overall = overallOf(findings)
   return [
-    `${texts.reportTitle}: ${host}, ${at.toISOString().slice(0, 16).replace('T', ' ')} UTC`,
+    `${texts.reportTitle}: ${serverAddress}, ${at.toISOString().slice(0, 16).replace('T', ' ')} UTC`,
     ...(overall === null ? [] : [texts.overall[overall]]),
     '',
     ...(Object.keys(findings) as (keyof Findings)[]).flatMap(part => {

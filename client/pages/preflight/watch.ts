@@ -49,7 +49,7 @@ function calmScene(): StageScene {
 }
 
 /** Draws the game's stage into `container` and measures its frame rate while the page is visible. */
-export function watchPicture(host: HTMLElement, theme: 'dark' | 'light'): { seen(): PictureSeen; stop(): void } {
+export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): { seen(): PictureSeen; stop(): void } {
   let stage: StageHandle | null = null
   let failed = false
   let stopped = false
@@ -74,7 +74,7 @@ export function watchPicture(host: HTMLElement, theme: 'dark' | 'light'): { seen
   import('../../stage/mount.ts')
     .then(({ mountStage }) => {
       if (stopped) return
-      stage = mountStage(host, { scene: calmScene, theme })
+      stage = mountStage(container, { scene: calmScene, theme })
       startMs = performance.now()
       asked = requestAnimationFrame(frame)
     })

@@ -67,7 +67,7 @@ export function PrivacyPage() {
               <p>{until.withWork(texts.days(keeps.keepWorkDays))}</p>
             )}
             <p>{until.back}</p>
-            <p>{until.host}</p>
+            <p>{until.instructor}</p>
             <p>{until.ask}</p>
             <p>{until.copies}</p>
           </section>

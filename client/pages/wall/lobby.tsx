@@ -11,7 +11,7 @@ import { Sea } from './sea.tsx'
  * names.
  */
 export function WallLobby({ view }: { view: WallView }) {
-  const [open, host, type] = texts.open(bare(ownAddress()))
+  const [open, address, type] = texts.open(bare(ownAddress()))
   const seats = view.clusters.reduce((sum, { seats: all }) => sum + all.length, 0)
   const [here, ofAll] = texts.here(view.here, seats)
   return (
@@ -23,7 +23,7 @@ export function WallLobby({ view }: { view: WallView }) {
       <section class="wall-join">
         <div>
           <p>
-            {open} <b>{host}</b> {type}
+            {open} <b>{address}</b> {type}
           </p>
           <h1 class="wall-letters" aria-label={[...view.code].join(' ')}>
             {spaced(view.code)}

@@ -99,7 +99,7 @@ export const texts: Words<typeof english> = {
     left: 'Saliste de la clase.',
   },
   proxy: {
-    changesHost: (own, seen) =>
+    changesInstructor: (own, seen) =>
       `Un proxy cambia la dirección ${own} por ${seen}, y el servidor rechaza esta página. Pide a quien lleva el servidor que deje pasar la cabecera Host tal como llega.`,
     noServer: status =>
       `Un proxy responde (${status}), pero el servidor que hay detrás no. Si sigue así, avisa a quien lleva el servidor.`,
@@ -113,10 +113,10 @@ export const texts: Words<typeof english> = {
       student: 'Si eso no ayuda, enseña esto a quien dirige la clase o a quien lleva la red:',
       instructor: 'Si eso no ayuda, pasa esto a quien lleva la red:',
     },
-    request: host => `Por favor, permite las conexiones WebSocket a ${host}.`,
+    request: hostname => `Por favor, permite las conexiones WebSocket a ${hostname}.`,
     waits: 'Deja esta página abierta. Entra sola en cuanto pueda.',
     test: 'Probar este portátil',
-    short: host =>
-      `Esta red bloquea el juego. Pide a quien la lleva que permita las conexiones WebSocket a ${host}. Esta página lo intenta otra vez sola.`,
+    short: hostname =>
+      `Esta red bloquea el juego. Pide a quien la lleva que permita las conexiones WebSocket a ${hostname}. Esta página lo intenta otra vez sola.`,
   },
 }

@@ -100,7 +100,7 @@ export const texts: Words<typeof english> = {
     ownNote: 'Quien tenga este enlace eres tú. No lo enseñes a nadie.',
     showOwn: 'Mostrarlo',
     pages: pages => (pages === 1 ? 'No hay nadie más dirigiendo.' : `Hay ${pages} páginas de dirección abiertas.`),
-    onlyHost: 'Solo quien abrió la clase reparte los demás enlaces.',
+    onlyInstructor: 'Solo quien abrió la clase reparte los demás enlaces.',
   },
   scores: {
     label: 'Seguridad y p99 en las pantallas y en el muro',

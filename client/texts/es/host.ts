@@ -67,10 +67,10 @@ export const texts: Words<typeof english> = {
   },
   join: {
     label: 'Cómo entrar',
-    open: host => ['Abre', host, 'y escribe'],
+    open: hostname => ['Abre', hostname, 'y escribe'],
     code: chars => `Código ${chars}`,
     camera: 'Entrar con la cámara de un teléfono',
-    others: hosts => `Si eso no se abre: ${hosts}`,
+    others: hostnames => `Si eso no se abre: ${hostnames}`,
     trouble: '¿Alguien no puede entrar? Prueba su portátil:',
   },
   roster: {

@@ -44,20 +44,21 @@ export const texts: Words<typeof english> = {
     opening: 'Se está abriendo la conexión.',
     metrics: (median, worst) => `${median} ms de ida y vuelta, ${worst} ms en el peor caso`,
     silent: 'El servidor no responde.',
-    askSilent: host =>
-      `Mira que este portátil esté en la red correcta y sin VPN. Si es así, pregunta a quien dirige la clase si el servidor funciona en ${host}.`,
+    askSilent: hostname =>
+      `Mira que este portátil esté en la red correcta y sin VPN. Si es así, pregunta a quien dirige la clase si el servidor funciona en ${hostname}.`,
     shut: 'Las páginas llegan, pero esta red bloquea la conexión WebSocket que el juego necesita.',
-    askShut: host =>
-      `Pide a quien administra la red que permita las conexiones WebSocket a ${host}. Si este portátil usa una VPN, apágala primero.`,
+    askShut: hostname =>
+      `Pide a quien administra la red que permita las conexiones WebSocket a ${hostname}. Si este portátil usa una VPN, apágala primero.`,
     cut: seconds => `La conexión se abrió, y se cortó a los ${seconds} s.`,
-    askCut: host => `Pide a quien administra la red que deje abiertas dos horas las conexiones WebSocket a ${host}.`,
+    askCut: hostname =>
+      `Pide a quien administra la red que deje abiertas dos horas las conexiones WebSocket a ${hostname}.`,
     tryingAgain: seconds => `La conexión se cortó a los ${seconds} s. Se está abriendo otra vez.`,
     back: seconds =>
       `La conexión se perdió una vez, a los ${seconds} s, y volvió: el servidor se reinició, o la red faltó un momento.`,
     askBack: 'El juego vuelve solo después de esto. Si pasa una y otra vez, díselo a quien dirige la clase.',
     mute: 'La conexión se abrió, pero nada vuelve por ella.',
-    askMute: host =>
-      `Pide a quien administra la red que deje pasar los mensajes de las conexiones WebSocket a ${host}, no solo su comienzo.`,
+    askMute: hostname =>
+      `Pide a quien administra la red que deje pasar los mensajes de las conexiones WebSocket a ${hostname}, no solo su comienzo.`,
     busy: 'Se están probando demasiados portátiles en este momento.',
     askBusy: 'Espera un minuto, y prueba otra vez.',
     stalls: seconds => `Las respuestas se pararon hasta ${seconds} s.`,

@@ -2,7 +2,7 @@ import type { english } from '../slides.ts'
 import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {
-  join: host => `Únete en ${host} con`,
+  join: hostname => `Únete en ${hostname} con`,
   blank: 'El muro está en negro.',
   sheet: {
     kicker: 'Ficha',

@@ -20,7 +20,7 @@ export const texts: Words<typeof english> = {
     solution: 'Verás las respuestas correctas al final del curso.',
     solved: 'Las respuestas correctas',
   },
-  host: {
+  instructor: {
     words:
       'Las mismas ocho preguntas al principio y al final del curso, sin nombres. Cada cual responde a su ritmo, entre rondas o en casa, mientras las dejes abiertas.',
     notBegun: 'Sin empezar.',

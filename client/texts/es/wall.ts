@@ -3,7 +3,7 @@ import type { Words } from '../language.ts'
 
 export const texts: Words<typeof english> = {
   pageTitle: 'El muro, Netsplit',
-  open: host => ['Abre', host, 'y escribe'],
+  open: hostname => ['Abre', hostname, 'y escribe'],
   here: (here, seats) => [String(here), here <= seats ? `de ${seats} ya están aquí` : 'ya están aquí'],
   noAccount: 'Sin cuenta ni correo. Recibes un nombre inventado.',
   join: 'únete:',

@@ -38,8 +38,8 @@ const no = (code: number, reason: string): Admission => ({ ok: false, code, reas
  * Returns the rank that an instructor key grants in an open or closed class, or null if the key does not match.
  * `record` is null if the class's personal data has been erased.
  */
-export function rankOf(record: ClassRecord | null, hostSecretHash: string, key: string): 'host' | 'co' | null {
-  if (fits(key, hostSecretHash)) return 'host'
+export function rankOf(record: ClassRecord | null, instructorSecretHash: string, key: string): 'host' | 'co' | null {
+  if (fits(key, instructorSecretHash)) return 'host'
   return record?.keys !== undefined && fits(key, record.keys.coHash) ? 'co' : null
 }
 
@@ -80,11 +80,16 @@ function sitsAlready(
 }
 
 /** Decides whether a join is admitted, and under which identity. Has no side effects. */
-export function admits(record: ClassRecord, hostSecretHash: string, options: JoinOptions, inside: Inside): Admission {
+export function admits(
+  record: ClassRecord,
+  instructorSecretHash: string,
+  options: JoinOptions,
+  inside: Inside,
+): Admission {
   if (record.phase === 'closed') return no(REFUSED.ended, 'This class has ended.')
   if (options.role === 'host') {
     const { secret, device = '' } = options
-    const rank = rankOf(record, hostSecretHash, secret)
+    const rank = rankOf(record, instructorSecretHash, secret)
     if (rank === null) return no(REFUSED.badSecret, "This is not the instructor's key of this class.")
     const name = rank === 'co' ? CO_PREFIX + device : device
     const others = inside.devices.filter(one => one !== name && one.startsWith(CO_PREFIX) === (rank === 'co'))

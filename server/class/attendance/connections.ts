@@ -15,18 +15,18 @@ export const DISMISSED = {
 export class Connections {
   readonly #students = new Map<string, Page>()
   readonly #awaited = new Map<string, NodeJS.Timeout>()
-  readonly #hosts = new Map<string, Page>()
+  readonly #instructors = new Map<string, Page>()
   #news: ToClient['notice'][] = []
 
   /** The instructors' pages, by device name. */
-  get hosts(): ReadonlyMap<string, Page> {
-    return this.#hosts
+  get instructors(): ReadonlyMap<string, Page> {
+    return this.#instructors
   }
   get students(): ReadonlyMap<string, Page> {
     return this.#students
   }
   get isEmpty(): boolean {
-    return this.#hosts.size === 0 && this.#students.size === 0
+    return this.#instructors.size === 0 && this.#students.size === 0
   }
 
   /**
@@ -41,8 +41,8 @@ export class Connections {
   /** Registers a page. A page that it replaces is notified and closed. */
   enter(who: Who, page: Page): void {
     if (who.role === 'host') {
-      const before = this.#hosts.get(who.device) ?? null
-      this.#hosts.set(who.device, page)
+      const before = this.#instructors.get(who.device) ?? null
+      this.#instructors.set(who.device, page)
       evict(before, 'You opened this class in another tab. That one is in charge now.')
       return
     }
@@ -55,7 +55,7 @@ export class Connections {
   /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
   tellOfOther(who: Who): void {
     if (who.role === 'host')
-      this.#hosts
+      this.#instructors
         .get(who.device)
         ?.send('notice', { text: 'This class was open in another tab. That one is closed now.', kind: 'info' })
     else
@@ -67,7 +67,7 @@ export class Connections {
 
   /** Unregisters a page. Returns false if a newer page has already replaced it. */
   leave(who: Who, page: Page): boolean {
-    if (who.role === 'host') return this.#hosts.get(who.device) === page && this.#hosts.delete(who.device)
+    if (who.role === 'host') return this.#instructors.get(who.device) === page && this.#instructors.delete(who.device)
     return this.#students.get(who.id) === page && this.#students.delete(who.id)
   }
 
@@ -108,21 +108,21 @@ export class Connections {
   }
 
   /** Sends a notice to all instructors, or buffers it until one connects. */
-  tellHost(notice: ToClient['notice']): void {
-    if (this.#hosts.size === 0) this.#news = [...this.#news, notice].slice(-NEWS_MAX)
-    else this.toHosts('notice', notice)
+  notifyInstructors(notice: ToClient['notice']): void {
+    if (this.#instructors.size === 0) this.#news = [...this.#news, notice].slice(-NEWS_MAX)
+    else this.sendToInstructors('notice', notice)
   }
 
   /** Sends a message to all instructor pages. */
-  toHosts<K extends keyof ToClient>(type: K, body: ToClient[K]): void {
-    for (const page of this.#hosts.values()) page.send(type, body)
+  sendToInstructors<K extends keyof ToClient>(type: K, body: ToClient[K]): void {
+    for (const page of this.#instructors.values()) page.send(type, body)
   }
 
   /** Sends the notices that were buffered while no instructor was connected. */
   tellNews(): void {
     const news = this.#news
     this.#news = []
-    for (const notice of news) this.tellHost(notice)
+    for (const notice of news) this.notifyInstructors(notice)
   }
 
   tellStudents(notice: ToClient['notice']): void {
@@ -130,7 +130,7 @@ export class Connections {
   }
 
   sendHome(): void {
-    for (const page of [...this.#hosts.values(), ...this.#students.values()])
+    for (const page of [...this.#instructors.values(), ...this.#students.values()])
       page.close(CLOSED.ended, 'This class has ended.')
   }
 }

@@ -134,6 +134,6 @@ export class IdleStudents {
     const text = JSON.stringify(told)
     if (text === this.#told) return
     this.#told = text
-    this.#context.connections.toHosts('idle', told)
+    this.#context.connections.sendToInstructors('idle', told)
   }
 }

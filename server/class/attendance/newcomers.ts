@@ -123,7 +123,7 @@ export class Newcomers {
     // A joining student counts as connected already, although their page is not yet registered.
     this.#stays.set(id, { network, isHere: wants === 'seat', sinceMs: this.#now(), hereMs: 0, hasPlayed: false })
     if (gaveWay === null && kept.record.students.length === STUDENTS_MAX)
-      this.#context.connections.tellHost({
+      this.#context.connections.notifyInstructors({
         text: 'The list of this class is full. If names are invented, remove the first one and all like it. Names that have work you remove in Marks, under Students.',
         kind: 'warning',
       })

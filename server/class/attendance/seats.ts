@@ -68,7 +68,7 @@ export class Seats {
     if (at === null) return
     const node = NODE_IDS[at.seat]
     const cluster = record.clusters[at.cluster]?.name
-    connections.toHosts('notice', { text: `A latecomer now plays node ${node} of ${cluster}.`, kind: 'info' })
+    connections.sendToInstructors('notice', { text: `A latecomer now plays node ${node} of ${cluster}.`, kind: 'info' })
   }
 
   /** Handles a student's disconnect: stops sending the seat's updates and starts the grace period. */

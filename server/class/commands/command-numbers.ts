@@ -1,4 +1,4 @@
-import { appliedMark, HOST } from '#shared/classroom/class-record.ts'
+import { appliedMark, DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
 import type { Commanded } from '#shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
 import type { Refused } from '#shared/wire/refused.ts'
@@ -8,7 +8,7 @@ import type { Refused } from '#shared/wire/refused.ts'
  * has its own sequence numbers.
  */
 export const commandName = ({ author, seq }: Commanded): string =>
-  author === HOST ? String(seq) : `${seq}-${author.slice(HOST.length + 1)}`
+  author === DEFAULT_AUTHOR ? String(seq) : `${seq}-${author.slice(DEFAULT_AUTHOR.length + 1)}`
 
 /**
  * Deduplicates instructor commands, which a page resends after a reconnect if they were not acknowledged. A command's
@@ -29,7 +29,7 @@ export class CommandNumbers {
   next(author: string): number {
     const { log, record } = this.#context
     const applied = record.applied.map(mark => {
-      if (typeof mark === 'number') return author === HOST ? mark : 0
+      if (typeof mark === 'number') return author === DEFAULT_AUTHOR ? mark : 0
       return mark.startsWith(`${author} `) ? Number(mark.slice(author.length + 1)) : 0
     })
     return Math.max(log.nextSeq(author), Math.max(this.#last.get(author) ?? 0, ...applied) + 1)

@@ -61,7 +61,7 @@ export async function seeOff(context: Listed, gone: readonly Gone[]): Promise<vo
     await context.recordStore.dropStrayWork()
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    context.connections.tellHost({
+    context.connections.notifyInstructors({
       text: 'The name is gone, but the disk did not delete its work. That goes with the next name, or with the class.',
       kind: 'warning',
     })

@@ -4,7 +4,7 @@ import { wrongStart } from '#shared/sim/fault-check.ts'
 import { canDouble, inTheAir } from '#shared/sim/network/caught-messages.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import { MARKS_MAX, speedsAt } from '#shared/wire/messages.ts'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
@@ -18,7 +18,7 @@ import type { Refused } from '#shared/wire/refused.ts'
 type Playing = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 
 /** Commands that must not be observable from a student's page. */
-const UNSEEN: ReadonlySet<HostCommand['kind']> = new Set([
+const UNSEEN: ReadonlySet<InstructorCommand['kind']> = new Set([
   'fault',
   'heal',
   'halt',
@@ -29,7 +29,7 @@ const UNSEEN: ReadonlySet<HostCommand['kind']> = new Set([
 ])
 
 type RoundCommand = Exclude<
-  HostCommand,
+  InstructorCommand,
   {
     kind:
       | 'set-up'
@@ -147,7 +147,7 @@ function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | n
 /** Returns the reason why a fault cannot be injected into this cluster, or null if it can. */
 function wrongFault(
   cluster: Cluster,
-  { type, params, durationMs }: Extract<HostCommand, { kind: 'fault' }>,
+  { type, params, durationMs }: Extract<InstructorCommand, { kind: 'fault' }>,
 ): string | Refused | null {
   const fault = Object.hasOwn(registry, type) ? registry[type] : undefined
   if (fault === undefined) return 'There is no such fault.'

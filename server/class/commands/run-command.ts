@@ -3,7 +3,7 @@ import { brief, choosePlan, closeClass, setUp, startRound } from '#shared/classr
 import { allowSharedLaptops, chooseStandIn, renameStudent } from '#shared/classroom/students.ts'
 import type { Commanded, Playing } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 import { journal } from '../../infra/journal.ts'
 import { newSecret } from '../../infra/secrets.ts'
@@ -41,7 +41,7 @@ export interface Commandable extends Listed, OwnedClass {
 export async function runCommand(
   context: Commandable,
   by: Commanded,
-  command: HostCommand,
+  command: InstructorCommand,
 ): Promise<string | Refused | null> {
   switch (command.kind) {
     case 'set-up': {
@@ -117,7 +117,7 @@ export async function runCommand(
 /** Sets the fault plan for the next rounds. Only instructors are notified. */
 async function plan(context: Commandable, by: Commanded, chosen: ChaosPlan | null): Promise<string | null> {
   const refusal = await changeUnseen(context, by, record => choosePlan(record, chosen))
-  if (refusal === null) context.connections.toHosts('plan', { plan: context.record.plan ?? null })
+  if (refusal === null) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
   return refusal
 }
 

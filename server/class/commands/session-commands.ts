@@ -22,7 +22,7 @@ export async function inSession(context: Needs, by: Commanded, command: SessionC
   })
   // A step that starts a briefing dismisses the question.
   if (context.record.question !== asked) context.questions.tellAll()
-  if (context.record.plan !== plan) context.connections.toHosts('plan', { plan: context.record.plan ?? null })
+  if (context.record.plan !== plan) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
   return refusal
 }
 

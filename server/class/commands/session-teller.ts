@@ -23,7 +23,7 @@ export class SessionTeller {
   tellNews(): void {
     if (this.#told === this.#class.record.session) return
     this.#told = this.#class.record.session
-    this.#class.connections.toHosts('session', this.#now())
+    this.#class.connections.sendToInstructors('session', this.#now())
   }
 
   #now(): SessionTold {

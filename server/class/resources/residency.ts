@@ -257,7 +257,7 @@ export class Residency implements Tenant {
   async #giveUp(playing: Playing, reading: Reading, why: string): Promise<void> {
     if (this.#class.record.phase === 'round') {
       const endMs = await endStored(this.#class, playing)
-      this.#class.connections.tellHost({
+      this.#class.connections.notifyInstructors({
         text: `Round ${playing.round} ${why}. It was closed at ${clockText(endMs, 'mm:ss')}; its recording is kept.`,
         kind: 'warning',
       })

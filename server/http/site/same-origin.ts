@@ -3,10 +3,10 @@
 import type { Response } from 'express'
 import type { IncomingHttpHeaders } from 'node:http'
 import { refuse } from '../errors.ts'
-import { HOST_SEEN_HEADER } from '#shared/wire/headers.ts'
+import { RECEIVED_HOST_HEADER } from '#shared/wire/headers.ts'
 
 /** A host with an optional port. It excludes all characters that could inject a Content Security Policy directive. */
-const HOST = /^[\w.:[\]-]{1,255}$/
+const HOSTNAME_PATTERN = /^[\w.:[\]-]{1,255}$/
 
 /**
  * Returns whether a request is same-origin. Requests without `Origin` pass: they come from programs, which cannot mount
@@ -23,7 +23,9 @@ export function isOurs({ origin, host, 'x-forwarded-host': forwarded }: Incoming
     String(forwarded ?? '')
       .split(',')[0]
       ?.trim(),
-  ].some((named = '') => HOST.test(named) && URL.parse(`${page.protocol}//${named}`)?.origin === page.origin)
+  ].some(
+    (named = '') => HOSTNAME_PATTERN.test(named) && URL.parse(`${page.protocol}//${named}`)?.origin === page.origin,
+  )
 }
 
 /**
@@ -31,9 +33,9 @@ export function isOurs({ origin, host, 'x-forwarded-host': forwarded }: Incoming
  * with a misconfigured proxy.
  */
 export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, response: Response): void {
-  const seen = HOST.test(host) ? host : '?'
+  const seen = HOSTNAME_PATTERN.test(host) ? host : '?'
   refuse(
-    response.setHeader(HOST_SEEN_HEADER, seen),
+    response.setHeader(RECEIVED_HOST_HEADER, seen),
     403,
     `Only the pages of this server may ask for this. The page is at ${URL.parse(origin)?.origin ?? '?'}, but the server was asked as ${seen}. A proxy must pass the Host header on as it came, with its port.`,
   )
@@ -45,7 +47,7 @@ export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, re
  */
 export function securityHeaders(host = ''): { readonly [name: string]: string } {
   // Older versions of Safari do not treat a WebSocket to the page's own server as 'self'.
-  const lines = HOST.test(host) ? ` ws://${host} wss://${host}` : ''
+  const lines = HOSTNAME_PATTERN.test(host) ? ` ws://${host} wss://${host}` : ''
   return {
     'Content-Security-Policy': `default-src 'self'; img-src 'self' data: blob:; connect-src 'self'${lines}; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'`,
     'X-Content-Type-Options': 'nosniff',

@@ -37,7 +37,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       VALUES (?, ?, ?, ?, 1, ?) ON CONFLICT DO NOTHING RETURNING 1`,
       row.classId,
       row.createdAtMs,
-      row.hostSecretHash,
+      row.instructorSecretHash,
       row.body,
       serverId,
     )

@@ -5,7 +5,7 @@ import { all, changes, one } from './steps.ts'
 import type { SqlCallsOf } from './steps.ts'
 
 /** Selects the columns of a `ClassRowText`. */
-export const CLASS = `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", host_secret_hash AS "hostSecretHash", body,
+export const CLASS = `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", host_secret_hash AS "instructorSecretHash", body,
   closed_at_ms AS "closedAtMs" FROM classes`
 
 const HAS_WORK = 'EXISTS (SELECT 1 FROM work WHERE work.class_id = classes.class_id AND handed_in > 0)'

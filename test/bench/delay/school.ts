@@ -2,7 +2,7 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { unpackedAll } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
-import type { InstructorCluster, HostCommand, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, InstructorCommand, ToClient } from '#shared/wire/messages.ts'
 import { openAt, until } from '../../server/harness/classroom.ts'
 import { pause } from '../served.ts'
 import { BarePage, heardIn, typeOf } from './bare-page.ts'
@@ -34,7 +34,7 @@ interface Student {
   cluster: number | null
 }
 /** Page number of the instructor in the frame log. Students are numbered from 1. */
-export const HOST = 0
+export const INSTRUCTOR_PAGE = 0
 const ROUND_OVER_MS_MAX = 20_000
 const ASK_AGAIN_MS = 200
 /** Matches the ping interval of the real client. */
@@ -72,7 +72,7 @@ export class School {
   readonly #answers = new Map<number, ToClient['nack']['reason'] | null>()
   readonly #timers = new Set<NodeJS.Timeout>()
   readonly #pinging: NodeJS.Timeout[] = []
-  #host: BarePage | null = null
+  #instructor: BarePage | null = null
   #playing = false
   #asked = 0
   /** Number of student actions that the server refused. */
@@ -91,7 +91,9 @@ export class School {
   async begin(url: string): Promise<void> {
     const { title, students } = this.plan
     const { code, secret } = await openAt(url, title)
-    this.#host = await BarePage.join(url, code, { role: 'host', secret }, frame => this.#hostHears(frame))
+    this.#instructor = await BarePage.join(url, code, { role: 'host', secret }, frame =>
+      this.#handleInstructorFrame(frame),
+    )
     for (let n = 0; n < students; n++) await this.#enrol(url, code, `Student ${n + 1}`)
     await this.beginRound()
   }
@@ -167,7 +169,7 @@ export class School {
 
   /** Returns the room-state patches, which `traffic` does not include. */
   patches(): Said[] {
-    return [this.#host, ...this.#students.map(({ page }) => page)].flatMap((line, page) =>
+    return [this.#instructor, ...this.#students.map(({ page }) => page)].flatMap((line, page) =>
       (line?.patches ?? []).map(one => ({ page, ...one })),
     )
   }
@@ -179,7 +181,7 @@ export class School {
 
   leave(): void {
     for (const timer of this.#pinging) clearInterval(timer)
-    this.#host?.leave()
+    this.#instructor?.leave()
     for (const { page } of this.#students) page.leave()
   }
 
@@ -227,9 +229,9 @@ export class School {
     }
   }
 
-  #hostHears(frame: Frame): void {
+  #handleInstructorFrame(frame: Frame): void {
     const type = typeOf(frame)
-    if (type === 'cockpit' || type === 'facts') this.#tape.add(HOST, frame)
+    if (type === 'cockpit' || type === 'facts') this.#tape.add(INSTRUCTOR_PAGE, frame)
     if (type !== 'ack' && type !== 'nack') return
     const heard = heardIn(frame)
     if (heard.type === 'ack') this.#answers.set(heard.body.seq, null)
@@ -240,7 +242,7 @@ export class School {
    * Sends a command, retrying if it is refused. Students receive their recordings shortly before the class is ready for
    * the next round.
    */
-  async #afterTheLast(command: HostCommand): Promise<void> {
+  async #afterTheLast(command: InstructorCommand): Promise<void> {
     const untilMs = performance.now() + ROUND_OVER_MS_MAX
     for (;;) {
       try {
@@ -252,9 +254,9 @@ export class School {
     }
   }
 
-  async #command(command: HostCommand): Promise<void> {
+  async #command(command: InstructorCommand): Promise<void> {
     const seq = ++this.#asked
-    this.#host?.send('command', { seq, command })
+    this.#instructor?.send('command', { seq, command })
     await until(`an answer to ${command.kind}`, () => this.#answers.has(seq), 60_000)
     const reason = this.#answers.get(seq) ?? null
     if (reason !== null) throw new Error(`${command.kind} was refused: ${JSON.stringify(reason)}`)

@@ -55,25 +55,25 @@ export async function liftingTimes(missions: readonly Mission[]): Promise<string
     const classes = await Promise.all(
       missions.map(async ({ id }) => {
         const { code, secret } = await openAt(served.url)
-        const host = await joinAt(served.url, code, { role: 'host', secret })
+        const instructor = await joinAt(served.url, code, { role: 'host', secret })
         const page = await visit(`/play?code=${code}#name=Ann`)
         await page.getByText('You are A.').waitFor()
-        await done(host.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 6 }))
-        await done(host.command({ kind: 'brief' }))
-        await done(host.command({ kind: 'start', chaos: true }))
-        await done(host.command({ kind: 'speed', speed: 4 }))
+        await done(instructor.command({ kind: 'set-up', scenario: id, level: 'L2', clusterSize: 5, minutes: 6 }))
+        await done(instructor.command({ kind: 'brief' }))
+        await done(instructor.command({ kind: 'start', chaos: true }))
+        await done(instructor.command({ kind: 'speed', speed: 4 }))
         // Keep only one page active at a time, so that the others do not compete for the CPU.
         const seat = page.url()
         await page.goto('about:blank')
         await page.waitForTimeout(ROUND_MS / 4)
-        await done(host.command({ kind: 'pause' }))
-        return { id, host, page, seat }
+        await done(instructor.command({ kind: 'pause' }))
+        return { id, instructor, page, seat }
       }),
     )
-    for (const { id, host, page, seat } of classes) {
+    for (const { id, instructor, page, seat } of classes) {
       await page.goto(seat)
       await page.waitForTimeout(LOADED_MS)
-      note(`${id} in a class`, await timeLifting(page, () => done(host.command({ kind: 'end' }))))
+      note(`${id} in a class`, await timeLifting(page, () => done(instructor.command({ kind: 'end' }))))
     }
     for (const mission of missions) {
       const page = await visit('/solo')

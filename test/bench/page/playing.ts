@@ -21,16 +21,16 @@ export interface Played {
  */
 export async function playing(browser: Browser, url: string): Promise<Played> {
   const { code, secret } = await openAt(url, 'Bench')
-  const host = await joinAt(url, code, { role: 'host', secret, device: 'bench' })
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'bench' })
   for (let n = 1; n < CLUSTERS * SIZE; n++) await joinAt(url, code, { role: 'student', name: `Student ${n}` })
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: SIZE }))
+  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: SIZE }))
   const visit = await open(browser, null)
   await visit.page.goto(`${url}/?code=${code}`)
   await visit.page.getByRole('button', { name: 'Join the class' }).click()
   await visit.page.waitForURL(/\/play/)
-  await done(host.command({ kind: 'brief' }))
-  await done(host.command({ kind: 'start', chaos: true }))
-  await until('the round', () => host.lobby.phase === 'round')
+  await done(instructor.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'start', chaos: true }))
+  await until('the round', () => instructor.lobby.phase === 'round')
   await visit.page.locator('.stage-host canvas').waitFor()
   await visit.page.waitForTimeout(5_000)
   const student = await framesOf(visit.page, WATCHED_MS)
@@ -46,7 +46,7 @@ export async function playing(browser: Browser, url: string): Promise<Played> {
 }
 
 /** Returns the simulated times that the instructor has received. */
-const times = (host: TestPage): number[] => host.all('times').map(({ nowMs }) => nowMs[0] ?? 0)
+const times = (instructor: TestPage): number[] => instructor.all('times').map(({ nowMs }) => nowMs[0] ?? 0)
 
 export interface Memory {
   minutes: number
@@ -60,16 +60,16 @@ export interface Memory {
  */
 export async function memory(browser: Browser, url: string, minutes: number): Promise<Memory> {
   const { code, secret } = await openAt(url, 'Bench memory')
-  const host = await joinAt(url, code, { role: 'host', secret, device: 'bench' })
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'bench' })
   await joinAt(url, code, { role: 'student', name: 'Student 1' })
   const student = await open(browser, null)
   await student.page.goto(`${url}/?code=${code}`)
   await student.page.getByRole('button', { name: 'Join the class' }).click()
   await student.page.waitForURL(/\/play/)
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 5, minutes: 7 }))
-  await done(host.command({ kind: 'brief' }))
-  await done(host.command({ kind: 'start', chaos: true }))
-  await done(host.command({ kind: 'speed', speed: 4 }))
+  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 5, minutes: 7 }))
+  await done(instructor.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'start', chaos: true }))
+  await done(instructor.command({ kind: 'speed', speed: 4 }))
   await student.page.locator('.stage-host canvas').waitFor()
   const instructorView = await open(browser, null)
   await instructorView.page.goto(`${url}/host#${code}.${secret}`)
@@ -80,12 +80,12 @@ export async function memory(browser: Browser, url: string, minutes: number): Pr
   }
   const marks = [...Array.from({ length: minutes / 10 }, (_, at) => at * 10), minutes - 1]
   for (const mark of marks) {
-    await until(`minute ${mark}`, () => (times(host).at(-1) ?? 0) >= mark * 60_000, minutes * 60_000)
-    host.forget()
+    await until(`minute ${mark}`, () => (times(instructor).at(-1) ?? 0) >= mark * 60_000, minutes * 60_000)
+    instructor.forget()
     await sample('student', student)
     await sample('cockpit', instructorView)
   }
-  if (host.lobby.phase !== 'round') throw new Error('the round ended before its memory was measured')
+  if (instructor.lobby.phase !== 'round') throw new Error('the round ended before its memory was measured')
   await student.context.close()
   await instructorView.context.close()
   return { minutes, ...taken }

@@ -70,7 +70,7 @@ describe.skipIf(needs('chromium'))('old, broken and auto-translating browsers', 
   })
 
   test('matches the same elements with each :has() fallback as with the native rule', async () => {
-    const { opened, host } = await classOf(at.served.url, 1)
+    const { opened, instructor } = await classOf(at.served.url, 1)
     const page = await ownLaptop(at.browser, () => {
       CSS.supports = (asked: string) => !asked.includes(':has(')
     })
@@ -88,28 +88,28 @@ describe.skipIf(needs('chromium'))('old, broken and auto-translating browsers', 
         const marks = document.querySelector('.active-faults')?.matches('[data-has~=".fault-chip"]')
         return [...[...differ].map(one => one.className), `a fault: ${marks}`]
       })
-    await startRound(host)
+    await startRound(instructor)
     await page.goto(`${at.served.url}/host#${opened.code}.${opened.secret}`)
     await done(
-      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['B'] }, durationMs: null }),
+      instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['B'] }, durationMs: null }),
     )
     await expect.poll(compared).toEqual(['a fault: true'])
-    await done(host.command({ kind: 'halt', cluster: null }))
+    await done(instructor.command({ kind: 'halt', cluster: null }))
     await expect.poll(compared).toEqual(['a fault: false'])
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('keeps an auto-translated round up to date and lets its rules be translated', async () => {
     // Run slowly, so that Ann becomes a candidate before any bot does.
-    const { page, host } = await ann('election', 0.25)
+    const { page, instructor } = await ann('election', 0.25)
     const shown = (): Promise<string[]> => page.locator('.plate, .dock .key, .side h2').allTextContents()
     await page.evaluate(translate)
     await page.getByRole('button', { name: /Start an election|Stand/ }).click()
     await page.locator('.plate').getByText('Candidate').waitFor()
     // Step one message at a time, because her votes would be gone within seconds in a running simulation.
-    await done(host.command({ kind: 'pause' }))
-    while (factsOf(host, 0).filter(({ kind, node }) => kind === 'delivered' && node === 'A').length < 2)
-      await done(host.command({ kind: 'step', cluster: 0 }))
+    await done(instructor.command({ kind: 'pause' }))
+    while (factsOf(instructor, 0).filter(({ kind, node }) => kind === 'delivered' && node === 'A').length < 2)
+      await done(instructor.command({ kind: 'step', cluster: 0 }))
     await page.locator('.slip').first().waitFor()
     await page
       .locator('.dock')
@@ -121,7 +121,7 @@ describe.skipIf(needs('chromium'))('old, broken and auto-translating browsers', 
     const translated = await shown()
     await page.reload()
     await expect.poll(shown).toEqual(translated)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('translates a paragraph and each text that replaces it', async () => {

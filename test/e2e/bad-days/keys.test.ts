@@ -55,11 +55,11 @@ describe.skipIf(needs('chromium'))('seat tokens and instructor keys in URLs', ()
   test("does not replace the stored instructor key with a wrong key or a co-instructor's", async () => {
     const {
       opened: { code, secret },
-      host,
+      instructor,
     } = await classOf(at.served.url, 0)
     const page = await at.visit(`/host#${code}.${secret}`)
     await waitForInstructorView(page)
-    for (const key of ['x'.repeat(secret.length), 'x'.repeat(999), (await host.first('hostWelcome')).links?.co]) {
+    for (const key of ['x'.repeat(secret.length), 'x'.repeat(999), (await instructor.first('hostWelcome')).links?.co]) {
       await page.goto('about:blank')
       await page.goto(`${at.served.url}/host#${code}.${key}`)
       await waitForInstructorView(page)

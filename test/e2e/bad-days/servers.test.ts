@@ -26,11 +26,11 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
   test('reloads open tabs after an update, keeping their seats and keys', async () => {
     const {
       opened: { code, secret },
-      host,
+      instructor,
     } = await classOf(at.served.url, 0)
     const student = await at.visit(`/play?code=${code}#name=Ana`)
     const instructorView = await at.visit(`/host#${code}.${secret}`)
-    const wall = await at.visit(`/wall#${code}.${(await host.first('hostWelcome')).links?.wall}`)
+    const wall = await at.visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.wall}`)
     await student.waitForURL(/seat=/)
     await instructorView.locator('.join-code').waitFor()
     await wall.locator('.wall-join').waitFor()
@@ -56,7 +56,7 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
   })
 
   test('continues the round when preloading the debrief fails', async () => {
-    const { opened, host } = await classOf(at.served.url, 0)
+    const { opened, instructor } = await classOf(at.served.url, 0)
     const page = await ownLaptop(at.browser, () => {
       Math.random = () => 0.001234
     })
@@ -65,20 +65,20 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
     await page.waitForURL(/seat=/)
     await page.route('**/assets/in-class-*', route => route.abort())
     page.on('request', request => asked.push(request.url()))
-    await startRound(host)
+    await startRound(instructor)
     await until('the reveal to be asked for', () => asked.some(url => url.includes('/in-class-')))
     await page.waitForTimeout(1_000)
     // A page with a missing asset would probe the server and then reload. The lobby may still poll the student's work.
     expect(asked.filter(url => ['/api/addresses', '/play'].includes(new URL(url).pathname))).toEqual([])
     expect(await page.locator('.trouble').count()).toBe(0)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test("updates the join link when the instructor's laptop changes network, even after a mid-round reload", async () => {
-    const { opened, host } = await classOf(at.served.url, 1)
+    const { opened, instructor } = await classOf(at.served.url, 1)
     const page = await at.laptop()
     const addresses = ['10.20.3.4']
-    await startRound(host)
+    await startRound(instructor)
     await page.route('**/api/addresses', route => route.fulfill({ json: { addresses } }))
     await page.goto(`${at.served.url}/host#${opened.code}.${opened.secret}`)
     await page.locator('.bar-code').click()
@@ -86,7 +86,7 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
     await expect.poll(link).toContain('//10.20.3.4:')
     addresses[0] = '192.168.43.17'
     await expect.poll(link).toContain('//192.168.43.17:')
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('reports a proxy error as such and keeps the seat', async () => {
@@ -103,10 +103,10 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
     proxy.answersJoins = null
     await page.locator('.play-banner').waitFor({ state: 'detached' })
     expect(page.url()).toBe(seat)
-    proxy.saysHost = 'inner:2567'
+    proxy.hostOverride = 'inner:2567'
     for (const address of [`${proxy.url}/preflight`, seat]) {
       await page.goto(address)
-      await page.getByText(`A proxy changes the address ${proxy.host} to inner:2567`).waitFor()
+      await page.getByText(`A proxy changes the address ${proxy.instructor} to inner:2567`).waitFor()
     }
   })
 })

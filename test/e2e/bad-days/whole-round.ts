@@ -17,7 +17,7 @@ export async function wholeRound(
 ): Promise<void> {
   const {
     opened: { code, secret },
-    host,
+    instructor,
   } = await classOf(url, 0)
   let stops = 0
   const sees = async (selector: string, words = /./, meanwhile?: () => Promise<unknown>): Promise<void> => {
@@ -37,33 +37,35 @@ export async function wholeRound(
   await sees('.join-found b')
   await browser.click('[type="submit"]')
   await sees('main', /meet your node/)
-  await done(host.command({ kind: 'stand-in', afterS: 0 }))
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
-  await done(host.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
+  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+  await done(instructor.command({ kind: 'brief' }))
   await sees('.briefing-text')
-  await done(host.command({ kind: 'start', chaos: false }))
+  await done(instructor.command({ kind: 'start', chaos: false }))
   // Isolate the student, so that even a slow browser learns of no leader before the key is pressed.
-  await done(host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }))
+  await done(
+    instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
+  )
   await sees('.stage-host canvas')
   await sees('.plate', /Candidate/, () => browser.press('5'))
-  await done(host.command({ kind: 'halt', cluster: null }))
-  await done(host.command({ kind: 'speed', speed: 4 }))
+  await done(instructor.command({ kind: 'halt', cluster: null }))
+  await done(instructor.command({ kind: 'speed', speed: 4 }))
   await sees('.slip')
-  if (isCutShort) await done(host.command({ kind: 'end' }))
-  await until('the end of the round', () => host.lobby.phase === 'debrief', 180_000)
+  if (isCutShort) await done(instructor.command({ kind: 'end' }))
+  await until('the end of the round', () => instructor.lobby.phase === 'debrief', 180_000)
   await sees('.reveal:not(.is-lifting) .result', /par\D*\d/i)
 
-  const id = await until('the recording', () => host.all('recordings').at(-1)?.recordings[0]?.id)
+  const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   await browser.goto(`${url}/replay/${id}#t=1000`)
   await sees('.stage-host canvas')
   await browser.press('w')
   await sees('.what-if', /\d break, \d+ hold/)
   await browser.goto(`${url}/report/${id}`)
   await sees('main table')
-  await browser.goto(`${url}/wall#${code}.${(await host.first('hostWelcome')).links?.wall}`)
+  await browser.goto(`${url}/wall#${code}.${(await instructor.first('hostWelcome')).links?.wall}`)
   await sees('.true-map, .par-cluster')
-  await startRound(host, 3)
+  await startRound(instructor, 3)
   await browser.goto(`${url}/host#${code}.${secret}`)
   await sees('.stage-host canvas')
-  await done(host.command({ kind: 'end' }))
+  await done(instructor.command({ kind: 'end' }))
 }

@@ -52,12 +52,12 @@ describe('the cards page', () => {
   test('is linked from the glossary during a round and from the debrief', async () => {
     const { url } = here.served
     const { code, secret } = await openAt(url)
-    const host = await joinAt(url, code, { role: 'host', secret, device: 'cards' })
+    const instructor = await joinAt(url, code, { role: 'host', secret, device: 'cards' })
     const student = await here.visit(`/play?code=${code}#name=Ada`)
     await student.getByText('You are A.').waitFor()
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3, minutes: 10 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3, minutes: 10 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
     await student.locator('.rules-title').click()
     const [tab] = await Promise.all([
       student.waitForEvent('popup'),
@@ -65,10 +65,10 @@ describe('the cards page', () => {
     ])
     await tab.getByText('Five copies. A write waits for 4.').waitFor()
     await tab.close()
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     expect(await student.locator('.debrief').getByRole('link', { name: 'Leases' }).getAttribute('href')).toBe(
       '/cards#lease',
     )
-    await host.leave()
+    await instructor.leave()
   })
 })

@@ -11,7 +11,7 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
 
   test('lists the leaderless, idle and split-brain clusters of eight in order, and clears once they recover', async () => {
     // All students are idle in the third cluster, and two in the sixth.
-    const { code, secret, host, students, bots } = await fortyAt(own.served.url, [
+    const { code, secret, instructor, students, bots } = await fortyAt(own.served.url, [
       [],
       [],
       [0, 1, 2, 3, 4],
@@ -19,10 +19,10 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
       [],
       [1, 3],
     ])
-    await done(host.command({ kind: 'stand-in', afterS: 0 }))
+    await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
     const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)
     const line = page.locator('.attention')
-    const names = [...host.lobby.clusters].map(({ name }) => name)
+    const names = [...instructor.lobby.clusters].map(({ name }) => name)
     await expect.poll(() => line.textContent()).toContain(`${names[2]}: nobody leads`)
     await expect.poll(() => line.textContent()).toContain(`${names[5]}: 2 idle`)
     const plan: ChaosPlan = {
@@ -32,7 +32,7 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
       seed: null,
       steps: [{ do: 'fault', atMs: 0, type: 'partition', params: { side: ['leader'] }, durationMs: null }],
     }
-    await done(host.command({ kind: 'run-plan', cluster: 0, plan }))
+    await done(instructor.command({ kind: 'run-plan', cluster: 0, plan }))
     await page.locator('.tile', { hasText: '2 lead' }).waitFor()
     const reasons = (): Promise<string[]> => line.locator('b').allTextContents()
     await expect
@@ -44,26 +44,28 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
     await page.keyboard.press('r')
     await page.locator('.people .seat', { hasText: 'idle' }).first().waitFor()
     await bots([...(students[2] ?? []), ...(students[5] ?? [])], true)
-    await done(host.command({ kind: 'halt', cluster: null }))
+    await done(instructor.command({ kind: 'halt', cluster: null }))
     await expect.poll(() => line.textContent()).toBe('Nobody needs you.')
   })
 
   test('tells a student that a bot plays, returns the node on a key press, and shows par afterwards', async () => {
-    const { opened, host } = await classOf(own.served.url, 0)
+    const { opened, instructor } = await classOf(own.served.url, 0)
     const page = await own.visit(`/?code=${opened.code}`)
     const told = page.getByText('Your node plays by its rules.')
     await page.getByRole('button', { name: 'Join' }).click()
     await page.locator('.meet-node').waitFor()
-    await startRound(host, 3)
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     await page.locator('.dock').waitFor()
-    await done(host.command({ kind: 'bot', student: host.lobby.clusters[0]?.seats[0]?.student ?? '', on: true }))
+    await done(
+      instructor.command({ kind: 'bot', student: instructor.lobby.clusters[0]?.seats[0]?.student ?? '', on: true }),
+    )
     await told.waitFor()
     await page.keyboard.press('9')
     await told.waitFor({ state: 'detached' })
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     await page.getByText('Your cluster is near par.').waitFor()
-    await page.goto(`${own.served.url}/wall#${opened.code}.${(await host.first('hostWelcome')).links?.wall}`)
+    await page.goto(`${own.served.url}/wall#${opened.code}.${(await instructor.first('hostWelcome')).links?.wall}`)
     await page.locator('.par-cluster').first().waitFor()
     await page.getByRole('button', { name: 'The answer' }).click()
     await page.keyboard.press('ArrowRight')
@@ -71,9 +73,9 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
   })
 
   test('catches a message with M, keeps it while pausing with Space, and confirms what is done to it', async () => {
-    const { opened, host } = await classOf(own.served.url, 1)
-    await startRound(host, 7, false, { mission: 'heartbeat', level: 'L2' })
-    await done(host.command({ kind: 'speed', speed: 1 }))
+    const { opened, instructor } = await classOf(own.served.url, 1)
+    await startRound(instructor, 7, false, { mission: 'heartbeat', level: 'L2' })
+    await done(instructor.command({ kind: 'speed', speed: 1 }))
     const page = await own.visit(`/host?renderer=canvas#${opened.code}.${opened.secret}`)
     const bar = page.getByRole('group', { name: 'A message in your hand' })
     await expect
@@ -84,7 +86,7 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
       })
       .toBe(1)
     await page.keyboard.press('Space')
-    await expect.poll(() => host.lobby.paused).toBe(true)
+    await expect.poll(() => instructor.lobby.paused).toBe(true)
     await bar.getByRole('button', { name: 'Send it twice' }).click()
     await page.getByText('The message arrives now, and once more later.').waitFor()
   })

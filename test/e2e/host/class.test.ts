@@ -39,39 +39,39 @@ describe.skipIf(needs('chromium'))('a full class session', () => {
   }
 
   test('reports a leader without a majority during a partition, and browser and CLI replays agree', async () => {
-    const host = await at.visit('/host')
-    await host.getByLabel('Name of the class').fill('Thursday group')
-    await host.getByRole('button', { name: 'Open the class' }).click()
-    await host.getByText('Thursday group').waitFor()
-    await host.getByLabel('Mission').selectOption('election')
-    const code = new URL(host.url()).hash.slice(1)
+    const instructor = await at.visit('/host')
+    await instructor.getByLabel('Name of the class').fill('Thursday group')
+    await instructor.getByRole('button', { name: 'Open the class' }).click()
+    await instructor.getByText('Thursday group').waitFor()
+    await instructor.getByLabel('Mission').selectOption('election')
+    const code = new URL(instructor.url()).hash.slice(1)
     // The first and last students end up left of the partition. The others are idle and need no browser.
     const pages = [await join1(code, 'Student 1')]
     for (let n = 2; n < studentCount; n++) await joinAt(at.served.url, code, { role: 'student', name: `Student ${n}` })
     pages.push(await join1(code, `Student ${studentCount}`))
-    await host.getByText(`${studentCount} students here`).waitFor()
+    await instructor.getByText(`${studentCount} students here`).waitFor()
 
-    await host
+    await instructor
       .getByRole('radiogroup', { name: 'Nodes' })
       .getByRole('radio', { name: String(clusterSize) })
       .click()
-    await host.getByRole('radio', { name: 'Only you' }).click()
-    await host.getByRole('button', { name: 'Brief the class' }).click()
+    await instructor.getByRole('radio', { name: 'Only you' }).click()
+    await instructor.getByRole('button', { name: 'Brief the class' }).click()
     await pages[0]?.locator('.briefing-rules').waitFor()
-    await host.getByRole('button', { name: 'Start the round' }).click()
-    await host.locator('.stage canvas').waitFor()
-    await host
+    await instructor.getByRole('button', { name: 'Start the round' }).click()
+    await instructor.locator('.stage canvas').waitFor()
+    await instructor
       .locator('.stage-label')
       .nth(clusterSize - 1)
       .waitFor()
     // Disable stand-in bots, which would elect a second leader among the three idle students.
-    await host.getByRole('button', { name: `${studentCount} here` }).click()
-    await host.getByRole('radio', { name: 'never' }).click()
-    await host.keyboard.press('Escape')
-    await host.getByRole('dialog').waitFor({ state: 'detached' })
+    await instructor.getByRole('button', { name: `${studentCount} here` }).click()
+    await instructor.getByRole('radio', { name: 'never' }).click()
+    await instructor.keyboard.press('Escape')
+    await instructor.getByRole('dialog').waitFor({ state: 'detached' })
 
-    await drawCut(host)
-    const words = (await host.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()) ?? ''
+    await drawCut(instructor)
+    const words = (await instructor.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()) ?? ''
     const sides =
       /^Cut: ([A-G ]+) from ([A-G ]+),/
         .exec(words)
@@ -95,15 +95,15 @@ describe.skipIf(needs('chromium'))('a full class session', () => {
     // Two presses in quick succession count as one.
     await candidate.page.waitForTimeout(WARNED_MS_LEAST)
     await lead.click()
-    await host.locator('.feed .breach', { hasText: 'quorum-to-lead' }).waitFor()
+    await instructor.locator('.feed .breach', { hasText: 'quorum-to-lead' }).waitFor()
     const sentence = `${candidate.node} led term 1 with 2 of 5 votes: ${candidate.node} and ${voter.node}. It takes 3.`
-    expect(await host.locator('.feed .breach').first().textContent()).toContain(sentence)
-    await host.locator('.lamp-broken', { hasText: 'quorum-to-lead' }).waitFor()
+    expect(await instructor.locator('.feed .breach').first().textContent()).toContain(sentence)
+    await instructor.locator('.lamp-broken', { hasText: 'quorum-to-lead' }).waitFor()
     // The students do not see the violation during the round.
     for (const { page } of players) expect(await page.getByText('It takes 3').count()).toBe(0)
 
-    await host.getByRole('button', { name: 'End', exact: true }).click()
-    await host.getByRole('button', { name: 'Really end' }).click()
+    await instructor.getByRole('button', { name: 'End', exact: true }).click()
+    await instructor.getByRole('button', { name: 'Really end' }).click()
     const link = candidate.page.getByRole('link', { name: /Watch/ })
     const path = (await link.getAttribute('href')) ?? ''
     const replay = await at.visit(path)

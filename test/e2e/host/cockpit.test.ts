@@ -22,16 +22,16 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     students: TestPage[]
   }> {
     const { code, secret } = await openAt(own.served.url)
-    const host = await joinAt(own.served.url, code, { role: 'host', secret, device: 'eyes' })
+    const instructor = await joinAt(own.served.url, code, { role: 'host', secret, device: 'eyes' })
     const students: TestPage[] = []
     for (const name of ['Swift Lark', 'Quiet Fox', 'Calm Badger', 'Wry Heron', 'Brisk Otter', 'Daring Stoat'].slice(
       0,
       count,
     ))
       students.push(await joinAt(own.served.url, code, { role: 'student', name }))
-    await done(host.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos }))
+    await done(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos }))
     const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)
     await page.locator('.stage-label').nth(4).waitFor()
     return { page, students }
@@ -185,10 +185,10 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
 
   test('opens the projector view from the lobby, times the session in every phase and follows the runbook', async () => {
     const { code, secret } = await openAt(own.served.url)
-    const host = await joinAt(own.served.url, code, { role: 'host', secret, device: 'lesson' })
+    const instructor = await joinAt(own.served.url, code, { role: 'host', secret, device: 'lesson' })
     const student = await own.visit(`/?code=${code}`)
     await student.getByRole('button', { name: 'Join the class' }).click()
-    await done(host.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L3', clusterSize: 3 }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L3', clusterSize: 3 }))
     const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)
     const [wall] = await Promise.all([
       page.context().waitForEvent('page'),
@@ -203,7 +203,7 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
       await strip.getByText(/^\d:\d\d left$/).waitFor()
     }
     await standsAt('Brief')
-    await done(host.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'brief' }))
     const runbook = page.getByRole('region', { name: 'Runbook' })
     await runbook.getByText('Crash one node for half a minute. The plan does this.').waitFor()
     expect(await runbook.getByRole('listitem').count()).toBe(5)
@@ -211,9 +211,9 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     await page.getByRole('button', { name: 'Start the round', exact: true }).click()
     await standsAt('Play 1')
     await page.getByText('Next: Crash one node for half a minute.').waitFor()
-    await done(host.command({ kind: 'speed', speed: 10 }))
+    await done(instructor.command({ kind: 'speed', speed: 10 }))
     await page.getByText('Crash one node for half a minute. The plan does this now.').waitFor()
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
 
     await standsAt('Debrief 1')
     await page.getByRole('button', { name: /^Ask on all screens: How soon was the crash noticed/ }).click()

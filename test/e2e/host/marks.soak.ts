@@ -14,10 +14,10 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
 
   test('grades forty sheets with forty key presses, each applied to the displayed sheet', async () => {
     pagesAsk(() => at.served.url)
-    const { host, students } = await classAtWork(at.served.url, STUDENTS)
+    const { instructor, students } = await classAtWork(at.served.url, STUDENTS)
     for (const [n, student] of students.entries())
       await sure(pieceWriter(student, ITEM, 0).handIn(aSheet(`Sheet ${n}.`)))
-    const page = await at.visit(`/marks?class=${host.code}#${host.key}`)
+    const page = await at.visit(`/marks?class=${instructor.code}#${instructor.key}`)
     await page.getByText('Sheet 0.').waitFor()
     const beganMs = performance.now()
     for (const n of students.keys()) {
@@ -27,7 +27,7 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
     await page.getByText('All are marked.').waitFor()
     await page.getByText('All marks are saved.').waitFor()
     console.log(`${STUDENTS} sheets were shown, marked and saved in ${Math.round(performance.now() - beganMs)} ms`)
-    const { pieces } = await sure(askClassWork(host))
+    const { pieces } = await sure(askClassWork(instructor))
     expect(students.map(({ id }) => pieces.find(({ student }) => student === id)?.mark?.level)).toEqual(
       students.map((_, n) => (n % 3 === 0 ? 'excellent' : 'minimum')),
     )
@@ -35,12 +35,14 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
 
   test('restores a seat after the class has ended, with its sheet and grade on the new laptop', async () => {
     pagesAsk(() => at.served.url)
-    const { host, students } = await classAtWork(at.served.url, 1)
-    const { code } = host
+    const { instructor, students } = await classAtWork(at.served.url, 1)
+    const { code } = instructor
     await sure(pieceWriter(students[0]!, ITEM, 0).handIn(aSheet('My text')))
-    await (await joinAt(at.served.url, code, { role: 'host', secret: host.key })).command({ kind: 'close' })
-    await sure(markPiece(host, { student: students[0]!.id, item: ITEM }, { of: 1, level: 'target', line: 'Well put' }))
-    const page = await at.visit(`/host#${code}.${host.key}`)
+    await (await joinAt(at.served.url, code, { role: 'host', secret: instructor.key })).command({ kind: 'close' })
+    await sure(
+      markPiece(instructor, { student: students[0]!.id, item: ITEM }, { of: 1, level: 'target', line: 'Well put' }),
+    )
+    const page = await at.visit(`/host#${code}.${instructor.key}`)
     await page.getByText('The class is over').waitFor()
     await page.goto(at.served.url + (await page.getByRole('link', { name: 'Marks' }).getAttribute('href')))
     await page.getByRole('radio', { name: 'Students' }).click()
@@ -57,13 +59,13 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
 
   test('removes a flood of fake names from the roster, from a given one onwards', async () => {
     pagesAsk(() => at.served.url)
-    const { host } = await classAtWork(at.served.url, STUDENTS_MAX)
-    const page = await at.visit(`/marks?class=${host.code}&tab=students#${host.key}`)
+    const { instructor } = await classAtWork(at.served.url, STUDENTS_MAX)
+    const page = await at.visit(`/marks?class=${instructor.code}&tab=students#${instructor.key}`)
     await page.getByRole('checkbox', { name: 'Student 3', exact: true }).check()
     await page.getByRole('button', { name: 'Tick all who came later' }).click()
     await page.getByRole('button', { name: `Take ${STUDENTS_MAX - 2} off the list` }).click()
     await page.getByRole('button', { name: 'Yes, take them off' }).click()
     await page.getByRole('heading', { name: '2 students', exact: true }).waitFor()
-    expect((await sure(askClassWork(host))).students.map(({ name }) => name)).toEqual(['Student 1', 'Student 2'])
+    expect((await sure(askClassWork(instructor))).students.map(({ name }) => name)).toEqual(['Student 1', 'Student 2'])
   })
 })

@@ -8,10 +8,10 @@ describe.skipIf(needs('chromium'))('the projector view', () => {
   const at = site('wall')
 
   test('does not cover an open question with the disconnection banner', async () => {
-    const { opened, host } = await classOf(at.served.url, 2)
-    const { links } = await host.first('hostWelcome')
-    await startRound(host, 3)
-    await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
+    const { opened, instructor } = await classOf(at.served.url, 2)
+    const { links } = await instructor.first('hostWelcome')
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
     const page = await at.visit(`/wall#${opened.code}.${links?.wall}`)
     const count = page.getByText('0 of 2 have answered')
     const bar = page.getByText('The server does not answer.')

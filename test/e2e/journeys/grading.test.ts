@@ -9,16 +9,16 @@ describe('the grading page', () => {
 
   test('grades with one key, saves a comment, and refuses to grade a worksheet that has changed', async () => {
     pagesAsk(() => at.served.url)
-    const { host, students } = await classAtWork(at.served.url, 3)
+    const { instructor, students } = await classAtWork(at.served.url, 3)
     const writers = students.map(student => pieceWriter(student, ITEM, 0))
     const handIn = (n: number, text: string) => sure(writers[n]!.handIn(aSheet(text)))
     const marks = async () => {
-      const { pieces } = await sure(askClassWork(host))
+      const { pieces } = await sure(askClassWork(instructor))
       return students.map(({ id }) => pieces.find(({ student }) => student === id)?.mark)
     }
     await handIn(0, 'The first text')
     await handIn(1, 'The second text')
-    const page = await at.visit(`/marks?class=${host.code}#${host.key}`)
+    const page = await at.visit(`/marks?class=${instructor.code}#${instructor.key}`)
     const press = async (key: string, shows: string): Promise<void> => {
       await page.keyboard.press(key)
       await page.getByText(shows).waitFor()

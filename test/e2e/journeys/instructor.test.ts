@@ -92,9 +92,9 @@ describe('an instructor', () => {
   test('asks a question on the projector, which counts the answers and names nobody', async () => {
     const opened = await openClass(at)
     const [student] = await startIdleRound(at, opened)
-    const { links } = await opened.host.first('hostWelcome')
+    const { links } = await opened.instructor.first('hostWelcome')
     const projector = await at.visit(`/wall#${opened.code}.${links?.wall}`)
-    await done(opened.host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
+    await done(opened.instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
     await projector.getByText('0 of 3 have answered').waitFor()
     const { question } = await student!.first('question', ({ question }) => question !== null)
     student!.room.send('answer', { seq: 1, question: question?.n, option: 2, confidence: 80 })

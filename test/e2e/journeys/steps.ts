@@ -12,13 +12,13 @@ export interface OpenClass {
   code: string
   secret: string
   /** The instructor, connected through the SDK. */
-  host: TestPage
+  instructor: TestPage
 }
 
 /** Opens a class without a browser. */
 export async function openClass(site: Site): Promise<OpenClass> {
   const { code, secret } = await openAt(site.served.url, CLASS_TITLE)
-  return { code, secret, host: await joinAt(site.served.url, code, { role: 'host', secret }) }
+  return { code, secret, instructor: await joinAt(site.served.url, code, { role: 'host', secret }) }
 }
 
 /** Joins from the start page by keyboard, and waits for the lobby. */
@@ -43,21 +43,25 @@ export async function joinByLink(site: Site, code: string, name = 'Brisk Otter')
  * Prepares an idle round of `election` with three nodes. Students who connect through the SDK take the seats that the
  * `browsers` students in a browser leave free, and are returned.
  */
-export async function setUpIdleRound(site: Site, { code, host }: OpenClass, browsers: number): Promise<TestPage[]> {
+export async function setUpIdleRound(
+  site: Site,
+  { code, instructor }: OpenClass,
+  browsers: number,
+): Promise<TestPage[]> {
   const students: TestPage[] = []
   for (let seat = browsers + 1; seat <= NODES; seat++)
     students.push(await joinAt(site.served.url, code, { role: 'student', name: `Student ${seat}` }))
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: NODES, minutes: 30 }))
-  await done(host.command({ kind: 'stand-in', afterS: 0 }))
+  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: NODES, minutes: 30 }))
+  await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
   return students
 }
 
 /** Starts an idle round, and waits until each of the students' pages shows it. */
 export async function startIdleRound(site: Site, opened: OpenClass, ...pages: Page[]): Promise<TestPage[]> {
   const students = await setUpIdleRound(site, opened, pages.length)
-  await done(opened.host.command({ kind: 'brief' }))
+  await done(opened.instructor.command({ kind: 'brief' }))
   for (const page of pages) await page.getByText('Rules of an election').waitFor()
-  await done(opened.host.command({ kind: 'start', chaos: false }))
+  await done(opened.instructor.command({ kind: 'start', chaos: false }))
   for (const page of pages) await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
   return students
 }

@@ -25,7 +25,7 @@ describe('a student', () => {
     await ana.locator('.dock-keys button', { hasText: 'Lead' }).filter({ hasText: '2 of 2 votes' }).click()
     await plate(ana, 'Role').getByText('Leader').waitFor()
 
-    await done(opened.host.command({ kind: 'end' }))
+    await done(opened.instructor.command({ kind: 'end' }))
     await ben.getByText('The round is over.').waitFor()
     const path = await ben.getByRole('link', { name: 'Watch your cluster from above' }).getAttribute('href')
     await ben.goto(`${at.served.url}${path}`)
@@ -82,7 +82,7 @@ describe('a student', () => {
 
   test('can move the seat to a second tab and back', async () => {
     const opened = await openClass(at)
-    const { code, host } = opened
+    const { code, instructor } = opened
     const first = await joinByLink(at, code)
     await startIdleRound(at, opened, first)
     const second = await first.context().newPage()
@@ -94,12 +94,12 @@ describe('a student', () => {
     await first.getByRole('button', { name: 'Play here instead' }).click()
     await plate(first, 'You are').getByText('A').waitFor()
     await second.getByText('This seat was opened in another tab').waitFor()
-    await expect.poll(() => host.lobby.here).toBe(3)
+    await expect.poll(() => instructor.lobby.here).toBe(3)
   })
 
   test('is told about a wrong code, being removed, and the end of the class', async () => {
     const opened = await openClass(at)
-    const { code, host } = opened
+    const { code, instructor } = opened
     const wrong = await at.laptop()
     await wrong.goto(`${at.served.url}/?code=222222`)
     await wrong.getByText('This code has no class. Check the wall.').waitFor()
@@ -112,13 +112,13 @@ describe('a student', () => {
     const page = await joinFromStartPage(await wrong.context().newPage(), at.served.url, code, 'Brisk Otter')
     const other = await joinFromStartPage(await at.laptop(), at.served.url, code, 'Quiet Fox')
     const otter =
-      [...host.lobby.clusters].flatMap(cluster => [...cluster.seats]).find(seat => seat.name === 'Brisk Otter')
+      [...instructor.lobby.clusters].flatMap(cluster => [...cluster.seats]).find(seat => seat.name === 'Brisk Otter')
         ?.student ?? ''
-    await done(host.command({ kind: 'remove', student: otter }))
+    await done(instructor.command({ kind: 'remove', student: otter }))
     await page.getByText('Your instructor took you out of this class.').waitFor()
     await page.getByRole('button', { name: 'Join again' }).click()
     await page.getByRole('button', { name: 'Join the class' }).waitFor()
-    await done(host.command({ kind: 'close' }))
+    await done(instructor.command({ kind: 'close' }))
     await other.getByText('The class is over.').waitFor()
   })
 })

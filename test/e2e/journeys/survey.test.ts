@@ -9,8 +9,8 @@ describe('the survey before the course', () => {
   const at = site('survey')
 
   test('counts the answers of a student who is interrupted by a question and a reload', async () => {
-    const { opened, host, students } = await classOf(at.served.url, 4)
-    await done(host.command({ kind: 'survey', time: 'before', open: true }))
+    const { opened, instructor, students } = await classOf(at.served.url, 4)
+    await done(instructor.command({ kind: 'survey', time: 'before', open: true }))
     for (const other of students) {
       other.room.send('survey', { seq: 1, time: 'before', choices: RIGHT_OPTIONS })
       await done(other.answer(1))
@@ -18,11 +18,11 @@ describe('the survey before the course', () => {
     const page = await at.visit(`/play?code=${opened.code}#name=Ann`)
     for (const [n, id] of SURVEY_QUESTIONS.entries()) {
       if (n === 3) {
-        await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
+        await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
         await page.getByText('Press its number, or click.').waitFor()
         await page.keyboard.press('2')
         await page.getByText('Answered.').waitFor()
-        await done(host.command({ kind: 'dismiss' }))
+        await done(instructor.command({ kind: 'dismiss' }))
       }
       if (n === 5) await page.reload()
       await page.locator('h3:focus', { hasText: words[id].ask }).waitFor()
@@ -32,8 +32,8 @@ describe('the survey before the course', () => {
       await page.keyboard.press('Enter')
     }
     await page.getByText('Your answers are counted.').waitFor()
-    await done(host.command({ kind: 'survey', time: 'before', open: false }))
-    const sums = host.all('sittings').at(-1)?.before?.sums
+    await done(instructor.command({ kind: 'survey', time: 'before', open: false }))
+    const sums = instructor.all('sittings').at(-1)?.before?.sums
     expect(RIGHT_OPTIONS.map((right, n) => sums?.[n]?.[right])).toEqual(Array(8).fill(5))
   })
 })

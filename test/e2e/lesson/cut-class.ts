@@ -22,19 +22,19 @@ export interface CutClass {
 /** Creates a class and plays `quorum-store` through a partition, at L3 and ten times the normal speed. */
 export async function cutClass(url: string): Promise<CutClass> {
   const { code, secret } = await openAt(url)
-  const host = await joinAt(url, code, { role: 'host', secret })
+  const instructor = await joinAt(url, code, { role: 'host', secret })
   const ana = await joinAt(url, code, { role: 'student', name: 'Ana' })
   const { token } = await ana.first('welcome')
-  await done(host.command({ kind: 'plan', plan }))
-  await startRound(host, 5, true, { mission: 'quorum-store', level: 'L3' })
-  await done(host.command({ kind: 'speed', speed: 10 }))
+  await done(instructor.command({ kind: 'plan', plan }))
+  await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L3' })
+  await done(instructor.command({ kind: 'speed', speed: 10 }))
   await until('the end of the cut', () =>
-    factsOf(host, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),
+    factsOf(instructor, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),
   )
-  await done(host.command({ kind: 'end' }))
-  await host.first('recordings')
-  await until('the debrief', () => host.lobby.phase === 'debrief')
-  await Promise.all([ana.leave(), host.leave()])
+  await done(instructor.command({ kind: 'end' }))
+  await instructor.first('recordings')
+  await until('the debrief', () => instructor.lobby.phase === 'debrief')
+  await Promise.all([ana.leave(), instructor.leave()])
   return { code, secret, token }
 }
 

@@ -58,16 +58,16 @@ describe.skipIf(needs('chromium'))('worksheets offline and without a class', () 
   test('keeps the debrief on the played mission after the next is chosen, and fetches the work once', async () => {
     const { url } = at.served
     const played = await cutClass(url)
-    const host = await joinAt(url, played.code, { role: 'host', secret: played.secret })
+    const instructor = await joinAt(url, played.code, { role: 'host', secret: played.secret })
     const play = await at.visit('/sheet')
     const asked: string[] = []
-    await done(host.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }))
     await holdSeat(play, played)
     play.on('request', request => asked.push(request.url()))
     await play.goto(`${url}/play?code=${played.code}`)
     expect(await play.locator('.work-keys a').first().getAttribute('href')).toContain('sheet=partition-table')
     expect(asked.filter(one => one.endsWith('/work/own'))).toHaveLength(1)
-    await host.leave()
+    await instructor.leave()
   })
 
   test('restores the cursor after a reload, in mid-sentence and after Enter', async () => {

@@ -7,9 +7,9 @@ import type { Walk } from '../../shots/tour-class.ts'
  */
 export async function session({ url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url)
-  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const instructorView = await visit(`/host?renderer=canvas#${code}.${secret}`)
-  const go = (step: number, cue: number): Promise<void> => done(host.command({ kind: 'session-go', step, cue }))
+  const go = (step: number, cue: number): Promise<void> => done(instructor.command({ kind: 'session-go', step, cue }))
   await instructorView.getByRole('button', { name: 'Session', exact: true }).click()
   await instructorView.getByRole('button', { name: 'Change: The lesson, 60 minutes' }).click()
   await instructorView.getByRole('button', { name: 'Concepts 1, 10 min' }).click()
@@ -33,16 +33,16 @@ export async function session({ url, look, visit }: Walk): Promise<void> {
   await instructorView.keyboard.press('Space')
   await instructorView.getByRole('button', { name: /^\+1 min/ }).waitFor()
   await look('session-round', instructorView)
-  await done(host.command({ kind: 'end' }))
+  await done(instructor.command({ kind: 'end' }))
   await instructorView.goto(`${url}/host?renderer=canvas&lang=es#${code}`)
   await instructorView.getByText('El peor momento').first().waitFor()
   await look('session-debrief-es', instructorView)
-  await done(host.command({ kind: 'show', slide: { kind: 'demo', scenario: 'election' } }))
+  await done(instructor.command({ kind: 'show', slide: { kind: 'demo', scenario: 'election' } }))
   await instructorView.getByText('Ahora en el muro').waitFor()
   await instructorView.keyboard.press('w')
   await instructorView.locator('.one-screen canvas').waitFor()
   // A fullscreen window cannot be resized.
   await instructorView.evaluate(() => document.fullscreenElement && document.exitFullscreen())
   await look('session-one-screen-demo-es', instructorView, true)
-  await host.leave()
+  await instructor.leave()
 }

@@ -64,11 +64,11 @@ describe.skipIf(needs('chromium'))('comparing clusters', () => {
   })
 
   test("gives a class's clusters the same seed on request, and compares them side by side", async () => {
-    const { opened, host } = await classOf(at.served.url, 6)
-    await startRound(host, 3, false, { sameLuck: true })
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
-    const { recordings } = await host.first('recordings')
+    const { opened, instructor } = await classOf(at.served.url, 6)
+    await startRound(instructor, 3, false, { sameLuck: true })
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
+    const { recordings } = await instructor.first('recordings')
     const ids = recordings.map(({ id }) => id)
     const seeds = await Promise.all(
       ids.map(

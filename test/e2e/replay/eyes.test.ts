@@ -48,19 +48,19 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
 
   test('matches what the student saw at the pause, and takes no keyboard focus', async () => {
     const {
-      host,
+      instructor,
       pages: [ada],
     } = await seatedIn(at, ['Ada'], { scenario: 'heartbeat', level: 'L2', clusterSize: 3 })
     // Wait until some heartbeats have arrived.
     await ada.locator('.side-list .slip, .view-panel tbody tr').first().waitFor({ timeout: 60_000 })
     await ada.waitForTimeout(4_000)
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'pause' }))
     await ada.getByText('has stopped the world').first().waitFor()
     // Timer rings and ages update only a few times a second.
     await ada.waitForTimeout(800)
     const had = await read(ada)
     const node = (had['.plate']?.[0] ?? '').slice('You are'.length).trim()[0] ?? ''
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     const replay = ada
     await replay.goto(at.served.url + (await ada.getByRole('link', { name: /Watch/ }).getAttribute('href')))
     await replay.locator('.replay-digest[data-digest]').waitFor()

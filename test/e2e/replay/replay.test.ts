@@ -52,7 +52,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     const { ownerEpoch } = await store.createClass({
       classId: 'ABC234',
       createdAtMs: 0,
-      hostSecretHash: 'none',
+      instructorSecretHash: 'none',
       body: {},
     })
     let seq = 1
@@ -145,33 +145,33 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
-    const { host, students } = await classOf(own.served.url, 3)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(own.served.url, 3)
+    await startRound(instructor, 3)
     await done(students[0]?.act({ kind: 'stand' }) ?? Promise.reject(new Error('no student')))
     await done(
-      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: 8_000 }),
+      instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: 8_000 }),
     )
-    await done(host.command({ kind: 'pause' }))
-    await done(host.command({ kind: 'resume' }))
+    await done(instructor.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'resume' }))
     await students[2]?.leave()
     await until('facts of the cut', () =>
-      host.all('facts').some(({ facts }) => facts.some(fact => fact.kind === 'fault-ended')),
+      instructor.all('facts').some(({ facts }) => facts.some(fact => fact.kind === 'fault-ended')),
     )
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     const {
       recordings: [recording],
-    } = await host.first('recordings')
+    } = await instructor.first('recordings')
     const said = await netsplitReplay(
       await file('class.jsonl', await (await fetch(`${own.served.url}/api/recordings/${recording?.id}`)).text()),
     )
     expect(said.digestOk).toBe(true)
     expect(said.facts).toBe(
-      host.all('facts').reduce((most, { facts }) => Math.max(most, (facts.at(-1)?.n ?? -1) + 1), 0),
+      instructor.all('facts').reduce((most, { facts }) => Math.max(most, (facts.at(-1)?.n ?? -1) + 1), 0),
     )
     const page = await own.visit(`/replay/${recording?.id}`)
     await page.locator('.replay-digest').waitFor()
     await expect.poll(() => digestOf(page)).toBe(said.digest)
-    await host.leave()
+    await instructor.leave()
   })
 
   test('jumps to a selected violation, and describes and highlights its witness', async () => {

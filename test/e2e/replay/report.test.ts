@@ -213,30 +213,34 @@ describe.skipIf(needs('chromium'))('the report page', () => {
       opened: { code, secret },
       pages: [student],
     } = await seatedIn(at, ['Ada'], { scenario: 'election', level: 'L2', clusterSize: 5, minutes: 5 })
-    const host = await at.visit(`/host#${code}.${secret}`)
+    const instructor = await at.visit(`/host#${code}.${secret}`)
     const sizes = firstOf([{ width: 1024, height: 600 }, laptop, low], 1)
-    await host.locator('.stage canvas').waitFor()
+    await instructor.locator('.stage canvas').waitFor()
     const fits = async (page: Page): Promise<void> => {
       await fitsAt(page, sizes, false)
       await page.setViewportSize(laptop)
       expect(await barriers(page)).toEqual([])
     }
     const end = async (): Promise<void> => {
-      await host.getByRole('button', { name: 'End', exact: true }).click()
-      await host.getByRole('button', { name: 'Really end' }).click()
+      await instructor.getByRole('button', { name: 'End', exact: true }).click()
+      await instructor.getByRole('button', { name: 'Really end' }).click()
     }
-    await host.keyboard.press('k')
-    await host.getByRole('img', { name: /^Marked at / }).waitFor()
-    await host.getByRole('button', { name: 'Mark this moment' }).click()
-    await expect.poll(() => host.getByRole('img', { name: /^Marked at / }).count()).toBe(2)
-    await fits(host)
+    await instructor.keyboard.press('k')
+    await instructor.getByRole('img', { name: /^Marked at / }).waitFor()
+    await instructor.getByRole('button', { name: 'Mark this moment' }).click()
+    await expect.poll(() => instructor.getByRole('img', { name: /^Marked at / }).count()).toBe(2)
+    await fits(instructor)
     await end()
     const link = student.getByRole('link', { name: 'Your report' })
     const [way = '', seat] = ((await link.getAttribute('href')) ?? '').split('#')
     const first = way.replace('/report/', '/replay/')
     expect(seat).toBe('own')
     expect(
-      await host.locator('.debrief-figures').getByRole('link', { name: 'Report on' }).first().getAttribute('href'),
+      await instructor
+        .locator('.debrief-figures')
+        .getByRole('link', { name: 'Report on' })
+        .first()
+        .getAttribute('href'),
     ).toBe(way)
     const other = await at.visit(way)
     await expect
@@ -247,31 +251,31 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     await other.goto('about:blank')
 
     // Go from the briefing back to the lobby, where the debrief's links are gone.
-    await host.getByRole('button', { name: 'Brief the class' }).click()
-    await host.getByRole('button', { name: 'Change the set-up' }).click()
+    await instructor.getByRole('button', { name: 'Brief the class' }).click()
+    await instructor.getByRole('button', { name: 'Change the set-up' }).click()
     const report = (page: Page) => page.getByRole('link', { name: 'Report on Heron, round 1' })
     expect(await report(student).getAttribute('href')).toBe(way)
     await fits(student)
-    await host.getByRole('button', { name: 'Replays' }).press('Enter')
+    await instructor.getByRole('button', { name: 'Replays' }).press('Enter')
     expect(
-      await host
+      await instructor
         .getByRole('dialog', { name: 'Rounds of this class' })
         .getByRole('link', { name: 'Replay of Heron, round 1' })
         .getAttribute('href'),
     ).toBe(first)
-    await fits(host)
-    await host.keyboard.press('Escape')
-    await fits(host)
+    await fits(instructor)
+    await instructor.keyboard.press('Escape')
+    await fits(instructor)
 
-    await host.getByRole('button', { name: 'Brief the class' }).click()
-    await host.getByRole('button', { name: 'Start the round' }).click()
-    await host.locator('.stage canvas').waitFor()
+    await instructor.getByRole('button', { name: 'Brief the class' }).click()
+    await instructor.getByRole('button', { name: 'Start the round' }).click()
+    await instructor.locator('.stage canvas').waitFor()
     await end()
     expect(await report(student).getAttribute('href')).toBe(way)
     await fits(student)
-    await host.getByRole('button', { name: 'Close the class' }).click()
-    await host.getByRole('button', { name: 'Yes, close for everybody' }).click()
-    for (const page of [host, student]) {
+    await instructor.getByRole('button', { name: 'Close the class' }).click()
+    await instructor.getByRole('button', { name: 'Yes, close for everybody' }).click()
+    for (const page of [instructor, student]) {
       await page.getByRole('heading', { name: /^The class is over/ }).waitFor()
       expect(await report(page).getAttribute('href')).toBe(way)
       expect(await page.getByRole('link', { name: /^Replay of Heron/ }).count()).toBe(2)

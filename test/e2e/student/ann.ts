@@ -10,7 +10,7 @@ import type { Site } from '../browser.ts'
 export interface Ann {
   page: Page
   air: Air
-  host: TestPage
+  instructor: TestPage
   code: string
   secret: string
 }
@@ -28,29 +28,30 @@ export function annAt(at: Site): (mission?: string, speed?: 0.25) => Promise<Ann
   })
   return async (mission = 'election', speed) => {
     const { code, secret } = await openAt(at.served.url)
-    const host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
     const air = await Air.to(() => at.served.running.port)
     airs.push(air)
     const page = await visit(at.browser, `${air.url}/play?code=${code}#name=Ann`)
     open.push(page)
-    await until('Ann', () => host.lobby.here === 1)
-    await done(host.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5, minutes: 20 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
-    if (speed !== undefined) await done(host.command({ kind: 'speed', speed }))
+    await until('Ann', () => instructor.lobby.here === 1)
+    await done(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5, minutes: 20 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    if (speed !== undefined) await done(instructor.command({ kind: 'speed', speed }))
     await inRound(page)
     // Wait for the stage, because a page reloads itself if its stage bundle fails to load.
     await page.locator('.stage-host canvas').waitFor()
-    return { page, air, host, code, secret }
+    return { page, air, instructor, code, secret }
   }
 }
 
 export const inRound = (page: Page): Promise<void> => page.getByRole('region', { name: 'Peers tell you' }).waitFor()
 
 /** Describes the first seat of the first cluster: student, node, presence and player. */
-export function seatOf(host: TestPage): string {
-  const seat = host.lobby.clusters[0]?.seats[0]
+export function seatOf(instructor: TestPage): string {
+  const seat = instructor.lobby.clusters[0]?.seats[0]
   return `${seat?.name} ${seat?.node} ${seat?.here === true ? 'here' : 'away'} ${seat?.playedBy}`
 }
 export const inSeat = 'Ann A here student'
-export const back = (host: TestPage): Promise<unknown> => until('Ann in her seat', () => seatOf(host) === inSeat)
+export const back = (instructor: TestPage): Promise<unknown> =>
+  until('Ann in her seat', () => seatOf(instructor) === inSeat)

@@ -14,16 +14,18 @@ describe.skipIf(needs('chromium'))('a paused node', () => {
   const ann = annAt(at)
 
   test('keeps an action pending across a disconnect and a reload, and performs it once on resume', async () => {
-    const { page, host } = await ann()
+    const { page, instructor } = await ann()
     const words = page.locator('.asleep')
     const screen = (): Promise<string[]> => page.locator('.own-clock time, .now').allTextContents()
-    await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 25_000 }))
+    await done(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 25_000 }),
+    )
     await words.getByText('A stands still, and does not know it.').waitFor()
     const last = await screen()
     const soFar = await words.locator('.asleep-time b').innerText()
     await expect.poll(() => words.locator('.asleep-time b').innerText()).not.toBe(soFar)
     expect(await screen()).toEqual(last)
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     await page.keyboard.press('5')
     await page.keyboard.press('y')
     const pressAgain = async (): Promise<void> => {
@@ -40,10 +42,10 @@ describe.skipIf(needs('chromium'))('a paused node', () => {
     await pressAgain()
     await fitsAt(page, [low, laptop])
     expect(await barriers(page)).toEqual([])
-    await done(host.command({ kind: 'speed', speed: 4 }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
     await page.getByText(/Only its clock tells: 25\ss are gone\. You were right\./).waitFor()
-    await host.first('facts', ({ facts }) => facts.some(({ kind }) => kind === 'resumed'))
-    const facts = host.all('facts').flatMap(told => told.facts)
+    await instructor.first('facts', ({ facts }) => facts.some(({ kind }) => kind === 'resumed'))
+    const facts = instructor.all('facts').flatMap(told => told.facts)
     expect(facts.filter(fact => fact.kind === 'acted' && fact.rule === null)).toMatchObject([
       { action: { kind: 'stand' }, atMs: facts.find(({ kind }) => kind === 'resumed')?.atMs },
     ])
@@ -62,25 +64,27 @@ describe.skipIf(needs('chromium'))('a paused node', () => {
   })
 
   test('keeps an action pending while the laptop sleeps and a bot has the seat, and performs it once', async () => {
-    const { page, air, host } = await ann()
-    const facts = () => host.all('facts').flatMap(told => told.facts)
+    const { page, air, instructor } = await ann()
+    const facts = () => instructor.all('facts').flatMap(told => told.facts)
     await page.clock.install()
     await page.reload()
     await inRound(page)
-    await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 15_000 }))
+    await done(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 15_000 }),
+    )
     await page.locator('.asleep').waitFor()
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     await page.keyboard.press('5')
     await page.getByText('You pressed').waitFor()
     air.leaveRange()
-    await until('the bot', () => seatOf(host) === 'Ann A away bot')
+    await until('the bot', () => seatOf(instructor) === 'Ann A away bot')
     await sleep(page)
     air.comeBack()
-    await back(host)
+    await back(instructor)
     await page.getByText(/^Your network is (?:fine|slow)$/).waitFor()
     await page.locator('.dock .key-pressed', { hasText: 'for term 1' }).waitFor()
     await page.keyboard.press('5')
-    await done(host.command({ kind: 'speed', speed: 4 }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
     const { atMs } = await until('the end of the pause', () => facts().find(({ kind }) => kind === 'resumed'))
     await page.locator('.asleep').waitFor({ state: 'detached' })
     expect(facts().filter(fact => fact.kind === 'acted' && fact.rule === null)).toMatchObject([

@@ -17,9 +17,9 @@ describe.skipIf(needs('chromium'))('a disconnected or backgrounded page', () => 
   const isGone = (page: Page): Promise<void> => page.getByText('Your network is gone', { exact: true }).waitFor()
 
   test('keeps its seat in the background even when its timers are frozen', async () => {
-    const { page, host } = await playing()
+    const { page, instructor } = await playing()
     // Run slowly, so that she can still start an election afterwards.
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     const browser = await page.context().newCDPSession(page)
     await browser.send('Page.setWebLifecycleState', { state: 'frozen' })
     const seen = new Set<string>()
@@ -27,7 +27,7 @@ describe.skipIf(needs('chromium'))('a disconnected or backgrounded page', () => 
     await until(
       'the time to pass',
       () => {
-        seen.add(seatOf(host))
+        seen.add(seatOf(instructor))
         return performance.now() > untilMs
       },
       2 * SILENT_MS,
@@ -42,9 +42,11 @@ describe.skipIf(needs('chromium'))('a disconnected or backgrounded page', () => 
   test.each(firstOf(['crash', 'pause', null], 2))(
     'distinguishes a real disconnect from a simulated fault: %s',
     async type => {
-      const { page, air, host } = await playing()
+      const { page, air, instructor } = await playing()
       if (type !== null)
-        await done(host.command({ kind: 'fault', cluster: 0, type, params: { nodes: ['A'] }, durationMs: 15_000 }))
+        await done(
+          instructor.command({ kind: 'fault', cluster: 0, type, params: { nodes: ['A'] }, durationMs: 15_000 }),
+        )
       const crashed = page.getByRole('heading', { name: 'You have crashed.' })
       if (type === 'crash') await crashed.waitFor()
       if (type === 'pause') await page.locator('.asleep').waitFor()
@@ -67,7 +69,7 @@ describe.skipIf(needs('chromium'))('a disconnected or backgrounded page', () => 
       air.comeBack()
       // The restart notice may replace the reconnection notice.
       await alert.waitFor({ state: 'detached' })
-      await back(host)
+      await back(instructor)
     },
   )
 

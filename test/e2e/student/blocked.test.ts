@@ -23,27 +23,27 @@ describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
     '%s: tells the student what to ask for, and joins once the block is lifted',
     async lines => {
       const { code, secret } = await openAt(at.served.url)
-      const host = await joinAt(at.served.url, code, { role: 'host', secret })
+      const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
       proxy = await BlockingProxy.before(at.served.url, lines)
       const page = await visit(at.browser, `${proxy.url}/play?code=${code}#name=Ada`)
       await page
         .getByRole('heading', { name: 'This network blocks the game.' })
         .waitFor({ timeout: lines === 'refused' ? SAID_MS_MAX : HANGS_MS_MAX })
       expect(await page.locator('.blocked blockquote').innerText()).toBe(
-        `Please allow WebSocket connections to ${proxy.host}.`,
+        `Please allow WebSocket connections to ${proxy.instructor}.`,
       )
       expect(await page.getByRole('link', { name: 'Test this laptop' }).getAttribute('href')).toBe('/preflight')
       expect(await barriers(page)).toEqual([])
       proxy.lines = 'open'
       await page.getByRole('heading', { name: 'meet your node' }).waitFor()
-      expect(host.lobby.here).toBe(1)
+      expect(instructor.lobby.here).toBe(1)
       // When blocked again during a class, the page shows a banner over its current screen.
       proxy.lines = 'refused'
       proxy.cut()
-      await page.getByText(`allow WebSocket connections to ${proxy.host}`).waitFor({ timeout: SAID_MS_MAX })
+      await page.getByText(`allow WebSocket connections to ${proxy.instructor}`).waitFor({ timeout: SAID_MS_MAX })
       proxy.lines = 'open'
       await page.locator('.play-banner').waitFor({ state: 'detached' })
-      expect(host.lobby.here).toBe(1)
+      expect(instructor.lobby.here).toBe(1)
       await page.context().close()
     },
   )

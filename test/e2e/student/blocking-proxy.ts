@@ -12,7 +12,7 @@ export class BlockingProxy {
   /** Path prefix. Only requests below it are forwarded, with the prefix removed. */
   path = ''
   /** `Host` header to send upstream, or null to pass on the original. */
-  saysHost: string | null = null
+  hostOverride: string | null = null
   /** Status with which the proxy itself answers join requests, or null to forward them. */
   answersJoins: number | null = null
   /** URLs requested outside `path`. */
@@ -27,7 +27,7 @@ export class BlockingProxy {
     this.#server.on('request', (request, response) => {
       const { method, url = '' } = request
       const path = url.slice(this.path.length)
-      const headers = { ...request.headers, host: this.saysHost ?? request.headers.host }
+      const headers = { ...request.headers, host: this.hostOverride ?? request.headers.host }
       if (!url.startsWith(`${this.path}/`)) {
         this.astray.push(url)
         return void response.writeHead(404).end()
@@ -65,13 +65,13 @@ export class BlockingProxy {
     return proxy
   }
 
-  get host(): string {
+  get instructor(): string {
     const address = this.#server.address()
     return `127.0.0.1:${typeof address === 'object' && address !== null ? address.port : 0}`
   }
 
   get url(): string {
-    return `http://${this.host}`
+    return `http://${this.instructor}`
   }
 
   /** Destroys all open and hanging WebSocket connections. */

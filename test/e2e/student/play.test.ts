@@ -19,14 +19,14 @@ describe.skipIf(needs('chromium'))('a student', () => {
 
   const joinFromStart = (page: Page, code: string, name: string, url = at.served.url): Promise<Page> =>
     joinFromStartPage(page, url, code, name)
-  const classWithHost = () => openClass(at)
+  const classWithInstructor = () => openClass(at)
   const joined = (code: string): Promise<Page> => joinByLink(at, code)
 
-  async function toRound(host: TestPage, page: Page): Promise<void> {
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
-    await done(host.command({ kind: 'brief' }))
+  async function toRound(instructor: TestPage, page: Page): Promise<void> {
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await done(instructor.command({ kind: 'brief' }))
     await page.getByText('Rules of an election').waitFor()
-    await done(host.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
     await page.getByRole('region', { name: 'Peers tell you' }).waitFor()
   }
 
@@ -70,15 +70,15 @@ describe.skipIf(needs('chromium'))('a student', () => {
   }
 
   test('joins, is briefed, starts an election and reaches the replay, with no screen scrolling', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
     await page.getByText('You are A.').first().waitFor()
     await fits(page)
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
-    await done(host.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
+    await done(instructor.command({ kind: 'brief' }))
     await page.getByText('Your cluster needs one leader').waitFor()
     await fits(page)
-    await done(host.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
     await plate(page, 'Role').getByText('Follower').waitFor()
     await page.locator('.stage canvas').waitFor()
     await fits(page)
@@ -86,13 +86,13 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await plate(page, 'Role').getByText('Candidate').waitFor()
     expect(await plate(page, 'Term').textContent()).toBe('1')
     expect(await plate(page, 'Voted for').textContent()).toBe('A')
-    const acted = host
+    const acted = instructor
       .all('facts')
       .flatMap(({ facts }) => facts)
       .find(fact => fact.kind === 'acted' && fact.rule === null)
     expect(acted).toMatchObject({ node: 'A', action: { kind: 'stand' } })
     await fits(page)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     await page.getByText('The round is over.').waitFor()
     const way = page.getByRole('link', { name: 'Watch your cluster from above' })
     await way.waitFor()
@@ -105,10 +105,10 @@ describe.skipIf(needs('chromium'))('a student', () => {
   })
 
   test('gets a form for an action that needs a number, cancelled by Escape and submitted by Enter', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const page = await joined(code)
-    await toRound(host, page)
-    await done(host.command({ kind: 'pause' }))
+    await toRound(instructor, page)
+    await done(instructor.command({ kind: 'pause' }))
     await page.getByRole('button', { name: 'Change timeout' }).waitFor()
     await page.keyboard.press('6')
     // The slider starts at the current timeout. A round's first timeout may be below the slider's minimum.
@@ -116,20 +116,20 @@ describe.skipIf(needs('chromium'))('a student', () => {
     expect(Number(await page.getByLabel('Wait for a leader').inputValue())).toBe(Math.max(10, seconds) * 1_000)
     await page.keyboard.press('Escape')
     await page.getByLabel('Wait for a leader').waitFor({ state: 'detached' })
-    await done(host.command({ kind: 'resume' }))
+    await done(instructor.command({ kind: 'resume' }))
     await page.keyboard.press('6')
     await anotherTimeout(page)
   })
 
   test('redirects a client, choosing a peer by letter if no leader is known', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const page = await joined(code)
     // Clients pick nodes at random. With this seed, one reaches this node after a second.
     seed = 168
-    await toRound(host, page)
+    await toRound(instructor, page)
     seed = 1
     await page.getByRole('button', { name: 'Redirect' }).waitFor()
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     await page.getByRole('button', { name: 'Redirect' }).click()
     // The peer picker appears only if no leader is known yet, so wait for either outcome.
     const asks = page.getByRole('group', { name: 'To whom?' })
@@ -140,9 +140,9 @@ describe.skipIf(needs('chromium'))('a student', () => {
   })
 
   test('who joins late is pointed to the rule sheet, with the screen, mission, level and glossary', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const first = await joined(code)
-    await toRound(host, first)
+    await toRound(instructor, first)
     // The class URL, as typed from the projector view.
     const page = await at.laptop()
     await page.goto(`${at.served.url}/${code.toLowerCase()}`)
@@ -165,15 +165,15 @@ describe.skipIf(needs('chromium'))('a student', () => {
   })
 
   test('without a seat is offered practice, whether returning to a full round or joining it', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const page = await joined(code)
     const back = page.url()
     await page.goto('about:blank')
-    await expect.poll(() => host.lobby.here).toBe(0)
+    await expect.poll(() => instructor.lobby.here).toBe(0)
     for (const name of ['Ada', 'Bo', 'Cy']) await joinAt(at.served.url, code, { role: 'student', name })
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
     await page.goto(back)
     await page.getByText('Every seat of this round is taken.').waitFor()
     await fits(page)
@@ -185,15 +185,15 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await late.getByText('This class is full').waitFor()
     expect(await late.getByRole('link', { name: 'Play the 90 seconds' }).getAttribute('href')).toBe('/solo#tutorial')
     // The tutorial closes when the class moves on.
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     await page.getByText('The round is over.').waitFor()
   })
 
   test('is told when the network silently fails and when it returns', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const air = await Air.to(() => at.served.running.port)
     const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter', air.url)
-    await toRound(host, page)
+    await toRound(instructor, page)
     await page.locator('.stage-host canvas').waitFor()
     air.leaveRange()
     await page.getByText('Your network is gone', { exact: true }).waitFor()
@@ -206,22 +206,22 @@ describe.skipIf(needs('chromium'))('a student', () => {
   })
 
   test('who presses Back is offered the same seat instead of a second one', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const page = await joinFromStart(await at.laptop(), code, 'Brisk Otter')
     await page.getByText('You are A.').first().waitFor()
     await page.goBack()
     await page.getByRole('button', { name: 'Back to your seat, Brisk Otter' }).click()
     await page.getByText('You are A.').first().waitFor()
     expect(
-      [...host.lobby.clusters].flatMap(cluster => [...cluster.seats]).filter(seat => seat.name !== '').length,
+      [...instructor.lobby.clusters].flatMap(cluster => [...cluster.seats]).filter(seat => seat.name !== '').length,
     ).toBe(1)
   })
 
   test('can move the seat and its state to another laptop by URL', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const first = await joined(code)
     await fits(first)
-    await toRound(host, first)
+    await toRound(instructor, first)
     await first.keyboard.press('5')
     await plate(first, 'Role').getByText('Candidate').waitFor()
     const address = first.url()
@@ -231,7 +231,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await plate(second, 'You are').getByText('A').waitFor()
     await plate(second, 'Role').getByText('Candidate').waitFor()
     await first.getByText('This seat was opened in another tab').waitFor()
-    expect(host.lobby.here).toBe(1)
+    expect(instructor.lobby.here).toBe(1)
     // An unknown token is rejected and does not overwrite the stored seat.
     await second.goto(address.replace(/seat=[^&]+/, `seat=${'0'.repeat(16)}.${'x'.repeat(24)}`))
     await second.getByRole('button', { name: 'Take that seat instead' }).click()
@@ -241,14 +241,16 @@ describe.skipIf(needs('chromium'))('a student', () => {
   })
 
   test('sees a countdown and a prediction question after a crash, and restarts with the persisted state', async () => {
-    const { code, host } = await classWithHost()
+    const { code, instructor } = await classWithInstructor()
     const page = await joined(code)
-    await toRound(host, page)
+    await toRound(instructor, page)
     await page.keyboard.press('5')
     await plate(page, 'Role').getByText('Candidate').waitFor()
     // Run slowly, so that a slow machine can check everything before the restart.
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
-    await done(host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 15_000 }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await done(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 15_000 }),
+    )
     await page.getByRole('heading', { name: 'You have crashed.' }).waitFor()
     await page.getByText('You restart in').waitFor()
     await fits(page)
@@ -256,7 +258,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await page.locator('.prediction').getByRole('radio', { name: 'Term' }).click()
     await page.locator('.prediction').getByRole('radio', { name: 'Certain' }).click()
     await fits(page)
-    await done(host.command({ kind: 'speed', speed: 4 }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
     await page.getByRole('heading', { name: 'You have crashed.' }).waitFor({ state: 'detached' })
     await plate(page, 'Role').getByText('Follower').waitFor()
     expect(Number(await plate(page, 'Term').textContent())).toBeGreaterThanOrEqual(1)
@@ -264,7 +266,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
   })
 
   test('gets the dark theme by default, and a chosen theme persists', async () => {
-    const { code } = await classWithHost()
+    const { code } = await classWithInstructor()
     const page = await joined(code)
     expect(await page.locator('html').getAttribute('data-theme')).toBe('dark')
     await page.getByRole('button', { name: 'Light colours' }).click()

@@ -14,20 +14,20 @@ describe.skipIf(needs('chromium'))("the student's debrief", () => {
   const ann = annAt(at)
 
   test('in a class, settles a bet that survived a reload, and interrupts a retry for a question', async () => {
-    const { page, host } = await ann('heartbeat')
-    await done(host.command({ kind: 'stand-in', afterS: 0 }))
+    const { page, instructor } = await ann('heartbeat')
+    await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
     await done(
-      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
+      instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
-    await done(host.command({ kind: 'speed', speed: 4 }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
     await page.locator('.bet').getByText('Dead, slow, or cut off?').waitFor()
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'pause' }))
     await page.waitForTimeout(STEADY_MS)
     await page.keyboard.press('z')
     await page.getByText('Your bet: “Cut off”.').waitFor()
     await page.reload()
     await page.locator('.dock').waitFor()
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     await page.getByRole('heading', { name: 'They were not gone. You were.' }).waitFor()
     expect(await page.locator('.settled-bets li').innerText()).toContain('“Cut off” was right.')
     await page.locator('.reveal:not(.is-lifting)').waitFor()
@@ -35,7 +35,7 @@ describe.skipIf(needs('chromium'))("the student's debrief", () => {
     expect(await barriers(page)).toEqual([])
     await page.keyboard.press('1')
     await page.getByRole('button', { name: 'Pause' }).waitFor()
-    await done(host.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
+    await done(instructor.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
     await page.getByText('Your instructor asks').waitFor()
   })
 

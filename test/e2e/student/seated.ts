@@ -12,15 +12,15 @@ export async function seatedIn<const Names extends readonly string[]>(
   names: Names,
   setUp: { scenario: string; level: Level; clusterSize: number; minutes?: number },
 ) {
-  const { opened, host } = await classOf(at.served.url, 0)
+  const { opened, instructor } = await classOf(at.served.url, 0)
   const pages: Page[] = []
   for (const name of names) {
     pages.push(await at.visit(`/play?code=${opened.code}#name=${name}`))
-    await until(name, () => host.lobby.here === pages.length)
+    await until(name, () => instructor.lobby.here === pages.length)
   }
-  await done(host.command({ kind: 'set-up', ...setUp }))
-  await done(host.command({ kind: 'brief' }))
-  await done(host.command({ kind: 'start', chaos: false }))
+  await done(instructor.command({ kind: 'set-up', ...setUp }))
+  await done(instructor.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'start', chaos: false }))
   for (const page of pages) await page.locator('.dock').waitFor()
-  return { opened, host, pages: pages as { [At in keyof Names]: Page } }
+  return { opened, instructor, pages: pages as { [At in keyof Names]: Page } }
 }

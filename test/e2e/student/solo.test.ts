@@ -91,7 +91,7 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
 
   test('offers the tutorial in the lobby, and leaves it when the class moves on', async () => {
     const { code, secret } = await openAt(at.served.url, 'A class')
-    const host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
     const page = await at.visit(`/?code=${code}`)
     await page.getByRole('button', { name: 'Join the class' }).click()
     await page.getByRole('button', { name: 'Play the 90 seconds' }).click()
@@ -103,7 +103,7 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
     await page.getByRole('button', { name: 'Say hello' }).waitFor()
     await page.keyboard.press('1')
     await page.getByText('2 of 10').waitFor()
-    await done(host.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'brief' }))
     await page.getByText('Your mission').waitFor()
     expect(await page.locator('.coach').count()).toBe(0)
   })

@@ -5,27 +5,27 @@ import { REFUSED } from '#shared/wire/messages.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
 let session: ClassSession
-let host: Visitor
+let instructor: Visitor
 let eve: Visitor
 beforeEach(async () => {
   session = await sessionOf({ now: () => 0 })
-  host = await Visitor.host(session)
+  instructor = await Visitor.instructor(session)
   await Visitor.student(session, 'Ada')
   eve = await Visitor.student(session, 'Eve')
   eve.leave()
-  await host.command({ kind: 'brief' })
+  await instructor.command({ kind: 'brief' })
 })
 afterEach(() => session.dispose())
 
 describe('a returning student whose seat assignment is pending', () => {
   test('is refused if removed from the roster in the meantime', async () => {
-    const removed = host.command({ kind: 'remove', student: eve.id })
+    const removed = instructor.command({ kind: 'remove', student: eve.id })
     await expect(eve.comeBack()).rejects.toMatchObject({ code: REFUSED.badToken })
     expect([await removed, seatOf(session.record, eve.id), session.here.has(eve.id)]).toEqual([null, null, false])
   })
 
   test('is refused if the class closed in the meantime', async () => {
-    const closed = host.command({ kind: 'close' })
+    const closed = instructor.command({ kind: 'close' })
     await expect(eve.comeBack()).rejects.toMatchObject({ code: REFUSED.ended })
     expect(await closed).toBeNull()
   })

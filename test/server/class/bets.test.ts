@@ -29,18 +29,18 @@ function bet(page: TestPage, seq: number, changed: Partial<PlacedBet> = {}) {
 
 /** Starts a round with two students in one cluster and pauses it. */
 async function pausedRound() {
-  const { host, students } = await classOf(served.url, 2)
+  const { instructor, students } = await classOf(served.url, 2)
   const [ann, bob] = students as [TestPage, TestPage]
-  await startRound(host, 3)
-  await done(host.command({ kind: 'pause' }))
+  await startRound(instructor, 3)
+  await done(instructor.command({ kind: 'pause' }))
   await until('the students to be told of the pause', () => students.every(page => page.lobby.paused))
-  return { host, ann, bob }
+  return { instructor, ann, bob }
 }
 
 /** Ends the round and reads its recording, checking that it replays. */
-async function recorded(host: TestPage) {
-  await done(host.command({ kind: 'end' }))
-  const { recordings } = await host.first('recordings')
+async function recorded(instructor: TestPage) {
+  await done(instructor.command({ kind: 'end' }))
+  const { recordings } = await instructor.first('recordings')
   const read = readRecording((await ask(served.url, `/api/recordings/${recordings[0]!.id}`)).text)
   if (!read.ok) throw new Error(read.error)
   expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, closed: true, damage: null })
@@ -48,30 +48,30 @@ async function recorded(host: TestPage) {
 }
 
 test('acknowledges a duplicate bet twice and records it once', async () => {
-  const { host, ann } = await pausedRound()
+  const { instructor, ann } = await pausedRound()
   await Promise.all([bet(ann, 1), bet(ann, 1)])
   await until('both copies to be confirmed', () => ann.all('ack').length === 2)
-  expect((await recorded(host)).bets).toMatchObject([PLACED])
+  expect((await recorded(instructor)).bets).toMatchObject([PLACED])
 })
 
 test("refuses an unknown bet or answer, an instructor's bet and a bet after the round", async () => {
-  const { host, ann, bob } = await pausedRound()
+  const { instructor, ann, bob } = await pausedRound()
   expect(await bet(ann, 1, { bet: 'unknown' })).toEqual(CLOSED)
   expect(await bet(ann, 2, { bet: 'constructor' })).toEqual(CLOSED)
   expect(await bet(ann, 3, { answer: 2 })).toEqual(CLOSED)
-  expect(await bet(host, 99)).toEqual({ ok: false, reason: 'Only students answer.' })
+  expect(await bet(instructor, 99)).toEqual({ ok: false, reason: 'Only students answer.' })
   // Refused bets do not count towards the limit.
   expect(await bet(ann, 4)).toEqual({ ok: true })
-  expect((await recorded(host)).bets).toMatchObject([PLACED])
+  expect((await recorded(instructor)).bets).toMatchObject([PLACED])
   expect(await bet(bob, 1)).toEqual({ ok: false, reason: 'No round is being played.' })
 })
 
 test('limits a seat to as many bets as could have been offered, without affecting other seats', async () => {
-  const { host, ann, bob } = await pausedRound()
+  const { instructor, ann, bob } = await pausedRound()
   // Stay within the rate limit of 20 messages a second.
   const answers = await Promise.all(Array.from({ length: 15 }, (_, n) => bet(ann, n + 1)))
   expect(await bet(bob, 1)).toEqual({ ok: true })
-  const { bets, endMs } = await recorded(host)
+  const { bets, endMs } = await recorded(instructor)
   const allowed = 1 + Math.floor(endMs / QUIET_MS)
   expect(answers.filter(({ ok }) => ok)).toHaveLength(allowed)
   expect(answers.at(-1)).toEqual(CLOSED)

@@ -23,19 +23,19 @@ const wallAt = async (
 
 describe('several instructor pages', () => {
   test('lets two devices run one class without replacing each other', async () => {
-    const { opened, host, students } = await classOf(served.url, 2)
+    const { opened, instructor, students } = await classOf(served.url, 2)
     const tablet = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
-    expect((await host.first('hosts', ({ pages }) => pages === 2)).pages).toBe(2)
-    await startRound(host, 3)
+    expect((await instructor.first('hosts', ({ pages }) => pages === 2)).pages).toBe(2)
+    await startRound(instructor, 3)
     // Sequence numbers are per device, so both start at 1.
     await done(
       tablet.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }, 1),
     )
     await done(
-      host.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 20_000 }),
+      instructor.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 20_000 }),
     )
     const ids = await until('both faults', () => {
-      const started = factsOf(host, 0).flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))
+      const started = factsOf(instructor, 0).flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))
       return started.length === 2 ? started : undefined
     })
     expect(new Set(ids).size).toBe(2)
@@ -48,10 +48,10 @@ describe('several instructor pages', () => {
       command: { kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 },
     })
     await until('the second answer', () => tablet.all('ack').filter(({ seq }) => seq === 1).length === 2)
-    expect(factsOf(host, 0).filter(fact => fact.kind === 'fault-started')).toHaveLength(2)
+    expect(factsOf(instructor, 0).filter(fact => fact.kind === 'fault-started')).toHaveLength(2)
     await tablet.leave()
-    expect((await host.first('hosts', ({ pages }) => pages === 1)).pages).toBe(1)
-    expect(host.closed).toBeNull()
+    expect((await instructor.first('hosts', ({ pages }) => pages === 1)).pages).toBe(1)
+    expect(instructor.closed).toBeNull()
     // The same device replaces its earlier page and continues its sequence numbers.
     const again = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
     expect((await again.first('hostWelcome')).nextSeq).toBe(2)
@@ -63,42 +63,42 @@ describe('several instructor pages', () => {
   })
 
   test('lets a co-instructor do everything but close the class, and sends them no keys', async () => {
-    const { opened, host } = await classOf(served.url, 1)
-    const { links } = await host.first('hostWelcome')
+    const { opened, instructor } = await classOf(served.url, 1)
+    const { links } = await instructor.first('hostWelcome')
     if (links === null) throw new Error('the host was told no keys')
     const co = await joinAt(served.url, opened.code, { role: 'host', secret: links.co, device: 'co' })
     expect((await co.first('hostWelcome')).links).toBeNull()
     await startRound(co, 3)
     await done(co.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(await co.command({ kind: 'close' })).toEqual({ ok: false, reason: 'Only the host can end the class.' })
     await expect(joinAt(served.url, opened.code, { role: 'host', secret: links.wall })).rejects.toMatchObject({
       code: 403,
     })
     expect(new Set([opened.secret, links.co, links.wall]).size).toBe(3)
-    await done(host.command({ kind: 'close' }))
+    await done(instructor.command({ kind: 'close' }))
   })
 
   test('does not set back the round timer when a page joins mid-round', async () => {
     const {
       opened,
-      host,
+      instructor,
       students: [student],
     } = await classOf(served.url, 1)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     await wait(700)
     const { lobby } = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'late' })
     const { elapsedMs } = lobby
     expect(elapsedMs).toBeGreaterThan(0)
     await until("the same time at the student's page", () => student?.lobby.elapsedMs === elapsedMs, 500)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 })
 
 describe('the projector view', () => {
   test('never shows names, and hides safety and violations until the round ends', async () => {
-    const { opened, host } = await classOf(served.url, 2)
-    const key = (await host.first('hostWelcome')).links?.wall ?? ''
+    const { opened, instructor } = await classOf(served.url, 2)
+    const key = (await instructor.first('hostWelcome')).links?.wall ?? ''
     const lobby = await wallAt(opened.code, key)
     expect(lobby).toMatchObject({ status: 200, body: { phase: 'lobby', here: 2, live: false, question: null } })
     expect(lobby.body.clusters[0]?.seats.map(({ here, bot }) => [here, bot])).toEqual([
@@ -108,15 +108,21 @@ describe('the projector view', () => {
       [false, true],
       [false, true],
     ])
-    await startRound(host, 5, false, { level: 'L2' })
+    await startRound(instructor, 5, false, { level: 'L2' })
     // A partition can leave two leaders of different terms serving, a violation that must stay hidden.
     await done(
-      host.command({ kind: 'fault', cluster: null, type: 'partition', params: { side: ['A'] }, durationMs: null }),
+      instructor.command({
+        kind: 'fault',
+        cluster: null,
+        type: 'partition',
+        params: { side: ['A'] },
+        durationMs: null,
+      }),
     )
     // The arrival times of clients depend on the seed.
     await until(
       'some customers',
-      () => factsOf(host, 0).filter(fact => fact.kind === 'expired' || fact.kind === 'replied').length > 2,
+      () => factsOf(instructor, 0).filter(fact => fact.kind === 'expired' || fact.kind === 'replied').length > 2,
       60_000,
     )
     const live = await wallAt(opened.code, key)
@@ -124,20 +130,20 @@ describe('the projector view', () => {
     expect(live.body.clusters[0]?.play?.last.length).toBeGreaterThan(2)
     expect(live.body.clusters[0]?.play?.last).not.toContain('wrong')
     expect(live.text).not.toMatch(/Student|secret|token|seed/)
-    await done(host.command({ kind: 'scores', live: true }))
+    await done(instructor.command({ kind: 'scores', live: true }))
     expect((await wallAt(opened.code, key)).body.clusters[0]?.score).toMatchObject({
       safety: expect.any(Number) as number,
     })
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
     const after = await wallAt(opened.code, key)
     expect(after.body.clusters[0]?.score).not.toBeNull()
     expect(after.text).not.toMatch(/Student/)
   })
 
   test('accepts both instructor keys and refuses wrong keys', async () => {
-    const { opened, host } = await classOf(served.url, 1)
-    const { links } = await host.first('hostWelcome')
+    const { opened, instructor } = await classOf(served.url, 1)
+    const { links } = await instructor.first('hostWelcome')
     expect((await wallAt(opened.code, opened.secret)).status).toBe(200)
     expect((await wallAt(opened.code, links?.co ?? '')).status).toBe(200)
     expect(await wallAt(opened.code, 'guess')).toMatchObject({

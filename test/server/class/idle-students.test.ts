@@ -1,24 +1,24 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
 /** Tests how idle students are reported, replaced by a bot and given their node back. */
 
 describe('idle students', () => {
   let session: ClassSession
-  let host: Visitor
+  let instructor: Visitor
   beforeEach(async () => {
     vi.useFakeTimers()
     session = await sessionOf({ newSeed: () => 7 })
-    host = await Visitor.host(session)
+    instructor = await Visitor.instructor(session)
   })
   afterEach(async () => {
     vi.useRealTimers()
     await session.dispose()
   })
 
-  const done = async (command: HostCommand): Promise<void> => expect(await host.command(command)).toBeNull()
+  const done = async (command: InstructorCommand): Promise<void> => expect(await instructor.command(command)).toBeNull()
   async function play(names: readonly string[], clusterSize = 3): Promise<Visitor[]> {
     const students: Visitor[] = []
     for (const name of names) students.push(await Visitor.student(session, name))
@@ -37,7 +37,7 @@ describe('idle students', () => {
   const pass = (seconds: number): Promise<unknown> => vi.advanceTimersByTimeAsync(seconds * 1_000)
   const players = (): string =>
     (session.record.clusters[0]?.seats ?? []).map((_, seat) => session.round?.playedBy(0, seat)).join(' ')
-  const idle = () => host.heard.idle?.at(-1)?.seats ?? []
+  const idle = () => instructor.heard.idle?.at(-1)?.seats ?? []
 
   test('hands idle nodes to bots after 30 s, so that clients are served', async () => {
     await play(['Ann', 'Ben', 'Cho'])
@@ -227,7 +227,7 @@ describe('idle students', () => {
     await Visitor.student(session, 'Dan')
     await pass(1)
     expect(offered()).toBe(0)
-    expect(host.heard.notice?.at(-1)?.text).toBe('A latecomer now plays node A of Heron.')
+    expect(instructor.heard.notice?.at(-1)?.text).toBe('A latecomer now plays node A of Heron.')
   })
 
   test('resets idle time in the next round', async () => {

@@ -12,27 +12,29 @@ beforeAll(async () => {
 })
 afterAll(() => served.stop())
 
-const factsOf = (host: Awaited<ReturnType<typeof classOf>>['host'], cluster = 0) =>
-  host
+const factsOf = (instructor: Awaited<ReturnType<typeof classOf>>['instructor'], cluster = 0) =>
+  instructor
     .all('facts')
     .filter(one => one.cluster === cluster)
     .flatMap(one => one.facts)
 
 describe('the class lifecycle', () => {
   test('goes through lobby, briefing, round and debrief, keeps seats for the next round, and closes', async () => {
-    const { opened, host, students } = await classOf(served.url, 3)
+    const { opened, instructor, students } = await classOf(served.url, 3)
     const glance = (await (await fetch(`${served.url}/api/classes/${opened.code}`)).json()) as object
     expect(glance).toMatchObject({ code: opened.code, title: 'Distributed systems', here: 3, phase: 'lobby' })
-    await startRound(host)
-    expect(host.lobby.phase).toBe('round')
+    await startRound(instructor)
+    expect(instructor.lobby.phase).toBe('round')
     const ada = students[0]!
     const self = await ada.first('self')
     expect(self).toMatchObject({ round: 1, mission: 'election', level: 'L0', frozen: false, crashed: null })
     expect(await ada.act({ kind: 'stand' })).toEqual({ ok: true })
     const step = await ada.first('step', one => one.seen.some(seen => seen.kind === 'acted'))
     expect(step.patch).toContainEqual({ op: 'replace', path: '/memory/role', value: 'candidate' })
-    await until('the instructor sees it', () => factsOf(host).some(fact => fact.kind === 'acted' && fact.rule === null))
-    await done(host.command({ kind: 'end' }))
+    await until('the instructor sees it', () =>
+      factsOf(instructor).some(fact => fact.kind === 'acted' && fact.rule === null),
+    )
+    await done(instructor.command({ kind: 'end' }))
     const mine = await ada.first('recordings')
     expect(mine).toMatchObject({ round: 1, recordings: [{ cluster: 0, name: 'Heron' }] })
     const text = await (await fetch(`${served.url}/api/recordings/${mine.recordings[0]!.id}`)).text()
@@ -55,14 +57,14 @@ describe('the class lifecycle', () => {
     expect(facts).toEqual(replay(readable.recording).facts)
     expect((await fetch(`${served.url}/api/recordings/nobody/facts`)).status).toBe(404)
 
-    const seatsBefore = host.lobby.clusters[0]!.seats.map(seat => seat.student)
-    await startRound(host)
-    expect(host.lobby.round).toBe(2)
-    expect(host.lobby.clusters[0]!.seats.map(seat => seat.student)).toEqual(seatsBefore)
-    expect(await host.command({ kind: 'close' })).toMatchObject({ ok: false })
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
-    await done(host.command({ kind: 'close' }))
+    const seatsBefore = instructor.lobby.clusters[0]!.seats.map(seat => seat.student)
+    await startRound(instructor)
+    expect(instructor.lobby.round).toBe(2)
+    expect(instructor.lobby.clusters[0]!.seats.map(seat => seat.student)).toEqual(seatsBefore)
+    expect(await instructor.command({ kind: 'close' })).toMatchObject({ ok: false })
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'close' }))
     expect(await until('the end', () => ada.closed)).toEqual({ code: 4103, reason: 'This class has ended.' })
     await expect(joinAt(served.url, opened.code, { role: 'student', name: 'Late' })).rejects.toMatchObject({
       code: 410,
@@ -72,27 +74,27 @@ describe('the class lifecycle', () => {
   })
 
   test('spreads students over clusters and fills the remaining seats with bots', async () => {
-    const { host, students } = await classOf(served.url, 4)
-    await startRound(host, 3)
-    const clusters = host.lobby.clusters.map(one => one.seats.map(seat => seat.playedBy))
+    const { instructor, students } = await classOf(served.url, 4)
+    await startRound(instructor, 3)
+    const clusters = instructor.lobby.clusters.map(one => one.seats.map(seat => seat.playedBy))
     expect(clusters).toEqual([
       ['student', 'student', 'bot'],
       ['student', 'student', 'bot'],
     ])
     const nodes = await Promise.all(students.map(async one => (await one.first('self')).self.id))
     expect(nodes.sort()).toEqual(['A', 'A', 'B', 'B'])
-    await done(host.command({ kind: 'end' }))
-    const instructorView = await host.first('recordings')
+    await done(instructor.command({ kind: 'end' }))
+    const instructorView = await instructor.first('recordings')
     expect(instructorView.recordings).toHaveLength(2)
     for (const student of students) expect((await student.first('recordings')).recordings).toHaveLength(1)
   })
 
   test("gives a latecomer a bot's seat in the cluster with the fewest students, or refuses if full", async () => {
-    const { opened, host, students } = await classOf(served.url, 5)
-    await startRound(host, 3)
+    const { opened, instructor, students } = await classOf(served.url, 5)
+    await startRound(instructor, 3)
     const late = await joinAt(served.url, opened.code, { role: 'student', name: 'Late' })
     expect((await late.first('self')).self.id).toBe('C')
-    await until('the bot gives way', () => host.lobby.clusters[1]?.seats[2]?.playedBy === 'student')
+    await until('the bot gives way', () => instructor.lobby.clusters[1]?.seats[2]?.playedBy === 'student')
     await expect(joinAt(served.url, opened.code, { role: 'student', name: 'Too late' })).rejects.toMatchObject({
       code: 409,
       message: 'This class is full: every seat has its student. Try again after this round.',
@@ -100,48 +102,48 @@ describe('the class lifecycle', () => {
     // Once a bot plays for an absent student, the next latecomer takes that seat.
     await done(students[0]!.act({ kind: 'stand' }))
     await students[0]!.leave()
-    await until('the bot to take over', () => host.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
+    await until('the bot to take over', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
     const later = await joinAt(served.url, opened.code, { role: 'student', name: 'Later' })
     expect((await later.first('self')).self.id).toBe('A')
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('removes a student from the lobby immediately', async () => {
-    const { host, students } = await classOf(served.url, 2)
-    await done(host.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
-    await until('one is left', () => host.lobby.here === 1)
-    expect(host.lobby.clusters[0]!.seats.filter(seat => seat.student !== '')).toHaveLength(1)
+    const { instructor, students } = await classOf(served.url, 2)
+    await done(instructor.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
+    await until('one is left', () => instructor.lobby.here === 1)
+    expect(instructor.lobby.clusters[0]!.seats.filter(seat => seat.student !== '')).toHaveLength(1)
   })
 
   test("hands a disconnected student's seat to a bot after the grace period, and back on return", async () => {
-    const { opened, host, students } = await classOf(served.url, 2)
-    await startRound(host, 3)
+    const { opened, instructor, students } = await classOf(served.url, 2)
+    await startRound(instructor, 3)
     const token = (await students[0]!.first('welcome')).token
     await students[0]!.leave()
-    expect(host.lobby.clusters[0]!.seats[0]!.playedBy).toBe('student')
-    await until('the bot', () => host.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
+    expect(instructor.lobby.clusters[0]!.seats[0]!.playedBy).toBe('student')
+    await until('the bot', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'bot')
     const again = await joinAt(served.url, opened.code, { role: 'student', name: 'Student 1', token })
     expect((await again.first('self')).self.id).toBe('A')
-    await until('the student', () => host.lobby.clusters[0]?.seats[0]?.playedBy === 'student')
+    await until('the student', () => instructor.lobby.clusters[0]?.seats[0]?.playedBy === 'student')
     const changes = (): string[] =>
-      factsOf(host).flatMap(fact => (fact.kind === 'seat-changed' ? [`${fact.node} ${fact.playedBy}`] : []))
+      factsOf(instructor).flatMap(fact => (fact.kind === 'seat-changed' ? [`${fact.node} ${fact.playedBy}`] : []))
     await expect.poll(changes).toEqual(['A bot', 'A student'])
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('lets a second tab replace the first, which is notified and closed', async () => {
-    const { opened, host, students } = await classOf(served.url, 1)
+    const { opened, instructor, students } = await classOf(served.url, 1)
     const token = (await students[0]!.first('welcome')).token
     const second = await joinAt(served.url, opened.code, { role: 'student', name: 'x', token })
     expect(await until('the first tab', () => students[0]!.closed)).toMatchObject({ code: 4100 })
     expect((await students[0]!.first('notice')).text).toMatch(/another tab/)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     expect((await second.first('self')).self.id).toBe('A')
-    expect(host.lobby.clusters[0]!.seats[0]).toMatchObject({ name: 'Student 1', here: true })
-    const otherHost = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret })
-    expect(await until('the first cockpit', () => host.closed)).toMatchObject({ code: 4100 })
-    expect((await otherHost.first('cockpit')).clusters).toHaveLength(1)
-    await done(otherHost.command({ kind: 'end' }))
+    expect(instructor.lobby.clusters[0]!.seats[0]).toMatchObject({ name: 'Student 1', here: true })
+    const otherInstructor = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret })
+    expect(await until('the first cockpit', () => instructor.closed)).toMatchObject({ code: 4100 })
+    expect((await otherInstructor.first('cockpit')).clusters).toHaveLength(1)
+    await done(otherInstructor.command({ kind: 'end' }))
   })
 
   test('refuses an automatic reconnect while the student is connected from another page', async () => {
@@ -166,122 +168,136 @@ describe('the class lifecycle', () => {
   })
 
   test('acknowledges a repeated sequence number again but applies it once', async () => {
-    const { host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
     const ada = students[0]!
     ada.room.send('act', { seq: 1, action: { kind: 'stand' } })
     ada.room.send('act', { seq: 1, action: { kind: 'stand' } })
     await until('two answers', () => ada.all('ack').filter(one => one.seq === 1).length === 2)
     expect(await ada.act({ kind: 'stand' }, 1)).toEqual({ ok: true })
     await done(
-      host.command(
+      instructor.command(
         { kind: 'fault', cluster: null, type: 'loss', params: { from: ['A'], to: ['B'], share: 10 }, durationMs: null },
         50,
       ),
     )
     await done(
-      host.command(
+      instructor.command(
         { kind: 'fault', cluster: null, type: 'loss', params: { from: ['A'], to: ['B'], share: 10 }, durationMs: null },
         50,
       ),
     )
-    await done(host.command({ kind: 'end' }, 51))
-    await until('the end', () => factsOf(host).some(fact => fact.kind === 'ended'))
-    const kinds = factsOf(host).map(fact => (fact.kind === 'acted' && fact.node === 'A' ? fact.action.kind : fact.kind))
+    await done(instructor.command({ kind: 'end' }, 51))
+    await until('the end', () => factsOf(instructor).some(fact => fact.kind === 'ended'))
+    const kinds = factsOf(instructor).map(fact =>
+      fact.kind === 'acted' && fact.node === 'A' ? fact.action.kind : fact.kind,
+    )
     expect(kinds.filter(kind => kind === 'stand')).toHaveLength(1)
     expect(kinds.filter(kind => kind === 'fault-started')).toHaveLength(1)
   })
 
   test('pauses, steps to the next event, changes speed and resumes', async () => {
-    const { host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
-    await done(host.command({ kind: 'pause' }))
-    expect(await host.command({ kind: 'pause' })).toMatchObject({ ok: false, reason: 'The round is paused already.' })
+    const { instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'pause' }))
+    expect(await instructor.command({ kind: 'pause' })).toMatchObject({
+      ok: false,
+      reason: 'The round is paused already.',
+    })
     expect(await students[0]!.act({ kind: 'stand' })).toEqual({
       ok: false,
       reason: 'The instructor has paused the round.',
     })
-    const before = host.all('times').at(-1)!.nowMs[0]!
-    const factsBefore = factsOf(host).length
-    await done(host.command({ kind: 'step', cluster: 0 }))
+    const before = instructor.all('times').at(-1)!.nowMs[0]!
+    const factsBefore = factsOf(instructor).length
+    await done(instructor.command({ kind: 'step', cluster: 0 }))
     const after = await until('time', () =>
-      host
+      instructor
         .all('times')
         .map(one => one.nowMs[0]!)
         .find(ms => ms > before),
     )
-    await until('the facts of that event', () => factsOf(host).length > factsBefore)
+    await until('the facts of that event', () => factsOf(instructor).length > factsBefore)
     expect(
-      factsOf(host)
+      factsOf(instructor)
         .slice(factsBefore)
         .every(fact => fact.atMs === after),
     ).toBe(true)
-    expect(await host.command({ kind: 'step', cluster: 7 })).toEqual({ ok: false, reason: 'There is no such cluster.' })
-    await done(host.command({ kind: 'speed', speed: 2 }))
-    await done(host.command({ kind: 'resume' }))
-    expect(await host.command({ kind: 'step', cluster: null })).toMatchObject({
+    expect(await instructor.command({ kind: 'step', cluster: 7 })).toEqual({
+      ok: false,
+      reason: 'There is no such cluster.',
+    })
+    await done(instructor.command({ kind: 'speed', speed: 2 }))
+    await done(instructor.command({ kind: 'resume' }))
+    expect(await instructor.command({ kind: 'step', cluster: null })).toMatchObject({
       ok: false,
       reason: 'Pause the round first.',
     })
-    await until('time goes on', () => host.all('times').some(one => one.nowMs[0]! > after))
-    expect(host.lobby.speed).toBe(2)
-    await done(host.command({ kind: 'end' }))
+    await until('time goes on', () => instructor.all('times').some(one => one.nowMs[0]! > after))
+    expect(instructor.lobby.speed).toBe(2)
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test("steps all clusters to the same time and updates a crashed node's countdown", async () => {
-    const { host, students } = await classOf(served.url, 6)
-    await startRound(host, 3)
-    await done(host.command({ kind: 'pause' }))
-    await done(host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 }))
+    const { instructor, students } = await classOf(served.url, 6)
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'pause' }))
+    await done(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 }),
+    )
     const ada = students[0]!
     const first = await ada.first('crashed')
-    const beforeMs = Math.max(...host.all('times').at(-1)!.nowMs)
+    const beforeMs = Math.max(...instructor.all('times').at(-1)!.nowMs)
     for (let n = 0; n < 2; n++) {
-      await done(host.command({ kind: 'step', cluster: 1 }))
-      expect(new Set(host.all('times').at(-1)!.nowMs).size).toBe(1)
+      await done(instructor.command({ kind: 'step', cluster: 1 }))
+      expect(new Set(instructor.all('times').at(-1)!.nowMs).size).toBe(1)
     }
-    const leaptMs = host.all('times').at(-1)!.nowMs[0]! - beforeMs
+    const leaptMs = instructor.all('times').at(-1)!.nowMs[0]! - beforeMs
     expect(leaptMs).toBeGreaterThan(0)
     const told = await until(
       'a countdown told anew',
       () => ada.all('crashed').at(-1)!.backInMs !== first.backInMs && ada.all('crashed').at(-1)!,
     )
     expect(told.backInMs).toBeLessThan(first.backInMs!)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('returns from the briefing to the lobby on set-up, keeping the seats', async () => {
-    const { host } = await classOf(served.url, 4)
-    await done(host.command({ kind: 'brief' }))
-    await until('the briefing', () => host.lobby.phase === 'briefing')
-    const seatsOf = () => [...host.lobby.clusters].flatMap(({ seats }) => [...seats].map(seat => seat.student))
+    const { instructor } = await classOf(served.url, 4)
+    await done(instructor.command({ kind: 'brief' }))
+    await until('the briefing', () => instructor.lobby.phase === 'briefing')
+    const seatsOf = () => [...instructor.lobby.clusters].flatMap(({ seats }) => [...seats].map(seat => seat.student))
     const seats = seatsOf()
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 5 }))
-    await until('the lobby', () => host.lobby.phase === 'lobby' && host.lobby.level === 'L1')
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 5 }))
+    await until('the lobby', () => instructor.lobby.phase === 'lobby' && instructor.lobby.level === 'L1')
     expect(seatsOf()).toEqual(seats)
-    await done(host.command({ kind: 'brief' }))
-    await until('the briefing again', () => host.lobby.phase === 'briefing')
-    await done(host.command({ kind: 'start', chaos: false }))
-    expect(await host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 5 })).toEqual({
+    await done(instructor.command({ kind: 'brief' }))
+    await until('the briefing again', () => instructor.lobby.phase === 'briefing')
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    expect(await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,
       reason: 'The mission can be chosen between rounds.',
     })
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('sends nothing to a paused node, and restarts a crashed node with only its persisted state', async () => {
-    const { host, students } = await classOf(served.url, 2)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(served.url, 2)
+    await startRound(instructor, 3)
     // The faults must not end before the test has looked at them, even on a slow machine.
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     const [ada, ben] = [students[0]!, students[1]!]
     await done(ada.act({ kind: 'stand' }))
-    await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 8_000 }))
+    await done(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 8_000 }),
+    )
     await ada.first('frozen', one => one.frozen)
     const heard = ada.heard.length
     // The paused node queues the student's actions.
     await done(ada.act({ kind: 'set-timeout', timeoutMs: 30_000 }))
-    await done(host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['B'] }, durationMs: 4_000 }))
+    await done(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['B'] }, durationMs: 4_000 }),
+    )
     const { backInMs } = await ben.first('crashed')
     expect(backInMs).toBeGreaterThan(3_000)
     expect(backInMs).toBeLessThanOrEqual(4_000)
@@ -291,43 +307,48 @@ describe('the class lifecycle', () => {
     })
     expect(ada.heard.slice(heard).map(one => one.type)).toEqual(['ack'])
     const snapshots = ben.all('self').length
-    await done(host.command({ kind: 'speed', speed: 4 }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
     await until('the restart', () => ben.all('self').length > snapshots)
     expect(ben.all('self').at(-1)).toMatchObject({ crashed: null, self: { inbox: [], memory: { role: 'follower' } } })
     const woken = await ada.first('step', one => one.seen.some(seen => seen.kind === 'resumed'))
     expect(woken.seen.map(seen => seen.kind)).toContain('acted')
     expect(ada.all('frozen').map(one => one.frozen)).toEqual([true, false])
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('supports rename, remove, halt and heal', async () => {
-    const { opened, host, students } = await classOf(served.url, 3)
+    const { opened, instructor, students } = await classOf(served.url, 3)
     const student = (await students[0]!.first('welcome')).student
-    await done(host.command({ kind: 'rename', student, name: '  Ada\u202e Lovelace ' }))
-    await startRound(host, 3)
-    expect(host.lobby.clusters[0]!.seats[0]!.name).toBe('Ada Lovelace')
+    await done(instructor.command({ kind: 'rename', student, name: '  Ada\u202e Lovelace ' }))
+    await startRound(instructor, 3)
+    expect(instructor.lobby.clusters[0]!.seats[0]!.name).toBe('Ada Lovelace')
     await done(
-      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
+      instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
-    const started = await until('the cut', () => factsOf(host).find(fact => fact.kind === 'fault-started'))
+    const started = await until('the cut', () => factsOf(instructor).find(fact => fact.kind === 'fault-started'))
     const id = started.kind === 'fault-started' ? started.fault : ''
-    await done(host.command({ kind: 'heal', cluster: 0, id }))
-    await until('the heal', () => factsOf(host).some(fact => fact.kind === 'fault-ended' && fact.healed))
-    expect(await host.command({ kind: 'heal', cluster: 0, id })).toEqual({ ok: false, reason: 'That fault is over.' })
+    await done(instructor.command({ kind: 'heal', cluster: 0, id }))
+    await until('the heal', () => factsOf(instructor).some(fact => fact.kind === 'fault-ended' && fact.healed))
+    expect(await instructor.command({ kind: 'heal', cluster: 0, id })).toEqual({
+      ok: false,
+      reason: 'That fault is over.',
+    })
     await done(
-      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
+      instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
-    await done(host.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 40_000 }))
-    await done(host.command({ kind: 'halt', cluster: null }))
-    await until('both are over', () => factsOf(host).filter(fact => fact.kind === 'fault-ended').length === 3)
+    await done(
+      instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['B'] }, durationMs: 40_000 }),
+    )
+    await done(instructor.command({ kind: 'halt', cluster: null }))
+    await until('both are over', () => factsOf(instructor).filter(fact => fact.kind === 'fault-ended').length === 3)
     const token = (await students[1]!.first('welcome')).token
-    await done(host.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
+    await done(instructor.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
     expect(await until('the line', () => students[1]!.closed)).toMatchObject({ code: 4101 })
     await expect(joinAt(served.url, opened.code, { role: 'student', name: 'x', token })).rejects.toMatchObject({
       code: 401,
     })
-    await until('the bot', () => host.lobby.clusters[0]?.seats[1]?.playedBy === 'bot')
-    await done(host.command({ kind: 'end' }))
+    await until('the bot', () => instructor.lobby.clusters[0]?.seats[1]?.playedBy === 'bot')
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('isolates two classes from each other', async () => {
@@ -335,8 +356,8 @@ describe('the class lifecycle', () => {
     const two = await openAt(served.url, 'The other class')
     const student = await joinAt(served.url, two.code, { role: 'student', name: 'Eve' })
     const heard = student.heard.length
-    await startRound(one.host, 3)
-    await done(one.host.command({ kind: 'end' }))
+    await startRound(one.instructor, 3)
+    await done(one.instructor.command({ kind: 'end' }))
     expect(student.heard.length).toBe(heard)
     expect(student.lobby.phase).toBe('lobby')
   })

@@ -41,7 +41,12 @@ async function roundOf(
   ports: { changed(): void; passed?: () => void; over?: () => void },
 ): Promise<Round> {
   const store = memoryStore()
-  const { ownerEpoch } = await store.createClass({ classId: 'K7QX2M', createdAtMs: 1, hostSecretHash: '', body: {} })
+  const { ownerEpoch } = await store.createClass({
+    classId: 'K7QX2M',
+    createdAtMs: 1,
+    instructorSecretHash: '',
+    body: {},
+  })
   const mission = scenarios['election']!
   const settings = settingsFor(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy])
   const beganMs = performance.now()

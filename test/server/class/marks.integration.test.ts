@@ -16,46 +16,48 @@ afterAll(async () => {
 })
 
 test('records a bookmark in every cluster without changing the digest, and sends it only to instructors', async () => {
-  const { opened, host, students } = await classOf(served.url, 4)
-  expect(await host.command({ kind: 'bookmark' })).toEqual({ ok: false, reason: 'No round is being played.' })
-  await startRound(host, 3)
-  await done(host.command({ kind: 'pause' }))
+  const { opened, instructor, students } = await classOf(served.url, 4)
+  expect(await instructor.command({ kind: 'bookmark' })).toEqual({ ok: false, reason: 'No round is being played.' })
+  await startRound(instructor, 3)
+  await done(instructor.command({ kind: 'pause' }))
   await until('the students to be told of the pause', () => students.every(page => page.lobby.paused))
   for (const page of students) page.forget()
-  await done(host.command({ kind: 'bookmark' }))
-  const first = await Promise.all([0, 1].map(cluster => host.first('marks', told => told.cluster === cluster)))
+  await done(instructor.command({ kind: 'bookmark' }))
+  const first = await Promise.all([0, 1].map(cluster => instructor.first('marks', told => told.cluster === cluster)))
   expect(first.map(({ marks }) => marks.length)).toEqual([1, 1])
-  await done(host.command({ kind: 'resume' }))
-  await done(host.command({ kind: 'bookmark' }))
-  const both = await host.first('marks', ({ cluster, marks }) => cluster === 1 && marks.length === 2)
+  await done(instructor.command({ kind: 'resume' }))
+  await done(instructor.command({ kind: 'bookmark' }))
+  const both = await instructor.first('marks', ({ cluster, marks }) => cluster === 1 && marks.length === 2)
   // A page that joins later receives all bookmarks in its snapshot.
   const second = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
   expect((await second.first('cockpit')).clusters[1]?.marks).toEqual(both.marks)
   expect(students.flatMap(page => page.all('marks'))).toEqual([])
-  await done(host.command({ kind: 'end' }))
-  const { recordings } = await host.first('recordings')
+  await done(instructor.command({ kind: 'end' }))
+  const { recordings } = await instructor.first('recordings')
   for (const { id, cluster } of recordings) {
     const read = readRecording((await ask(served.url, `/api/recordings/${id}`)).text)
     if (!read.ok) throw new Error(read.error)
     const marks = inputsOf(read.recording).flatMap(input => (input.kind === 'bookmark' ? [input] : []))
-    expect(marks.map(({ atMs }) => atMs)).toEqual(host.all('marks').findLast(told => told.cluster === cluster)?.marks)
+    expect(marks.map(({ atMs }) => atMs)).toEqual(
+      instructor.all('marks').findLast(told => told.cluster === cluster)?.marks,
+    )
     expect(marks.map(({ text }) => text)).toEqual(['', ''])
     expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, closed: true, damage: null })
   }
 })
 
 test('refuses bookmarks beyond the limit', async () => {
-  const { host } = await classOf(served.url, 0)
-  await startRound(host, 3)
-  await done(host.command({ kind: 'pause' }))
+  const { instructor } = await classOf(served.url, 0)
+  await startRound(instructor, 3)
+  await done(instructor.command({ kind: 'pause' }))
   for (let n = 0; n < MARKS_MAX; n++) {
-    await done(host.command({ kind: 'bookmark' }))
+    await done(instructor.command({ kind: 'bookmark' }))
     // Stay within the message rate limit.
     await new Promise(wake => {
       setTimeout(wake, 60)
     })
   }
-  expect(await host.command({ kind: 'bookmark' })).toEqual({
+  expect(await instructor.command({ kind: 'bookmark' })).toEqual({
     ok: false,
     reason: `At most ${MARKS_MAX} moments of a round are marked.`,
   })

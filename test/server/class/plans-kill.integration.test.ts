@@ -27,15 +27,15 @@ const lonely = (forMs: number, id = 'lonely'): PlannedFault => cut(0, { id, when
 test("a custom plan survives SIGKILL and replaces the mission's plan until it is cleared", async () => {
   const first = await programs.serve()
   const opened = await openAt(first.url)
-  const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+  const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
   // The plan arrives shortly after the join, so wait for it.
-  expect((await host.first('plan')).plan).toBeNull()
+  expect((await instructor.first('plan')).plan).toBeNull()
   const own = plan([cut(1_500, { id: 'early' }), { do: 'halt', atMs: 3_000 }, cut(4_000)], {
     scenario: 'election',
     seed: 3,
   })
-  await done(host.command({ kind: 'plan', plan: own }))
-  expect(host.all('plan').at(-1)).toEqual({ plan: own })
+  await done(instructor.command({ kind: 'plan', plan: own }))
+  expect(instructor.all('plan').at(-1)).toEqual({ plan: own })
   first.child.kill('SIGKILL')
   await first.exited
   const second = await programs.serve()
@@ -66,11 +66,11 @@ test("a custom plan survives SIGKILL and replaces the mission's plan until it is
 test('a plan started mid-round resumes after SIGKILL with its pending condition, and a halt persists', async () => {
   const first = await programs.serve()
   const opened = await openAt(first.url)
-  const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+  const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
   for (let n = 0; n < 6; n++) await joinAt(first.url, opened.code, { role: 'student', name: `Student ${n}` })
-  await startRound(host, 5)
+  await startRound(instructor, 5)
   await done(
-    host.command(
+    instructor.command(
       {
         kind: 'run-plan',
         cluster: null,
@@ -79,10 +79,10 @@ test('a plan started mid-round resumes after SIGKILL with its pending condition,
       101,
     ),
   )
-  await until('the plan to begin', () => begunIn(host, 0).length === 1 && begunIn(host, 1).length === 1)
-  await done(host.command({ kind: 'halt', cluster: 1 }))
-  const beganMs = begunIn(host, 0)[0]!.atMs
-  await passed(host, beganMs + 4_000)
+  await until('the plan to begin', () => begunIn(instructor, 0).length === 1 && begunIn(instructor, 1).length === 1)
+  await done(instructor.command({ kind: 'halt', cluster: 1 }))
+  const beganMs = begunIn(instructor, 0)[0]!.atMs
+  await passed(instructor, beganMs + 4_000)
   first.child.kill('SIGKILL')
   await first.exited
 

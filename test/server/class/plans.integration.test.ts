@@ -21,7 +21,7 @@ afterAll(async () => {
 
 describe('the custom plan for the next rounds', () => {
   test('is validated, blocks the start if it does not fit, and does not run without chaos', async () => {
-    const { host, students } = await classOf(served.url, 1)
+    const { instructor, students } = await classOf(served.url, 1)
     const wrong: [unknown, RegExp][] = [
       [
         { ...plan([]), format: 'netsplit-plan/9' },
@@ -39,69 +39,69 @@ describe('the custom plan for the next rounds', () => {
       [plan(Array.from({ length: 41 }, (_, n) => cut(n))), /at most 40 steps/],
     ]
     for (const [value, reason] of wrong)
-      expect(await host.command({ kind: 'plan', plan: value as ChaosPlan })).toEqual(refused(reason))
+      expect(await instructor.command({ kind: 'plan', plan: value as ChaosPlan })).toEqual(refused(reason))
     expect(await students[0]!.command({ kind: 'plan', plan: plan([]) })).toEqual({
       ok: false,
       reason: 'Only the instructor can do this.',
     })
-    expect(host.all('plan')).toEqual([{ plan: null }])
-    await done(host.command({ kind: 'plan', plan: plan([cut(1_000, { params: { side: ['G'] } })]) }))
-    await done(host.command({ kind: 'brief' }))
-    expect(await host.command({ kind: 'start', chaos: true })).toEqual(
+    expect(instructor.all('plan')).toEqual([{ plan: null }])
+    await done(instructor.command({ kind: 'plan', plan: plan([cut(1_000, { params: { side: ['G'] } })]) }))
+    await done(instructor.command({ kind: 'brief' }))
+    expect(await instructor.command({ kind: 'start', chaos: true })).toEqual(
       refused(/^The plan does not fit this round: steps\[0\]\.params\.side must list/),
     )
-    expect(host.lobby.phase).toBe('briefing')
-    await done(host.command({ kind: 'start', chaos: false }))
-    await done(host.command({ kind: 'speed', speed: 4 }))
-    await passed(host, 3_000)
-    expect(factsOf(host, 0).filter(fact => fact.kind.startsWith('fault'))).toEqual([])
-    await done(host.command({ kind: 'end' }))
+    expect(instructor.lobby.phase).toBe('briefing')
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
+    await passed(instructor, 3_000)
+    expect(factsOf(instructor, 0).filter(fact => fact.kind.startsWith('fault'))).toEqual([])
+    await done(instructor.command({ kind: 'end' }))
   })
 })
 
 describe('a plan started during a round', () => {
   test('runs alongside other plans until a halt cancels them all', async () => {
-    const { host, students } = await classOf(served.url, 6)
-    expect(await host.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({
+    const { instructor, students } = await classOf(served.url, 6)
+    expect(await instructor.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({
       ok: false,
       reason: 'No round is being played.',
     })
-    await startRound(host, 5)
-    expect(host.lobby.clusters).toHaveLength(2)
-    await passed(host, 2_000)
+    await startRound(instructor, 5)
+    expect(instructor.lobby.clusters).toHaveLength(2)
+    await passed(instructor, 2_000)
     const steps = [
       cut(0, { id: 'cut' }),
       cut(1_000, { id: 'again', type: 'pause', params: { nodes: ['any'] }, durationMs: 2_000 }),
       cut(600, { id: 'later', when: { kind: 'after', fault: 'again', ms: 600_000 } }),
       cut(9_000),
     ]
-    await done(host.command({ kind: 'run-plan', cluster: 0, plan: plan(steps) }, 101))
-    await done(host.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
+    await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan(steps) }, 101))
+    await done(instructor.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
     // A resent command is acknowledged but does not start the plan again.
-    await done(host.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
+    await done(instructor.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
     const told = (): string[] =>
       [0, 1].map(
         cluster =>
-          host
+          instructor
             .all('plans')
             .findLast(one => one.cluster === cluster)
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
     await until('the page to hear of both plans', () => told().join() === 'p101 p102,p102')
-    await until('the second steps', () => begunIn(host, 1).length === 2 && begunIn(host, 0).length === 4)
-    const [first, second] = [begunIn(host, 0), begunIn(host, 1)]
+    await until('the second steps', () => begunIn(instructor, 1).length === 2 && begunIn(instructor, 0).length === 4)
+    const [first, second] = [begunIn(instructor, 0), begunIn(instructor, 1)]
     expect(first.map(({ fault }) => fault).toSorted()).toEqual(['p101.again', 'p101.cut', 'p102.again', 'p102.cut'])
     expect(second.map(({ fault }) => fault)).toEqual(['p102.cut', 'p102.again'])
     expect(second[0]!.atMs).toBeGreaterThan(2_000)
     expect(second[1]!.atMs - second[0]!.atMs).toBe(1_000)
-    await done(host.command({ kind: 'halt', cluster: 0 }))
-    await until('both cuts to end', () => ['p101.cut', 'p102.cut'].every(id => endedIn(host, 0).includes(id)))
+    await done(instructor.command({ kind: 'halt', cluster: 0 }))
+    await until('both cuts to end', () => ['p101.cut', 'p102.cut'].every(id => endedIn(instructor, 0).includes(id)))
     await until('the page to hear that they are called off', () => told().join() === ',p102')
     // The other cluster's plan continues.
-    const third = await until('the last step', () => begunIn(host, 1)[2])
+    const third = await until('the last step', () => begunIn(instructor, 1)[2])
     expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
-    expect(begunIn(host, 0)).toHaveLength(4)
+    expect(begunIn(instructor, 0)).toHaveLength(4)
     for (const [clusterAsked, value, reason] of [
       [7, plan([cut(0)]), /no such cluster/],
       [
@@ -117,15 +117,15 @@ describe('a plan started during a round', () => {
       [null, plan([cut(0, { id: 'x.y' })]), /"command\.plan" cannot be read: steps\[0\]\.id must be/],
       [null, null, /The plan must be an object, not null/],
     ] as const)
-      expect(await host.command({ kind: 'run-plan', cluster: clusterAsked, plan: value as ChaosPlan })).toEqual(
+      expect(await instructor.command({ kind: 'run-plan', cluster: clusterAsked, plan: value as ChaosPlan })).toEqual(
         refused(reason),
       )
     expect(await students[0]!.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({
       ok: false,
       reason: 'Only the instructor can do this.',
     })
-    await done(host.command({ kind: 'end' }))
-    const { recordings } = await host.first('recordings')
+    await done(instructor.command({ kind: 'end' }))
+    const { recordings } = await instructor.first('recordings')
     for (const { id, cluster } of recordings) {
       const read = readRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
@@ -139,10 +139,10 @@ describe('a plan started during a round', () => {
 
 describe('a replacing plan', () => {
   test("replaces one cluster's plans, leaves active faults alone, and replays", async () => {
-    const { host, students } = await classOf(served.url, 6)
-    await startRound(host, 5)
+    const { instructor, students } = await classOf(served.url, 6)
+    await startRound(instructor, 5)
     await done(
-      host.command(
+      instructor.command(
         {
           kind: 'run-plan',
           cluster: null,
@@ -155,8 +155,8 @@ describe('a replacing plan', () => {
         201,
       ),
     )
-    await until('the first cuts', () => begunIn(host, 0).length === 1 && begunIn(host, 1).length === 1)
-    expect(await host.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: false } as never)).toEqual(
+    await until('the first cuts', () => begunIn(instructor, 0).length === 1 && begunIn(instructor, 1).length === 1)
+    expect(await instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: false } as never)).toEqual(
       refused(/cannot be read/),
     )
     expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: true })).toEqual({
@@ -164,7 +164,7 @@ describe('a replacing plan', () => {
       reason: 'Only the instructor can do this.',
     })
     expect(
-      await host.command({
+      await instructor.command({
         kind: 'run-plan',
         cluster: 0,
         plan: plan([cut(0, { params: { side: ['G'] } })]),
@@ -172,39 +172,42 @@ describe('a replacing plan', () => {
       }),
     ).toEqual(refused(/^The plan does not fit this round/))
     await done(
-      host.command({ kind: 'run-plan', cluster: 0, plan: plan([cut(9_000, { id: 'other' })]), instead: true }, 212),
+      instructor.command(
+        { kind: 'run-plan', cluster: 0, plan: plan([cut(9_000, { id: 'other' })]), instead: true },
+        212,
+      ),
     )
     const told = (): string[] =>
       [0, 1].map(
         cluster =>
-          host
+          instructor
             .all('plans')
             .findLast(one => one.cluster === cluster)
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
     await until('the page to hear of it', () => told().join() === 'p212,p201')
-    await until('the other cluster to go on as planned', () => begunIn(host, 1).length === 2)
-    await until('the other cut', () => begunIn(host, 0).length === 2)
-    expect(begunIn(host, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
+    await until('the other cluster to go on as planned', () => begunIn(instructor, 1).length === 2)
+    await until('the other cut', () => begunIn(instructor, 0).length === 2)
+    expect(begunIn(instructor, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
     // Seventeen concurrent plans would exceed the limit, but each of these replaces the previous one.
     for (let n = 0; n < 17; n++)
-      await done(host.command({ kind: 'run-plan', cluster: 0, plan: plan([cut(400_000)]), instead: true }))
+      await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([cut(400_000)]), instead: true }))
     // An empty plan cancels all others and heals nothing.
-    await done(host.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: true }))
+    await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: true }))
     await until(
       'nothing to be planned',
       () =>
         (
-          host
+          instructor
             .all('plans')
             .findLast(one => one.cluster === 0)
             ?.plans.flatMap(({ steps }) => steps) ?? []
         ).length === 0,
     )
-    expect(endedIn(host, 0)).not.toContain('p201.now')
-    await done(host.command({ kind: 'end' }))
-    for (const { id } of (await host.first('recordings')).recordings) {
+    expect(endedIn(instructor, 0)).not.toContain('p201.now')
+    await done(instructor.command({ kind: 'end' }))
+    for (const { id } of (await instructor.first('recordings')).recordings) {
       const read = readRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
       expect(replay(read.recording, read.damage)).toMatchObject({ damage: null, digestOk: true, closed: true })
@@ -217,24 +220,24 @@ describe("the mission's plan", () => {
     [false, 2],
     [true, 1],
   ])('with same seed %s, two clusters have %i sets of fault times', async (sameLuck, sets) => {
-    const { host } = await classOf(served.url, 6)
+    const { instructor } = await classOf(served.url, 6)
     // There are nine random times, so two seeds agree on all of them once in thirty million rounds.
-    await startRound(host, 3, true, { mission: 'heartbeat', level: 'L2', sameLuck })
-    const { clusters } = await host.first('cockpit')
+    await startRound(instructor, 3, true, { mission: 'heartbeat', level: 'L2', sameLuck })
+    const { clusters } = await instructor.first('cockpit')
     const times = clusters.map(({ plans }) => plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)))
     expect(times.map(({ length }) => length)).toEqual([0, 1].map(() => registry['heartbeat']!.chaos.length))
     expect(new Set(times.map(String)).size).toBe(sets)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 })
 
 describe('the limit on concurrent plans', () => {
   test('refuses more than 16 plans, not counting finished or cancelled ones', async () => {
-    const { host } = await classOf(served.url, 1)
-    await startRound(host, 3)
+    const { instructor } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
     const endless = plan([cut(0, { when: { kind: 'no-leader', forMs: 3_600_000 } })])
-    const run = (): Promise<Answer> => host.command({ kind: 'run-plan', cluster: null, plan: endless })
-    for (let n = 0; n < 3; n++) await done(host.command({ kind: 'run-plan', cluster: null, plan: plan([]) }))
+    const run = (): Promise<Answer> => instructor.command({ kind: 'run-plan', cluster: null, plan: endless })
+    for (let n = 0; n < 3; n++) await done(instructor.command({ kind: 'run-plan', cluster: null, plan: plan([]) }))
     // Send them concurrently: plans that are still being persisted count too.
     const answers = await Promise.all(Array.from({ length: 20 }, run))
     expect(answers.slice(0, 16)).toEqual(Array.from({ length: 16 }, () => ({ ok: true })))
@@ -242,57 +245,57 @@ describe('the limit on concurrent plans', () => {
       Array.from({ length: 4 }, () => refused(/^At most 16 plans run in a cluster at a time/)),
     )
     // While paused, the halt takes effect immediately.
-    await done(host.command({ kind: 'pause' }))
-    await done(host.command({ kind: 'halt', cluster: null }))
+    await done(instructor.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'halt', cluster: null }))
     expect(await run()).toEqual({ ok: true })
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 })
 
 describe('clocks', () => {
   test('refuses faults that the mission does not allow, and setting clocks has no effect there', async () => {
-    const { host, students } = await classOf(served.url, 1)
-    expect(await host.command({ kind: 'set-clocks', cluster: null })).toEqual({
+    const { instructor, students } = await classOf(served.url, 1)
+    expect(await instructor.command({ kind: 'set-clocks', cluster: null })).toEqual({
       ok: false,
       reason: 'No round is being played.',
     })
-    await startRound(host, 5)
+    await startRound(instructor, 5)
     const fault = (type: string, params: { [name: string]: unknown }): Promise<Answer> =>
-      host.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs: null })
+      instructor.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs: null })
     expect(await fault('clock-bump', { nodes: ['A'], byMs: 4_000 })).toEqual(
       refused(/^In this mission no clock is bent/),
     )
     expect(await fault('corrupt', { from: ['A'], to: ['B'], share: 20, damage: 'let through' })).toEqual(
       refused(/^In this mission a damaged message/),
     )
-    await done(host.command({ kind: 'set-clocks', cluster: null }))
-    expect(await host.command({ kind: 'set-clocks', cluster: 9 })).toEqual({
+    await done(instructor.command({ kind: 'set-clocks', cluster: null }))
+    expect(await instructor.command({ kind: 'set-clocks', cluster: 9 })).toEqual({
       ok: false,
       reason: 'There is no such cluster.',
     })
-    expect(await host.command({ kind: 'set-clocks', cluster: 0, hard: true } as never)).toEqual(
+    expect(await instructor.command({ kind: 'set-clocks', cluster: 0, hard: true } as never)).toEqual(
       refused(/cannot be read/),
     )
     expect(await students[0]!.command({ kind: 'set-clocks', cluster: null })).toEqual({
       ok: false,
       reason: 'Only the instructor can do this.',
     })
-    expect(factsOf(host, 0).filter(one => one.kind === 'clock-bent' || one.kind.startsWith('fault'))).toEqual([])
-    await done(host.command({ kind: 'end' }))
+    expect(factsOf(instructor, 0).filter(one => one.kind === 'clock-bent' || one.kind.startsWith('fault'))).toEqual([])
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('sends a clock jump only to its node, and keeps it after a halt until the clocks are set', async () => {
-    const { host, students } = await classOf(served.url, 2)
-    await done(host.command({ kind: 'set-up', scenario: 'bendable', level: 'L0', clusterSize: 5 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
+    const { instructor, students } = await classOf(served.url, 2)
+    await done(instructor.command({ kind: 'set-up', scenario: 'bendable', level: 'L0', clusterSize: 5 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
     await Promise.all(students.map(one => one.first('self')))
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'pause' }))
     for (const one of students) one.forget()
     const [ada] = students
-    const bent = (): FactOf<'clock-bent'>[] => factsOf(host, 0).filter(one => one.kind === 'clock-bent')
+    const bent = (): FactOf<'clock-bent'>[] => factsOf(instructor, 0).filter(one => one.kind === 'clock-bent')
     await done(
-      host.command({
+      instructor.command({
         kind: 'fault',
         cluster: 0,
         type: 'clock-bump',
@@ -302,8 +305,8 @@ describe('clocks', () => {
       }),
     )
     const ahead = (await ada!.first('step')).clockMs
-    await done(host.command({ kind: 'halt', cluster: 0 }))
-    await done(host.command({ kind: 'set-clocks', cluster: 0 }))
+    await done(instructor.command({ kind: 'halt', cluster: 0 }))
+    await done(instructor.command({ kind: 'set-clocks', cluster: 0 }))
     await until('the second step', () => ada!.all('step').length === 2)
     expect(bent().map(({ node, byMs }) => [node, byMs])).toEqual([
       ['A', 5_000],
@@ -315,7 +318,7 @@ describe('clocks', () => {
       [-5_000, []],
     ])
     expect(students[1]!.heard.filter(one => one.type !== 'pong')).toEqual([])
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
   })
 })

@@ -22,35 +22,35 @@ describe('help level L3', () => {
 
   test.each(Object.keys(scenarios))('runs %s at speed 10 at L3, and refuses that speed at L2', async mission => {
     const { code, secret } = await openAt(served.url)
-    const host = await joinAt(served.url, code, { role: 'host', secret, device: 'policy' })
+    const instructor = await joinAt(served.url, code, { role: 'host', secret, device: 'policy' })
     const student = await joinAt(served.url, code, { role: 'student', name: 'Ada' })
-    await done(host.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
-    expect(host.lobby.speed).toBe(1)
-    expect(await host.command({ kind: 'speed', speed: 10 })).toEqual({
+    await done(instructor.command({ kind: 'set-up', scenario: mission, level: 'L2', clusterSize: 5 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    expect(instructor.lobby.speed).toBe(1)
+    expect(await instructor.command({ kind: 'speed', speed: 10 })).toEqual({
       ok: false,
       reason: 'Only a round at L3 runs as fast as that.',
     })
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
-    await done(host.command({ kind: 'set-up', scenario: mission, level: 'L3', clusterSize: 5 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
-    await until('ten times as fast', () => host.lobby.speed === 10)
-    await done(host.command({ kind: 'speed', speed: 4 }))
-    await done(host.command({ kind: 'speed', speed: 10 }))
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'set-up', scenario: mission, level: 'L3', clusterSize: 5 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    await until('ten times as fast', () => instructor.lobby.speed === 10)
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
+    await done(instructor.command({ kind: 'speed', speed: 10 }))
+    await done(instructor.command({ kind: 'end' }))
     await until('the debrief of the student', () => student.lobby.phase === 'debrief')
   })
   test("sends each student their cluster's metrics about twice a second, and final values on a pause", async () => {
-    const { host, students } = await classOf(served.url, 4)
+    const { instructor, students } = await classOf(served.url, 4)
     const mission = scenarios['quorum-store'] as Mission
-    await startRound(host, 3, true, { mission: mission.id, level: 'L3' })
-    await done(host.command({ kind: 'speed', speed: 10 }))
-    expect(host.lobby.clusters.length).toBe(2)
+    await startRound(instructor, 3, true, { mission: mission.id, level: 'L3' })
+    await done(instructor.command({ kind: 'speed', speed: 10 }))
+    expect(instructor.lobby.clusters.length).toBe(2)
     const seatOf = (name: string): number =>
-      [...host.lobby.clusters].findIndex(({ seats }) => [...seats].some(seat => seat.name === name))
+      [...instructor.lobby.clusters].findIndex(({ seats }) => [...seats].some(seat => seat.name === name))
     await until(
       'answers in both clusters',
       () => students.every(page => Number.isFinite(page.all('figures').at(-1)?.values['read-time'] ?? Number.NaN)),
@@ -60,8 +60,8 @@ describe('help level L3', () => {
     const before = students[0]!.all('figures').length
     await until('more of them', () => students[0]!.all('figures').length >= before + 4)
     expect(performance.now() - fromMs).toBeGreaterThan(1_000)
-    await done(host.command({ kind: 'pause' }))
-    await until('the last times', () => host.lobby.paused)
+    await done(instructor.command({ kind: 'pause' }))
+    await until('the last times', () => instructor.lobby.paused)
     await new Promise(wake => {
       setTimeout(wake, 300)
     })
@@ -70,47 +70,50 @@ describe('help level L3', () => {
     for (const [index, values] of told.entries()) {
       const cluster = seatOf(`Student ${index + 1}`)
       const folds = createMetricFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
-      for (const fact of factsOf(host, cluster)) for (const { metric, state } of folds) metric.fold(state, fact)
+      for (const fact of factsOf(instructor, cluster)) for (const { metric, state } of folds) metric.fold(state, fact)
       // Skip `recovery`, whose value depends on the current time.
       const known = folds
         .filter(({ id }) => id !== 'recovery')
         .map(({ id, metric, state }) => [id, metric.value(state, 0)])
       expect([cluster, Object.entries(values ?? {}).filter(([id]) => id !== 'recovery')]).toEqual([cluster, known])
     }
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('resends metrics on a rejoin, and at other levels sends them only after the round', async () => {
-    const { opened, host, students } = await classOf(served.url, 1)
+    const { opened, instructor, students } = await classOf(served.url, 1)
     const page = students[0]!
     const { token } = await page.first('welcome')
     const ids = Object.keys(scenarios['heartbeat']?.metrics ?? {})
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
       const told = page.all('figures').length
-      await startRound(host, 3, false, { mission: 'heartbeat', level })
-      const times = host.all('times').length
-      await until('some time', () => host.all('times').length > times + 4)
+      await startRound(instructor, 3, false, { mission: 'heartbeat', level })
+      const times = instructor.all('times').length
+      await until('some time', () => instructor.all('times').length > times + 4)
       const selves = page.all('self').length
       page.room.send('resync', {})
       await until('an answer', () => page.all('self').length > selves)
       const sent = textOf(framesOf(page.room.sessionId).slice(from))
       expect(sent).toContain('heartbeat')
       for (const word of ['figures', ...ids]) expect([word, sent.includes(word)]).toEqual([word, false])
-      await done(host.command({ kind: 'end' }))
+      await done(instructor.command({ kind: 'end' }))
       // The same search now finds the metrics, which shows that the check above can fail.
       expect(Object.keys((await until('the figures', () => page.all('figures')[told])).values)).toEqual(ids)
       expect(textOf(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
-      await until('the debrief', () => host.lobby.phase === 'debrief')
+      await until('the debrief', () => instructor.lobby.phase === 'debrief')
     }
     const before = page.all('figures').length
-    await startRound(host, 3, false, { mission: 'heartbeat', level: 'L3' })
-    await until('figures while it runs', () => page.all('figures').length > before && host.lobby.phase === 'round')
-    await done(host.command({ kind: 'pause' }))
+    await startRound(instructor, 3, false, { mission: 'heartbeat', level: 'L3' })
+    await until(
+      'figures while it runs',
+      () => page.all('figures').length > before && instructor.lobby.phase === 'round',
+    )
+    await done(instructor.command({ kind: 'pause' }))
     await page.leave()
     const again = await joinAt(served.url, opened.code, { role: 'student', name: 'Student 1', token })
     expect(Object.keys((await again.first('figures')).values)).toEqual(ids)
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
   })
 })

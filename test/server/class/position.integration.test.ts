@@ -16,7 +16,7 @@ afterAll(() => {
 
 test('starts a round from a start position with students in its key seats, and resumes after SIGKILL', async () => {
   const first = await programs.serve()
-  const { opened, host } = await classOf(first.url, 7)
+  const { opened, instructor } = await classOf(first.url, 7)
   const wish = {
     kind: 'set-up',
     scenario: 'replicated-log',
@@ -24,19 +24,21 @@ test('starts a round from a start position with students in its key seats, and r
     clusterSize: 5,
     position: 'figure-8',
   } as const
-  expect(await host.command({ ...wish, position: 'figure-9' })).toEqual(
+  expect(await instructor.command({ ...wish, position: 'figure-9' })).toEqual(
     refused('It has figure-7, figure-8, figure-8e.'),
   )
-  expect(await host.command({ ...wish, clusterSize: 7 })).toEqual(refused('figure-8 has 5 nodes, not 7.'))
-  await done(host.command(wish))
-  await done(host.command({ kind: 'brief' }))
-  await until('the briefing', () => host.lobby.phase === 'briefing')
+  expect(await instructor.command({ ...wish, clusterSize: 7 })).toEqual(refused('figure-8 has 5 nodes, not 7.'))
+  await done(instructor.command(wish))
+  await done(instructor.command({ kind: 'brief' }))
+  await until('the briefing', () => instructor.lobby.phase === 'briefing')
   expect(
-    host.lobby.clusters.map(({ seats }) => [...seats].flatMap(({ node, student }) => (student ? [node] : [])).join('')),
+    instructor.lobby.clusters.map(({ seats }) =>
+      [...seats].flatMap(({ node, student }) => (student ? [node] : [])).join(''),
+    ),
   ).toEqual(['ABCE', 'ABE'])
-  await done(host.command({ kind: 'start', chaos: true }))
-  await passed(host, 5_000)
-  await done(host.command({ kind: 'pause' }))
+  await done(instructor.command({ kind: 'start', chaos: true }))
+  await passed(instructor, 5_000)
+  await done(instructor.command({ kind: 'pause' }))
   first.child.kill('SIGKILL')
   await first.exited
 

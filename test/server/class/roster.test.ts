@@ -11,23 +11,23 @@ afterAll(async () => {
 })
 
 const idOf = async (page: TestPage): Promise<string> => (await page.first('welcome')).student
-const seatsOf = (host: TestPage, cluster = 0) =>
-  [...(host.lobby.clusters[cluster]?.seats ?? [])].map(({ name, playedBy }) => `${name}:${playedBy}`)
+const seatsOf = (instructor: TestPage, cluster = 0) =>
+  [...(instructor.lobby.clusters[cluster]?.seats ?? [])].map(({ name, playedBy }) => `${name}:${playedBy}`)
 
 describe('roster commands', () => {
   test('swaps two students mid-round and sends each a snapshot of the new node', async () => {
-    const { host, students } = await classOf(served.url, 2)
+    const { instructor, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
-    expect(await host.command({ kind: 'move', student: await idOf(ann), cluster: 0, seat: 1 })).toMatchObject({
+    expect(await instructor.command({ kind: 'move', student: await idOf(ann), cluster: 0, seat: 1 })).toMatchObject({
       ok: false,
       reason: 'Clusters are formed at the briefing. Move students after it.',
     })
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     expect((await ann.first('self')).self.id).toBe('A')
     const student = await idOf(ann)
     ann.forget()
     bob.forget()
-    await done(host.command({ kind: 'move', student, cluster: 0, seat: 1 }))
+    await done(instructor.command({ kind: 'move', student, cluster: 0, seat: 1 }))
     expect((await ann.first('self')).self.id).toBe('B')
     expect((await bob.first('self')).self.id).toBe('A')
     // No step of the new node precedes its snapshot.
@@ -39,81 +39,83 @@ describe('roster commands', () => {
     await done(ann.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
     const step = await ann.first('step', ({ seen }) => seen.some(one => one.kind === 'acted'))
     expect(step.seen.some(one => one.kind === 'acted')).toBe(true)
-    expect(seatsOf(host)).toEqual(['Student 2:student', 'Student 1:student', ':bot'])
+    expect(seatsOf(instructor)).toEqual(['Student 2:student', 'Student 1:student', ':bot'])
   })
 
   test("moves a student to a bot's seat and hands the old seat to a bot", async () => {
-    const { host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
-    const student = [...host.lobby.clusters[0]!.seats][0]!.student
-    await done(host.command({ kind: 'move', student, cluster: 0, seat: 2 }))
+    const { instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
+    const student = [...instructor.lobby.clusters[0]!.seats][0]!.student
+    await done(instructor.command({ kind: 'move', student, cluster: 0, seat: 2 }))
     expect((await students[0]!.first('self', ({ self }) => self.id === 'C')).self.id).toBe('C')
-    await until('the seats', () => seatsOf(host).join() === ':bot,:bot,Student 1:student')
-    expect(await host.command({ kind: 'move', student, cluster: 0, seat: 7 })).toEqual({
+    await until('the seats', () => seatsOf(instructor).join() === ':bot,:bot,Student 1:student')
+    expect(await instructor.command({ kind: 'move', student, cluster: 0, seat: 7 })).toEqual({
       ok: false,
       reason: 'There is no such seat.',
     })
-    expect(await host.command({ kind: 'move', student: 'nobody', cluster: 0, seat: 0 })).toEqual({
+    expect(await instructor.command({ kind: 'move', student: 'nobody', cluster: 0, seat: 0 })).toEqual({
       ok: false,
       reason: 'That student is not in this class.',
     })
   })
 
   test('lets a bot play for a connected student until the instructor or the student ends it', async () => {
-    const { host, students } = await classOf(served.url, 1)
+    const { instructor, students } = await classOf(served.url, 1)
     const page = students[0]!
     const student = await idOf(page)
-    expect(await host.command({ kind: 'bot', student, on: true })).toMatchObject({ ok: false })
-    await startRound(host, 3)
+    expect(await instructor.command({ kind: 'bot', student, on: true })).toMatchObject({ ok: false })
+    await startRound(instructor, 3)
     for (const takeBack of [
-      () => host.command({ kind: 'bot', student, on: false }),
+      () => instructor.command({ kind: 'bot', student, on: false }),
       () => page.act({ kind: 'set-timeout', timeoutMs: 33_000 }),
     ]) {
-      await done(host.command({ kind: 'bot', student, on: true }))
-      await until('the bot', () => seatsOf(host)[0] === 'Student 1:bot')
+      await done(instructor.command({ kind: 'bot', student, on: true }))
+      await until('the bot', () => seatsOf(instructor)[0] === 'Student 1:bot')
       await done(takeBack())
-      await until('the student', () => seatsOf(host)[0] === 'Student 1:student')
+      await until('the student', () => seatsOf(instructor)[0] === 'Student 1:student')
     }
   })
 
   test("sends the instructor's message to one student or to all", async () => {
-    const { host, students } = await classOf(served.url, 2)
+    const { instructor, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
-    await done(host.command({ kind: 'message', student: await idOf(ann), text: '  Look at\u0007 your disk. ' }))
+    await done(instructor.command({ kind: 'message', student: await idOf(ann), text: '  Look at\u0007 your disk. ' }))
     expect(await ann.first('notice')).toEqual({ text: 'Look at  your disk.', kind: 'info', from: 'instructor' })
-    await done(host.command({ kind: 'message', student: null, text: 'Two minutes left.' }))
+    await done(instructor.command({ kind: 'message', student: null, text: 'Two minutes left.' }))
     expect((await bob.first('notice')).text).toBe('Two minutes left.')
     expect(bob.all('notice')).toHaveLength(1)
-    expect(await host.command({ kind: 'message', student: 'nobody', text: 'Hello' })).toEqual({
+    expect(await instructor.command({ kind: 'message', student: 'nobody', text: 'Hello' })).toEqual({
       ok: false,
       reason: 'That student is not here now.',
     })
-    expect(await host.command({ kind: 'message', student: null, text: ' ' })).toMatchObject({ ok: false })
-    expect(await host.command({ kind: 'message', student: null, text: 'x'.repeat(161) })).toMatchObject({ ok: false })
+    expect(await instructor.command({ kind: 'message', student: null, text: ' ' })).toMatchObject({ ok: false })
+    expect(await instructor.command({ kind: 'message', student: null, text: 'x'.repeat(161) })).toMatchObject({
+      ok: false,
+    })
   })
 
   test('sends scores after the round, and during it only if live scores are enabled', async () => {
-    const { host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
-    await until('some time', () => host.all('times').length > 3)
+    const { instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
+    await until('some time', () => instructor.all('times').length > 3)
     expect(students[0]!.all('score')).toEqual([])
-    await done(host.command({ kind: 'scores', live: true }))
+    await done(instructor.command({ kind: 'scores', live: true }))
     expect(await students[0]!.first('score')).toHaveProperty('safety')
-    await done(host.command({ kind: 'scores', live: false }))
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'scores', live: false }))
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(students[0]!.all('score').length).toBeGreaterThan(0)
   })
 
   test('sends a student their decision quality only after the round, and again on a rejoin', async () => {
     const {
-      host,
+      instructor,
       students: [ann, bob],
       opened: { code },
     } = await classOf(served.url, 2)
     if (ann === undefined || bob === undefined) throw new Error('two students')
-    await startRound(host, 3)
-    await done(host.command({ kind: 'scores', live: true }))
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'scores', live: true }))
     await ann.first('score')
     // Starting an election is correct here; leading without any votes is not.
     await done(ann.act({ kind: 'stand' }))
@@ -127,7 +129,7 @@ describe('roster commands', () => {
           .filter(({ kind }) => kind === 'acted').length >= 2,
     )
     expect([ann.all('quality'), bob.all('quality')]).toEqual([[], []])
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     expect(await ann.first('quality')).toMatchObject({
       offered: 2,
       agreed: 1,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Page } from '#server/round/page.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { sessionOf } from '../harness/session.ts'
 
 /** Returns a page without a socket that records the replies to its commands. */
@@ -30,7 +30,7 @@ test('fault commands do not update the lobby, which would reveal them to student
   const page = quietPage()
   const who = await session.join({ role: 'host', secret: 'secret' }, page)
   let seq = 0
-  const does = async (command: HostCommand): Promise<number> => {
+  const does = async (command: InstructorCommand): Promise<number> => {
     const before = changes
     await session.receive(who, page, { type: 'command', body: { seq: ++seq, command } })
     expect(page.answers.at(-1)).toBe('ack')

@@ -25,12 +25,13 @@ export const cut = (atMs: number, more: Partial<PlannedFault> = {}): PlannedFaul
   ...more,
 })
 
-export const begunIn = (host: TestPage, cluster = 0): FactOf<'fault-started'>[] =>
-  factsOf(host, cluster).filter(fact => fact.kind === 'fault-started')
-export const endedIn = (host: TestPage, cluster = 0): string[] =>
-  factsOf(host, cluster).flatMap(fact => (fact.kind === 'fault-ended' ? [fact.fault] : []))
-const nowOf = (host: TestPage): number => Math.max(0, ...(host.all('times').at(-1)?.nowMs ?? []))
-export const passed = (host: TestPage, atMs: number): Promise<true> => until(`${atMs} ms`, () => nowOf(host) >= atMs)
+export const begunIn = (instructor: TestPage, cluster = 0): FactOf<'fault-started'>[] =>
+  factsOf(instructor, cluster).filter(fact => fact.kind === 'fault-started')
+export const endedIn = (instructor: TestPage, cluster = 0): string[] =>
+  factsOf(instructor, cluster).flatMap(fact => (fact.kind === 'fault-ended' ? [fact.fault] : []))
+const nowOf = (instructor: TestPage): number => Math.max(0, ...(instructor.all('times').at(-1)?.nowMs ?? []))
+export const passed = (instructor: TestPage, atMs: number): Promise<true> =>
+  until(`${atMs} ms`, () => nowOf(instructor) >= atMs)
 export const refused = (reason: string | RegExp): Answer => ({
   ok: false,
   reason: expect.stringMatching(reason) as string,

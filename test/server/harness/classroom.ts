@@ -14,7 +14,7 @@ import { unpackedAll } from '#shared/recording/compact-facts.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import type { HostCommand, JoinOptions, OpenedClass, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, JoinOptions, OpenedClass, ToClient } from '#shared/wire/messages.ts'
 
 /** A server and pages for room tests, with real sockets on a free loopback port and a temporary data directory. */
 
@@ -102,7 +102,7 @@ export class TestPage {
     })
   }
 
-  async command(command: HostCommand, seq = ++this.#seq): Promise<Answer> {
+  async command(command: InstructorCommand, seq = ++this.#seq): Promise<Answer> {
     this.#seq = Math.max(this.#seq, seq)
     this.room.send('command', { seq, command })
     return this.answer(seq)
@@ -141,13 +141,13 @@ export async function openAt(url: string, title = 'Distributed systems'): Promis
 }
 
 /** Returns all facts of one cluster that the instructor's page has received. */
-export const factsOf = (host: TestPage, cluster: number): Fact[] =>
+export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
   unpackedAll([
-    ...(host
+    ...(instructor
       .all('cockpit')
       .at(-1)
       ?.clusters.find(one => one.cluster === cluster)?.facts ?? []),
-    ...host
+    ...instructor
       .all('facts')
       .filter(one => one.cluster === cluster)
       .flatMap(one => one.facts),
@@ -194,18 +194,18 @@ export async function serve(options: Partial<StartOptions> = {}): Promise<Served
 export async function classOf(
   url: string,
   students: number,
-): Promise<{ opened: OpenedClass; host: TestPage; students: TestPage[] }> {
+): Promise<{ opened: OpenedClass; instructor: TestPage; students: TestPage[] }> {
   const opened = await openAt(url)
-  const host = await joinAt(url, opened.code, { role: 'host', secret: opened.secret })
+  const instructor = await joinAt(url, opened.code, { role: 'host', secret: opened.secret })
   const pages: TestPage[] = []
   for (let n = 0; n < students; n++)
     pages.push(await joinAt(url, opened.code, { role: 'student', name: `Student ${n + 1}` }))
-  return { opened, host, students: pages }
+  return { opened, instructor, students: pages }
 }
 
 /** Takes a class from the lobby into a round, at speed 4. */
 export async function startRound(
-  host: TestPage,
+  instructor: TestPage,
   clusterSize = 5,
   chaos = false,
   {
@@ -214,8 +214,8 @@ export async function startRound(
     sameLuck = false,
   }: { mission?: string; level?: Level; sameLuck?: boolean } = {},
 ): Promise<void> {
-  await done(host.command({ kind: 'set-up', scenario: mission, level, clusterSize, sameLuck }))
-  await done(host.command({ kind: 'brief' }))
-  await done(host.command({ kind: 'start', chaos }))
-  await done(host.command({ kind: 'speed', speed: 4 }))
+  await done(instructor.command({ kind: 'set-up', scenario: mission, level, clusterSize, sameLuck }))
+  await done(instructor.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'start', chaos }))
+  await done(instructor.command({ kind: 'speed', speed: 4 }))
 }

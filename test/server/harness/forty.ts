@@ -5,7 +5,7 @@ import type { TestPage } from './classroom.ts'
 export interface Forty {
   code: string
   secret: string
-  host: TestPage
+  instructor: TestPage
   /** Indexed by cluster, then by seat. */
   students: readonly (readonly TestPage[])[]
   /** Hands the students' nodes to bots, or returns them. */
@@ -20,24 +20,24 @@ const SIZE = 5
  * cluster.
  */
 export async function fortyAt(url: string, idle: readonly (readonly number[])[] = []): Promise<Forty> {
-  const { opened, host, students: all } = await classOf(url, CLUSTERS * SIZE)
-  await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: SIZE }))
-  await done(host.command({ kind: 'brief' }))
-  const seats = [...host.lobby.clusters].map(({ seats: own }) => [...own].map(({ student }) => student))
+  const { opened, instructor, students: all } = await classOf(url, CLUSTERS * SIZE)
+  await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: SIZE }))
+  await done(instructor.command({ kind: 'brief' }))
+  const seats = [...instructor.lobby.clusters].map(({ seats: own }) => [...own].map(({ student }) => student))
   const byId = new Map(await Promise.all(all.map(async page => [(await page.first('welcome')).student, page] as const)))
   const students = seats.map(own => own.flatMap(id => byId.get(id) ?? []))
   const bots = async (some: readonly TestPage[], on: boolean): Promise<void> => {
     for (const page of some)
-      await done(host.command({ kind: 'bot', student: (await page.first('welcome')).student, on }))
+      await done(instructor.command({ kind: 'bot', student: (await page.first('welcome')).student, on }))
   }
-  await done(host.command({ kind: 'start', chaos: false }))
-  await done(host.command({ kind: 'pause' }))
+  await done(instructor.command({ kind: 'start', chaos: false }))
+  await done(instructor.command({ kind: 'pause' }))
   await bots(
     students.flatMap((own, cluster) => own.filter((_, seat) => idle[cluster]?.includes(seat) !== true)),
     true,
   )
-  await done(host.command({ kind: 'resume' }))
-  await done(host.command({ kind: 'speed', speed: 4 }))
-  await until('the round', () => host.lobby.phase === 'round')
-  return { code: opened.code, secret: opened.secret, host, students, bots }
+  await done(instructor.command({ kind: 'resume' }))
+  await done(instructor.command({ kind: 'speed', speed: 4 }))
+  await until('the round', () => instructor.lobby.phase === 'round')
+  return { code: opened.code, secret: opened.secret, instructor, students, bots }
 }

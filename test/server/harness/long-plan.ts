@@ -1,10 +1,10 @@
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 
 /**
  * A command that replaces the fault plans of all clusters with one of 3 KB. No step is due in the first four minutes.
  */
-export const LONG_PLAN: HostCommand = {
+export const LONG_PLAN: InstructorCommand = {
   kind: 'run-plan',
   cluster: null,
   instead: true,

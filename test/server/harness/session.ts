@@ -6,7 +6,7 @@ import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { hashOf } from '#server/infra/secrets.ts'
 import type { Page } from '#server/round/page.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
-import type { HostCommand, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, ToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** A class session without sockets or a disk, for tests of its logic. */
@@ -21,13 +21,13 @@ export async function sessionOf(parts: Partial<ClassParts> = {}): Promise<ClassS
   const { ownerEpoch } = await store.createClass({
     classId: CODE,
     createdAtMs: 1,
-    hostSecretHash: hashOf(SECRET),
+    instructorSecretHash: hashOf(SECRET),
     body: record,
   })
   return new ClassSession({
     classId: CODE,
     ownerEpoch,
-    hostSecretHash: hashOf(SECRET),
+    instructorSecretHash: hashOf(SECRET),
     record,
     memory: new MemoryBudget(),
     disk: diskLimits(),
@@ -57,7 +57,7 @@ export class Visitor implements Page {
     visitor.#who = await session.join({ role: 'student', name }, visitor)
     return visitor
   }
-  static async host(session: ClassSession): Promise<Visitor> {
+  static async instructor(session: ClassSession): Promise<Visitor> {
     const visitor = new Visitor(session, '')
     visitor.#who = await session.join({ role: 'host', secret: SECRET }, visitor)
     return visitor
@@ -83,7 +83,7 @@ export class Visitor implements Page {
   }
 
   /** Resolves to null on success, or to the reason for refusal. */
-  async command(command: HostCommand): Promise<unknown> {
+  async command(command: InstructorCommand): Promise<unknown> {
     return this.#ask(seq => ({ type: 'command', body: { seq, command } }))
   }
   async act(action: { kind: string; [field: string]: string | number }): Promise<unknown> {

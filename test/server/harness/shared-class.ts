@@ -9,7 +9,7 @@ import type { TestPage } from './classroom.ts'
 export interface Played {
   url: string
   opened: OpenedClass
-  host: TestPage
+  instructor: TestPage
   students: TestPage[]
   /** The recording id of each cluster. */
   recordings: string[]
@@ -22,20 +22,20 @@ export interface Played {
 export async function playedClass(
   url: string,
   count: number,
-  during: (host: TestPage, students: TestPage[]) => Promise<void> = async () => {},
+  during: (instructor: TestPage, students: TestPage[]) => Promise<void> = async () => {},
 ): Promise<Played> {
-  const { opened, host, students } = await classOf(url, count)
-  await startRound(host, 3)
-  await during(host, students)
-  await done(host.command({ kind: 'end' }))
-  const { recordings } = await host.first('recordings')
-  const { links } = await host.first('hostWelcome')
+  const { opened, instructor, students } = await classOf(url, count)
+  await startRound(instructor, 3)
+  await during(instructor, students)
+  await done(instructor.command({ kind: 'end' }))
+  const { recordings } = await instructor.first('recordings')
+  const { links } = await instructor.first('hostWelcome')
   const tokens = await Promise.all(students.map(async page => (await page.first('welcome')).token))
-  await until('the debrief', () => host.lobby.phase === 'debrief')
+  await until('the debrief', () => instructor.lobby.phase === 'debrief')
   return {
     url,
     opened,
-    host,
+    instructor,
     students,
     recordings: recordings.map(({ id }) => id),
     tokens,

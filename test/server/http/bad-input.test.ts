@@ -49,8 +49,8 @@ const post = (path: string, body: unknown, headers: { [name: string]: string } =
   ask('POST', path, { ...json, ...headers }, typeof body === 'string' ? body : JSON.stringify(body))
 
 /** Checks that both pages are still connected and that the student can act. */
-async function stillPlays(host: TestPage, student: TestPage): Promise<void> {
-  expect(host.closed).toBeNull()
+async function stillPlays(instructor: TestPage, student: TestPage): Promise<void> {
+  expect(instructor.closed).toBeNull()
   expect(student.closed).toBeNull()
   expect(await student.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toEqual({ ok: true })
   student.room.send('ping', { n: 77 })
@@ -125,8 +125,8 @@ describe('invalid HTTP requests', () => {
 
 describe('invalid WebSocket messages', () => {
   test('refuses malformed and unknown messages without affecting other pages', async () => {
-    const { host, students } = await classOf(served.url, 2)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(served.url, 2)
+    await startRound(instructor, 3)
     const [eve, ada] = [students[0]!, students[1]!]
     await until('quiet', () => ada.all('self').length > 0)
     ada.forget()
@@ -182,10 +182,13 @@ describe('invalid WebSocket messages', () => {
     ] as const) {
       expect(await eve.command(command)).toEqual({ ok: false, reason: 'Only the instructor can do this.' })
     }
-    expect(await host.act({ kind: 'stand' })).toEqual({ ok: false, reason: 'Only a student has a node to act on.' })
+    expect(await instructor.act({ kind: 'stand' })).toEqual({
+      ok: false,
+      reason: 'Only a student has a node to act on.',
+    })
     expect(ada.heard.filter(one => one.type !== 'step')).toEqual([])
-    await stillPlays(host, eve)
-    await stillPlays(host, ada)
+    await stillPlays(instructor, eve)
+    await stillPlays(instructor, ada)
     const wrongFaults: [string, unknown, number | null, RegExp][] = [
       ['earthquake', {}, 1_000, /no such fault/],
       ['constructor', {}, 1_000, /no such fault/],
@@ -197,39 +200,45 @@ describe('invalid WebSocket messages', () => {
       ['loss', { from: ['A'], to: ['B'], share: 1_000 }, 1_000, /whole number/],
     ]
     for (const [type, params, durationMs, reason] of wrongFaults) {
-      expect(await host.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs })).toEqual({
+      expect(
+        await instructor.command({ kind: 'fault', cluster: null, type, params: params as never, durationMs }),
+      ).toEqual({
         ok: false,
         reason: expect.stringMatching(reason) as string,
       })
     }
     expect(
-      host
+      instructor
         .all('facts')
         .flatMap(one => one.facts)
         .filter(fact => fact.kind.startsWith('fault')),
     ).toEqual([])
-    expect(await host.command({ kind: 'brief' })).toMatchObject({ ok: false })
-    expect(await host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 4 })).toMatchObject({
+    expect(await instructor.command({ kind: 'brief' })).toMatchObject({ ok: false })
+    expect(
+      await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 4 }),
+    ).toMatchObject({
       ok: false,
     })
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(
-      await host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 5, minutes: 61 }),
+      await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 5, minutes: 61 }),
     ).toMatchObject({ ok: false })
-    expect(await host.command({ kind: 'set-up', scenario: 'nothing', level: 'L0', clusterSize: 5 })).toEqual({
+    expect(await instructor.command({ kind: 'set-up', scenario: 'nothing', level: 'L0', clusterSize: 5 })).toEqual({
       ok: false,
       reason: 'There is no such mission.',
     })
-    expect(await host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 9 })).toMatchObject({
+    expect(
+      await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 9 }),
+    ).toMatchObject({
       ok: false,
       reason: 'A cluster of this mission has 3 to 7 nodes.',
     })
   })
 
   test("closes at most the sender's connection on a malformed frame", async () => {
-    const { opened, host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
+    const { opened, instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
     const { token } = await (await joinAt(served.url, opened.code, { role: 'student', name: 'Eve' })).first('welcome')
     // Try every protocol code as the first byte, followed by random bytes.
     let seed = 1
@@ -250,17 +259,17 @@ describe('invalid WebSocket messages', () => {
   })
 
   test('closes a connection with code 1009 if a message is too long', async () => {
-    const { host, students } = await classOf(served.url, 2)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(served.url, 2)
+    await startRound(instructor, 3)
     students[0]!.room.send('act', { seq: 1, action: { kind: 'x'.repeat(MESSAGE_BYTES_MAX + 1) } })
     expect((await until('the end of the line', () => students[0]!.closed)).code).toBe(1009)
-    await stillPlays(host, students[1]!)
-    await done(host.command({ kind: 'end' }))
+    await stillPlays(instructor, students[1]!)
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('refuses messages over the rate limit, then closes the connection, without affecting others', async () => {
-    const { host, students } = await classOf(served.url, 2)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(served.url, 2)
+    await startRound(instructor, 3)
     for (let n = 1; n <= 90; n++) students[0]!.room.send('ping', { n })
     await until('a warning', () =>
       students[0]!.all('nack').some(one => one.reason === 'Too many messages at once. Slow down.'),
@@ -273,12 +282,12 @@ describe('invalid WebSocket messages', () => {
       code: 4102,
       reason: 'Your page sent too many messages. Reload it to go on.',
     })
-    await stillPlays(host, students[1]!)
-    await done(host.command({ kind: 'end' }))
+    await stillPlays(instructor, students[1]!)
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('keeps markup in names as text, strips invisible characters and makes names unique', async () => {
-    const { opened, host } = await classOf(served.url, 0)
+    const { opened, instructor } = await classOf(served.url, 0)
     const names: [given: string, shown: string][] = [
       ['<b>Eve</b>', '<b>Eve</b>'],
       ['  Ada\t\nLovelace  ', 'Ada Lovelace'],
@@ -291,10 +300,10 @@ describe('invalid WebSocket messages', () => {
     await until(
       'all to sit',
       () =>
-        [...host.lobby.clusters].flatMap(one => [...one.seats]).filter(seat => seat.name !== '').length ===
+        [...instructor.lobby.clusters].flatMap(one => [...one.seats]).filter(seat => seat.name !== '').length ===
         names.length,
     )
-    const shown = [...host.lobby.clusters].flatMap(one => [...one.seats]).map(seat => seat.name)
+    const shown = [...instructor.lobby.clusters].flatMap(one => [...one.seats]).map(seat => seat.name)
     for (const [, name] of names) expect(shown).toContain(name)
     for (const name of ['\u202e\u200b\u0000', 'x'.repeat(21), '\u0301']) {
       await expect(joinAt(served.url, opened.code, { role: 'student', name })).rejects.toMatchObject({ code: 400 })
@@ -302,7 +311,7 @@ describe('invalid WebSocket messages', () => {
     // An empty name gets a generated one.
     await joinAt(served.url, opened.code, { role: 'student', name: '' })
     await until('the proposed name', () =>
-      [...host.lobby.clusters]
+      [...instructor.lobby.clusters]
         .flatMap(one => [...one.seats])
         .some(seat => /^[A-Z][a-z]+ [A-Z][a-z]+$/.test(seat.name) && seat.name !== 'Ada Lovelace'),
     )
@@ -327,8 +336,8 @@ describe('invalid WebSocket messages', () => {
       await expect(joinAt(served.url, one.opened.code, { role: 'host', secret })).rejects.toMatchObject({ code: 403 })
     }
     expect(one.students[0]!.closed).toBeNull()
-    expect(one.host.closed).toBeNull()
-    expect(one.host.lobby.here).toBe(1)
+    expect(one.instructor.closed).toBeNull()
+    expect(one.instructor.lobby.here).toBe(1)
   })
 })
 

@@ -22,17 +22,17 @@ beforeAll(async () => {
   other = await playedClass(served.url, 1)
   late = (await (await joinAt(served.url, one.opened.code, { role: 'student', name: 'Late Lia' })).first('welcome'))
     .token
-  await another(one.host)
+  await another(one.instructor)
 })
 afterAll(async () => {
   await served.stop()
 })
 
-async function another(host: TestPage): Promise<void> {
-  await done(host.command({ kind: 'brief' }))
-  await done(host.command({ kind: 'start', chaos: false }))
-  await done(host.command({ kind: 'end' }))
-  await until('the debrief', () => host.lobby.phase === 'debrief')
+async function another(instructor: TestPage): Promise<void> {
+  await done(instructor.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'start', chaos: false }))
+  await done(instructor.command({ kind: 'end' }))
+  await until('the debrief', () => instructor.lobby.phase === 'debrief')
 }
 
 const rounds = (code: string, ...keys: string[]): Promise<Answered<PlayedRounds>> =>
@@ -108,20 +108,20 @@ describe('the rounds of a class', () => {
   })
 
   test('omits a round until it has ended', async () => {
-    await done(other.host.command({ kind: 'brief' }))
-    await done(other.host.command({ kind: 'start', chaos: false }))
+    await done(other.instructor.command({ kind: 'brief' }))
+    await done(other.instructor.command({ kind: 'start', chaos: false }))
     for (const key of [other.opened.secret, other.tokens[0]!])
       expect(told(await rounds(other.opened.code, key))).toEqual(['1: Heron'])
-    await done(other.host.command({ kind: 'end' }))
-    await until('the debrief', () => other.host.lobby.phase === 'debrief')
+    await done(other.instructor.command({ kind: 'end' }))
+    await until('the debrief', () => other.instructor.lobby.phase === 'debrief')
     for (const key of [other.opened.secret, other.tokens[0]!])
       expect(told(await rounds(other.opened.code, key))).toEqual(['2: Heron', '1: Heron'])
   })
 
   test('still works for a closed class, and only for the instructor once names are erased', async () => {
     const { code, secret } = other.opened
-    await done(other.host.command({ kind: 'close' }))
-    await until('the line to end', () => other.host.closed !== null)
+    await done(other.instructor.command({ kind: 'close' }))
+    await until('the line to end', () => other.instructor.closed !== null)
     for (const key of [secret, other.tokens[0]!])
       expect(told(await rounds(code, key))).toEqual(['2: Heron', '1: Heron'])
     await store.updateBody(code, (await store.claim(code)).ownerEpoch, {})

@@ -50,8 +50,8 @@ async function scrapeMetrics(): Promise<{ text: string; of(name: string): number
 describe('/metrics', () => {
   test('tracks a class without exposing codes, secrets, names or addresses', async () => {
     const before = await scrapeMetrics()
-    const { opened, host, students } = await classOf(served.url, 2)
-    await startRound(host, 3)
+    const { opened, instructor, students } = await classOf(served.url, 2)
+    await startRound(instructor, 3)
     await done(students[0]!.act({ kind: 'stand' }))
     expect((await students[0]!.act({ kind: 'nonsense' })).ok).toBe(false)
     const now = await scrapeMetrics()
@@ -68,9 +68,9 @@ describe('/metrics', () => {
     expect(more('netsplit_inputs_total{outcome="refused"}')).toBe(1)
     expect(now.text).toContain('nodejs_eventloop_lag_p99_seconds')
     for (const secret of [opened.code, opened.secret, 'Student 1', '127.0.0.1']) expect(now.text).not.toContain(secret)
-    await done(host.command({ kind: 'end' }))
-    host.room.connection.send(new Uint8Array([99, 1, 2]))
-    await until('the end of the line', () => host.closed)
+    await done(instructor.command({ kind: 'end' }))
+    instructor.room.connection.send(new Uint8Array([99, 1, 2]))
+    await until('the end of the line', () => instructor.closed)
     // Other tests in this process may already have incremented the counter.
     const cuts = 'netsplit_lines_cut_total{why="malformed"}'
     expect((await scrapeMetrics()).of(cuts)).toBe((before.of(cuts) || 0) + 1)

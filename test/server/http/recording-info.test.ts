@@ -118,9 +118,9 @@ describe('recording metadata', () => {
   test('uses the most privileged of several keys, and rejects too many keys', async () => {
     const foreign = `${other.opened.code}.${other.opened.secret}`
     const seat = `${one.opened.code}.${one.tokens[0]!}`
-    const host = `${one.opened.code}.${one.opened.secret}`
+    const instructor = `${one.opened.code}.${one.opened.secret}`
     expect((await about(served.url, one.recordings[0]!, foreign, seat)).body.viewer).toBe('student')
-    expect((await about(served.url, one.recordings[0]!, foreign, host, seat)).body.viewer).toBe('instructor')
+    expect((await about(served.url, one.recordings[0]!, foreign, instructor, seat)).body.viewer).toBe('instructor')
     expect((await about(served.url, one.recordings[0]!, one.tokens[0]!, one.co)).body.viewer).toBe('instructor')
     const refused = await about(
       served.url,
@@ -162,9 +162,9 @@ describe('recording metadata', () => {
   })
 
   test('is refused to all requesters while the round is in progress', async () => {
-    const { opened, host, students } = await classOf(served.url, 1)
+    const { opened, instructor, students } = await classOf(served.url, 1)
     const { token } = await students[0]!.first('welcome')
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     const rows = await store.listRecordings(opened.code)
     for (const keys of [[], [opened.secret], [token]]) {
       const told = await about(served.url, rows[0]!.recordingId, ...keys)
@@ -174,25 +174,28 @@ describe('recording metadata', () => {
       ])
       expect((await ask(served.url, `/api/recordings/${rows[0]!.recordingId}/facts`, { keys })).status).toBe(409)
     }
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect((await about(served.url, rows[0]!.recordingId, opened.secret)).status).toBe(200)
   })
 
   test("names the last student of a seat, and forgets a removed student's name and key", async () => {
     let late = ''
-    const played = await playedClass(served.url, 3, async (host, students) => {
+    const played = await playedClass(served.url, 3, async (instructor, students) => {
       const studentOf = async (n: number): Promise<string> => (await students[n]!.first('welcome')).student
-      await done(host.command({ kind: 'remove', student: await studentOf(2) }))
+      await done(instructor.command({ kind: 'remove', student: await studentOf(2) }))
       const playedBy = async (who: string): Promise<true> =>
         until(`the ${who} at C`, () =>
-          factsOf(host, 0).some(fact => fact.kind === 'seat-changed' && fact.node === 'C' && fact.playedBy === who),
+          factsOf(instructor, 0).some(
+            fact => fact.kind === 'seat-changed' && fact.node === 'C' && fact.playedBy === who,
+          ),
         )
       await playedBy('bot')
-      late = (await (await joinAt(served.url, host.lobby.code, { role: 'student', name: 'Late Lia' })).first('welcome'))
-        .token
+      late = (
+        await (await joinAt(served.url, instructor.lobby.code, { role: 'student', name: 'Late Lia' })).first('welcome')
+      ).token
       await playedBy('student')
-      await done(host.command({ kind: 'remove', student: await studentOf(1) }))
+      await done(instructor.command({ kind: 'remove', student: await studentOf(1) }))
     })
     const [id] = played.recordings
     expect(namesIn(await about(served.url, id!, played.opened.secret))).toEqual(['Student 1', null, 'Late Lia'])
@@ -201,21 +204,21 @@ describe('recording metadata', () => {
   })
 
   test('omits a student whose seat a bot played for the whole round', async () => {
-    const { opened, host, students } = await classOf(served.url, 2)
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 3 }))
-    await done(host.command({ kind: 'brief' }))
+    const { opened, instructor, students } = await classOf(served.url, 2)
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: 3 }))
+    await done(instructor.command({ kind: 'brief' }))
     await students[1]!.leave()
-    await until('them to be gone', () => host.lobby.here === 1)
-    await done(host.command({ kind: 'start', chaos: false }))
-    await done(host.command({ kind: 'end' }))
-    const { recordings } = await host.first('recordings')
+    await until('them to be gone', () => instructor.lobby.here === 1)
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'end' }))
+    const { recordings } = await instructor.first('recordings')
     expect(namesIn(await about(served.url, recordings[0]!.id, opened.secret))).toEqual(['Student 1', null, null])
   })
 
   test('accepts the same keys after the class has closed', async () => {
     const played = await playedClass(served.url, 1)
-    await done(played.host.command({ kind: 'close' }))
-    await until('the line to end', () => played.host.closed !== null)
+    await done(played.instructor.command({ kind: 'close' }))
+    await until('the line to end', () => played.instructor.closed !== null)
     expect(namesIn(await about(served.url, played.recordings[0]!, played.opened.secret))).toEqual([
       'Student 1',
       null,

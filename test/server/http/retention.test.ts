@@ -111,7 +111,7 @@ test('the startup sweep deletes only classes that have been unused for too long'
     await store.createClass({
       classId: id,
       createdAtMs: now - days * DAY_MS,
-      hostSecretHash: hashOf(id),
+      instructorSecretHash: hashOf(id),
       body: { names: ['Ada'] },
     })
     await store.updateBody(id, 1, { names: ['Ada'] }, now - days * DAY_MS)
@@ -135,7 +135,7 @@ test('concurrent requests to restore a class all succeed', async () => {
   const store = memoryStore()
   const secret = 'a secret of a host'
   const usedAtMs = Date.now() - 40 * DAY_MS
-  await store.createClass({ classId: 'AGED22', createdAtMs: usedAtMs, hostSecretHash: hashOf(secret), body: {} })
+  await store.createClass({ classId: 'AGED22', createdAtMs: usedAtMs, instructorSecretHash: hashOf(secret), body: {} })
   await store.updateBody('AGED22', 1, {}, usedAtMs)
   await store.closeClass('AGED22', 1, usedAtMs)
   // Let all three requests find the class in the bin before any restores it.
@@ -165,7 +165,7 @@ test('the sweep marks a class with connections as used, and not an empty one', a
   const sweep = hourly.mock.calls.find(([, everyMs]) => everyMs === 3_600_000)?.[0] as () => void
   hourly.mockRestore()
   const [stays, left] = [await classOf(served.url, 1), await classOf(served.url, 1)]
-  for (const page of [left.host, ...left.students]) await page.leave()
+  for (const page of [left.instructor, ...left.students]) await page.leave()
   const usedAtMs = async (code: string): Promise<number> => (await store.readKeeping(code))?.usedAtMs ?? 0
   const before = await usedAtMs(left.opened.code)
   const from = Date.now()
@@ -237,10 +237,10 @@ describe('deleting a class', () => {
   })
 
   test('is refused during a round, and otherwise removes all rounds and links and closes connections', async () => {
-    const { opened, host, students, recordings, tokens } = other
+    const { opened, instructor, students, recordings, tokens } = other
     const link = (await share(served.url, recordings[0]!, opened.secret)).body
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
     for (const path of [opened.code, `${opened.code}/names`]) {
       const refused = await erase(served.url, path, opened.secret)
       expect([refused.status, refused.body]).toEqual([
@@ -248,14 +248,14 @@ describe('deleting a class', () => {
         { code: 409, error: 'A round is being played. End it first.' },
       ])
     }
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
     // A browser sends all keys that it holds.
     expect(
       (await erase(served.url, opened.code, tokens[0]!, `${one.opened.code}.${one.opened.secret}`, opened.secret))
         .status,
     ).toBe(204)
-    for (const page of [host, ...students])
+    for (const page of [instructor, ...students])
       expect((await until('the line to end', () => page.closed)).reason).toBe('This class has ended.')
     for (const path of [
       `classes/${opened.code}`,
@@ -272,8 +272,8 @@ describe('deleting a class', () => {
   })
 
   test('works for a closed class and for one in the lobby', async () => {
-    await done(one.host.command({ kind: 'close' }))
-    await until('the line to end', () => one.host.closed)
+    await done(one.instructor.command({ kind: 'close' }))
+    await until('the line to end', () => one.instructor.closed)
     const { opened } = await classOf(served.url, 1)
     for (const { code, secret } of [one.opened, opened])
       expect([
@@ -298,25 +298,25 @@ describe('erasing the names of a class', () => {
 
   test('leaves no name in the database, and the recordings still replay', async () => {
     const names = ['Zebulon Quartermain', 'Ottoline Featherby']
-    const { opened, host, students } = await classOf(served.url, 2)
+    const { opened, instructor, students } = await classOf(served.url, 2)
     const [first, second] = students.map(
       page => page.heard.find(one => one.type === 'welcome')?.body as { student: string; token: string },
     )
     for (const [at, who] of [first, second].entries())
-      await done(host.command({ kind: 'rename', student: who!.student, name: names[at]! }))
-    await startRound(host, 3)
+      await done(instructor.command({ kind: 'rename', student: who!.student, name: names[at]! }))
+    await startRound(instructor, 3)
     await done(
-      host.command({ kind: 'ask', text: 'Will Zebulon lead next?', options: ['Zebulon', 'Ottoline', 'Nobody'] }),
+      instructor.command({ kind: 'ask', text: 'Will Zebulon lead next?', options: ['Zebulon', 'Ottoline', 'Nobody'] }),
     )
     const { question } = await students[0]!.first('question', body => body.question !== null)
     for (const [at, page] of students.entries()) {
       page.room.send('answer', { seq: 50, question: question?.n ?? 0, option: at, confidence: 60 })
       await done(page.answer(50))
     }
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
-    await done(host.command({ kind: 'ask', text: 'Did Ottoline know?', options: ['Yes', 'No'] }))
-    const id = (await host.first('recordings')).recordings[0]!.id
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'ask', text: 'Did Ottoline know?', options: ['Yes', 'No'] }))
+    const id = (await instructor.first('recordings')).recordings[0]!.id
     const link = (await share(served.url, id, opened.secret, { names: true, days: 7 })).body
     expect(namesIn(await about(served.url, link.id))).toEqual([...names, null])
     expect(everything()).toMatch(/Zebulon[^]*Ottoline|Ottoline[^]*Zebulon/)
@@ -324,7 +324,7 @@ describe('erasing the names of a class', () => {
 
     expect((await erase(served.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
     expect(everything()).not.toMatch(/Zebulon|Quartermain|Ottoline|Featherby/i)
-    for (const page of [host, ...students])
+    for (const page of [instructor, ...students])
       expect((await until('the line to end', () => page.closed)).reason).toBe('This class has ended.')
 
     const after = (await ask(served.url, `/api/recordings/${id}`, { keys: [opened.secret] })).text

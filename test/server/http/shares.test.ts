@@ -207,17 +207,17 @@ describe('a share link', () => {
       body: '{"names":true,"days":1}',
     })
     expect(foreign.status).toBe(403)
-    const { opened, host } = await classOf(served.url, 0)
-    await startRound(host, 3)
+    const { opened, instructor } = await classOf(served.url, 0)
+    await startRound(instructor, 3)
     const [row] = await store.listRecordings(opened.code)
     expect((await share(served.url, row!.recordingId, opened.secret)).status).toBe(409)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('is deleted with its class', async () => {
     const played = await playedClass(served.url, 1)
     const made = (await share(served.url, played.recordings[0]!, played.opened.secret)).body
-    await done(played.host.command({ kind: 'close' }))
+    await done(played.instructor.command({ kind: 'close' }))
     expect((await about(served.url, made.id)).body.viewer).toBe('link with names')
     expect((await share(served.url, played.recordings[0]!, played.co)).status).toBe(201)
     await store.deleteClass(played.opened.code, (await store.claim(played.opened.code)).ownerEpoch)

@@ -16,12 +16,12 @@ test("logs a class's events with seats, but no key, token, recording id or name"
   const program = await programs.serve({ LOG_LEVEL: 'debug' })
   const { url } = program
   const { code, secret } = await openAt(url, 'Lamport and friends')
-  const host = await joinAt(url, code, { role: 'host', secret })
-  const { links } = await host.first('hostWelcome')
+  const instructor = await joinAt(url, code, { role: 'host', secret })
+  const { links } = await instructor.first('hostWelcome')
   const ada = await joinAt(url, code, { role: 'student', name: 'Ada Lovelace' })
   const { token } = await ada.first('welcome')
-  await startRound(host, 3)
-  await done(host.command({ kind: 'bot', student: (await ada.first('welcome')).student, on: true }))
+  await startRound(instructor, 3)
+  await done(instructor.command({ kind: 'bot', student: (await ada.first('welcome')).student, on: true }))
   // Failing requests that contain a key are the likeliest to leak it into logs.
   const wrong = (path: string, body: string): Promise<Response> =>
     fetch(url + path, {
@@ -33,8 +33,8 @@ test("logs a class's events with seats, but no key, token, recording id or name"
   await wrong(`/matchmake/joinById/${code}`, `{"role":"student","token":"${token}x"}`)
   ada.room.connection.send(new TextEncoder().encode(`?${token}`))
   await until('the end of the line', () => ada.closed)
-  await done(host.command({ kind: 'end' }))
-  const { recordings } = await host.first('recordings', one => one.recordings.length > 0)
+  await done(instructor.command({ kind: 'end' }))
+  const { recordings } = await instructor.first('recordings', one => one.recordings.length > 0)
   program.child.kill('SIGTERM')
   await program.exited
 

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { reachableHosts } from '#server/infra/reachable-hosts.ts'
+import { reachableAddresses } from '#server/infra/reachable-hosts.ts'
 
 test.each(['127.0.0.1', '127.8.8.8', 'localhost', '::1'])('returns no address for a server on %s', async host =>
-  expect(await reachableHosts(host)).toEqual([]),
+  expect(await reachableAddresses(host)).toEqual([]),
 )
 
 test('returns a specific listen address, formatted for a URL', async () => {
-  expect(await reachableHosts('192.168.1.20')).toEqual(['192.168.1.20'])
-  expect(await reachableHosts('fe80::20')).toEqual(['[fe80::20]'])
-  expect(await reachableHosts('classroom.example')).toEqual(['classroom.example'])
+  expect(await reachableAddresses('192.168.1.20')).toEqual(['192.168.1.20'])
+  expect(await reachableAddresses('fe80::20')).toEqual(['[fe80::20]'])
+  expect(await reachableAddresses('classroom.example')).toEqual(['classroom.example'])
 })
 
 test.each(['0.0.0.0', '::'])('returns only non-loopback IPv4 addresses for a server on %s', async host => {
-  for (const one of await reachableHosts(host)) expect(one).toMatch(/^(?!127\.)\d+\.\d+\.\d+\.\d+$/)
+  for (const one of await reachableAddresses(host)) expect(one).toMatch(/^(?!127\.)\d+\.\d+\.\d+\.\d+$/)
 })
 
 test.each([
@@ -26,5 +26,5 @@ test.each([
   const interfaces = Object.fromEntries(
     Object.entries(addresses).map(([name, address]) => [name, [{ ...rest, address }]]),
   )
-  expect((await reachableHosts('0.0.0.0', interfaces, () => Promise.resolve(routed)))[0]).toBe('10.20.3.4')
+  expect((await reachableAddresses('0.0.0.0', interfaces, () => Promise.resolve(routed)))[0]).toBe('10.20.3.4')
 })

@@ -8,18 +8,18 @@ import { memoryStore } from '../store/memory.ts'
 test('the current slide and session progress survive a restart, and students never receive the plan', async () => {
   const store = memoryStore()
   const first = await serve({ store: { ...store, close: () => Promise.resolve() } })
-  const { opened, host, students } = await classOf(first.url, 1)
+  const { opened, instructor, students } = await classOf(first.url, 1)
   const { code, secret } = opened
-  const co = (await host.first('hostWelcome')).links?.co ?? ''
-  await done(host.command({ kind: 'session', plan: readyPlans.lesson }))
-  await done(host.command({ kind: 'session-go', step: 2, cue: 0 }))
-  await host.first('plan', ({ plan }) => plan?.steps.length === 1)
-  await done(host.command({ kind: 'start', chaos: true }))
-  await done(host.command({ kind: 'end' }))
-  await host.first('session', ({ running }) => running?.at.step === 3 && running.at.cue === 0)
-  await done(host.command({ kind: 'session-go', step: 4, cue: 0 }))
+  const co = (await instructor.first('hostWelcome')).links?.co ?? ''
+  await done(instructor.command({ kind: 'session', plan: readyPlans.lesson }))
+  await done(instructor.command({ kind: 'session-go', step: 2, cue: 0 }))
+  await instructor.first('plan', ({ plan }) => plan?.steps.length === 1)
+  await done(instructor.command({ kind: 'start', chaos: true }))
+  await done(instructor.command({ kind: 'end' }))
+  await instructor.first('session', ({ running }) => running?.at.step === 3 && running.at.cue === 0)
+  await done(instructor.command({ kind: 'session-go', step: 4, cue: 0 }))
   await until('the sheet', () => students[0]?.lobby.shown.includes('partition-table'))
-  const { running } = await host.first('session', told => told.running?.at.step === 4)
+  const { running } = await instructor.first('session', told => told.running?.at.step === 4)
   expect(students[0]?.all('session')).toEqual([])
   await first.stop()
 

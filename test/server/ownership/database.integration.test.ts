@@ -26,24 +26,24 @@ describe.skipIf(needs('postgres'))('a server with DATABASE_URL', () => {
   test('pauses a round during a database outage, and a new server restores the class', async () => {
     const env = { DATABASE_URL: await database.emptyUrl() }
     const first = await programs.serve(env)
-    const { opened, host, students } = await classOf(first.url, 1)
-    await startRound(host, 3)
+    const { opened, instructor, students } = await classOf(first.url, 1)
+    await startRound(instructor, 3)
     await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
     await database.kill()
-    expect((await host.first('notice', one => one.kind === 'warning')).text).toMatch(/cannot write to its disk/)
-    await until('the pause', () => host.lobby.paused)
+    expect((await instructor.first('notice', one => one.kind === 'warning')).text).toMatch(/cannot write to its disk/)
+    await until('the pause', () => instructor.lobby.paused)
     await database.start()
-    await host.first('notice', one => /works again/.test(one.text))
-    await done(host.command({ kind: 'resume' }))
+    await instructor.first('notice', one => /works again/.test(one.text))
+    await done(instructor.command({ kind: 'resume' }))
     await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
     const timeouts = (): number[] =>
-      factsOf(host, 0).flatMap(fact =>
+      factsOf(instructor, 0).flatMap(fact =>
         fact.kind === 'acted' && 'timeoutMs' in fact.action && fact.rule === null
           ? [Number(fact.action.timeoutMs)]
           : [],
       )
     await until('both acts', () => timeouts().length === 2)
-    const shown = factsOf(host, 0)
+    const shown = factsOf(instructor, 0)
     first.child.kill('SIGKILL')
     await first.exited
     expect(first.err()).toMatch(

@@ -27,13 +27,13 @@ describe('a server killed in the middle of a round', () => {
   test('restarts paused, with all acknowledged inputs, all displayed facts and the same seats', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
-    const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const students: TestPage[] = []
     for (let n = 0; n < 5; n++)
       students.push(await joinAt(first.url, opened.code, { role: 'student', name: `Student ${n}` }))
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     await done(
-      host.command({
+      instructor.command({
         kind: 'fault',
         cluster: null,
         type: 'duplicate',
@@ -54,12 +54,15 @@ describe('a server killed in the middle of a round', () => {
       }
       acknowledged.set(index, Math.max(0, ...page.all('ack').map(one => one.seq)))
     })
-    await until('a good piece of a round', () => factsOf(host, 0).length > 80 && factsOf(host, 1).length > 40)
+    await until(
+      'a good piece of a round',
+      () => factsOf(instructor, 0).length > 80 && factsOf(instructor, 1).length > 40,
+    )
     first.child.kill('SIGKILL')
     await first.exited
     clicking = false
     await Promise.all(clickers)
-    const shown = [factsOf(host, 0), factsOf(host, 1)]
+    const shown = [factsOf(instructor, 0), factsOf(instructor, 1)]
     const shownToStudents = students.map(one => one.all('step').flatMap(step => step.seen))
     expect([...acknowledged.values()].reduce((a, b) => a + b)).toBeGreaterThan(20)
 
@@ -78,7 +81,9 @@ describe('a server killed in the middle of a round', () => {
     for (const [index, token] of tokens.entries()) {
       const page = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
       const snapshot = await page.first('self')
-      const seat = [...host.lobby.clusters].flatMap(one => [...one.seats]).find(one => one.name === `Student ${index}`)
+      const seat = [...instructor.lobby.clusters]
+        .flatMap(one => [...one.seats])
+        .find(one => one.name === `Student ${index}`)
       expect(snapshot.self.id).toBe(seat?.node)
       // Every action that this page had seen is in the restored history.
       const cluster = [...host2.lobby.clusters].findIndex(one =>
@@ -125,11 +130,11 @@ describe('a server killed in the middle of a round', () => {
   test('closes a round of another version where its log ends, and notifies the instructor', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
-    const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ada' })
     const { token } = await student.first('welcome')
-    await startRound(host, 3)
-    await until('some time', () => host.all('times').some(one => one.nowMs[0]! > 3_000))
+    await startRound(instructor, 3)
+    await until('some time', () => instructor.all('times').some(one => one.nowMs[0]! > 3_000))
     first.child.kill('SIGKILL')
     await first.exited
     const db = new DatabaseSync(join(folder, 'netsplit.sqlite'))
@@ -189,12 +194,12 @@ describe('starting and stopping', () => {
   test('persists everything and exits 0 on SIGTERM mid-round, and lets pages reconnect', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
-    const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ada' })
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     await done(student.act({ kind: 'stand' }))
     const shown = await until('the act', () =>
-      factsOf(host, 0).some(fact => fact.kind === 'acted') ? factsOf(host, 0) : undefined,
+      factsOf(instructor, 0).some(fact => fact.kind === 'acted') ? factsOf(instructor, 0) : undefined,
     )
     first.child.kill('SIGTERM')
     expect(await first.exited).toBe(0)

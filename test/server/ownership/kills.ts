@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import { readRecording, replay } from '#shared/recording/replay.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import type { HostCommand, OpenedClass } from '#shared/wire/messages.ts'
+import type { InstructorCommand, OpenedClass } from '#shared/wire/messages.ts'
 import { done, joinAt, openAt, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import type { Programs } from '../harness/program.ts'
@@ -128,35 +128,41 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
   const comeBack = async (url: string): Promise<TestPage> => {
     opened ??= await openAt(url)
     const { code, secret } = opened
-    const host = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'host', secret })
     await Promise.all(students.map(student => student.join(url, code)))
-    return host
+    return instructor
   }
-  const note = (host: TestPage): void => {
-    for (const { recordings: made } of host.all('recordings')) for (const { id } of made) recordings.add(id)
+  const note = (instructor: TestPage): void => {
+    for (const { recordings: made } of instructor.all('recordings')) for (const { id } of made) recordings.add(id)
   }
   /** Brings the class from any phase into a running round. */
-  const play = async (host: TestPage): Promise<void> => {
-    const phase = host.lobby.phase as string
+  const play = async (instructor: TestPage): Promise<void> => {
+    const phase = instructor.lobby.phase as string
     // Collect the recording ids now: they are not sent again after the debrief.
     if (phase === 'debrief') {
-      await host.first('recordings')
-      note(host)
+      await instructor.first('recordings')
+      note(instructor)
     }
     if (phase !== 'round') {
       if (phase === 'lobby')
         await done(
-          host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: CLUSTER_SIZE, minutes: 60 }),
+          instructor.command({
+            kind: 'set-up',
+            scenario: 'election',
+            level: 'L0',
+            clusterSize: CLUSTER_SIZE,
+            minutes: 60,
+          }),
         )
-      if (phase !== 'briefing') await done(host.command({ kind: 'brief' }))
-      await done(host.command({ kind: 'start', chaos: true }))
+      if (phase !== 'briefing') await done(instructor.command({ kind: 'brief' }))
+      await done(instructor.command({ kind: 'start', chaos: true }))
       rounds++
-    } else if (host.lobby.paused) await done(host.command({ kind: 'resume' }))
+    } else if (instructor.lobby.paused) await done(instructor.command({ kind: 'resume' }))
   }
   /** Returns the seating by name, which a restart must not change. */
-  const seatsIn = (host: TestPage): string =>
+  const seatsIn = (instructor: TestPage): string =>
     JSON.stringify(
-      [...host.lobby.clusters].map(cluster => [...cluster.seats].map(({ name, node }) => `${node} ${name}`)),
+      [...instructor.lobby.clusters].map(cluster => [...cluster.seats].map(({ name, node }) => `${node} ${name}`)),
     )
 
   let seats: string | null = null
@@ -174,12 +180,12 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
     }
     const program = await programs.serve()
     result.servingMs.push(performance.now() - beganMs)
-    const host = await comeBack(program.url)
+    const instructor = await comeBack(program.url)
     result.backMs.push(performance.now() - beganMs)
-    const now = seatsIn(host)
-    const inRound = host.lobby.phase === 'round'
+    const now = seatsIn(instructor)
+    const inRound = instructor.lobby.phase === 'round'
     if (inRound && seats !== null && seats !== now) result.moved.push(`before kill ${kill + 1}: ${seats}, then ${now}`)
-    const commands: HostCommand[] = [
+    const commands: InstructorCommand[] = [
       {
         kind: 'fault',
         cluster: null,
@@ -193,20 +199,20 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
     ]
     // Commands run concurrently with the kill.
     const chaos = (async () => {
-      await play(host)
-      seats = seatsIn(host)
+      await play(instructor)
+      seats = seatsIn(instructor)
       for (const student of students) student.click()
       for (;;) {
         await new Promise(wake => {
           setTimeout(wake, 100 + draw(500))
         })
         const command = commands[draw(12)]
-        if (host.closed !== null) return
-        if (command !== undefined) await host.command(command)
-        note(host)
-        if ((host.lobby.phase as string) !== 'round') {
+        if (instructor.closed !== null) return
+        if (command !== undefined) await instructor.command(command)
+        note(instructor)
+        if ((instructor.lobby.phase as string) !== 'round') {
           seats = null
-          await play(host)
+          await play(instructor)
         }
       }
     })().catch(() => undefined)
@@ -216,18 +222,18 @@ export async function survive(programs: Programs, kills: number, draw: (most: nu
     program.child.kill('SIGKILL')
     await program.exited
     // A command sent before the kill may never get a reply.
-    await Promise.race([chaos, until('the end of the line', () => host.closed !== null)])
+    await Promise.race([chaos, until('the end of the line', () => instructor.closed !== null)])
     await Promise.all(students.map(student => student.stopped()))
     if (/failed|cannot/i.test(program.err())) result.broken.push(`at kill ${kill + 1}: ${program.err()}`)
   }
 
   // Finally, check that every acknowledged value is in exactly one recording, once.
   const last = await programs.serve()
-  const host = await comeBack(last.url)
-  if ((host.lobby.phase as string) === 'round') await done(host.command({ kind: 'end' }))
-  await until('the debrief', () => (host.lobby.phase as string) === 'debrief')
-  await host.first('recordings')
-  note(host)
+  const instructor = await comeBack(last.url)
+  if ((instructor.lobby.phase as string) === 'round') await done(instructor.command({ kind: 'end' }))
+  await until('the debrief', () => (instructor.lobby.phase as string) === 'debrief')
+  await instructor.first('recordings')
+  note(instructor)
   const found = new Map<number, number>()
   for (const id of recordings) {
     const read = readRecording(await (await fetch(`${last.url}/api/recordings/${id}`)).text())

@@ -39,21 +39,21 @@ export interface SurvivedTwo extends Ownership {
 interface Room {
   opened: OpenedClass
   students: Clicker[]
-  host: TestPage | null
+  instructor: TestPage | null
   recordings: Set<string>
 }
 
 /** Brings the class into a running round. */
-async function play(host: TestPage): Promise<void> {
-  if (host.lobby.phase === 'round') {
-    if (host.lobby.paused) await done(host.command({ kind: 'resume' }))
+async function play(instructor: TestPage): Promise<void> {
+  if (instructor.lobby.phase === 'round') {
+    if (instructor.lobby.paused) await done(instructor.command({ kind: 'resume' }))
     return
   }
   await done(
-    host.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: CLUSTER_SIZE, minutes: 60 }),
+    instructor.command({ kind: 'set-up', scenario: 'election', level: 'L0', clusterSize: CLUSTER_SIZE, minutes: 60 }),
   )
-  await done(host.command({ kind: 'brief' }))
-  await done(host.command({ kind: 'start', chaos: true }))
+  await done(instructor.command({ kind: 'brief' }))
+  await done(instructor.command({ kind: 'start', chaos: true }))
 }
 
 export async function surviveTwo(
@@ -80,7 +80,7 @@ export async function surviveTwo(
     const opened = await openAt(address.url)
     rooms.push({
       opened,
-      host: null,
+      instructor: null,
       recordings: new Set(),
       students: Array.from({ length: STUDENTS }, (_, s) => new Clicker(`Student ${s + 1}`, () => ++value)),
     })
@@ -88,15 +88,15 @@ export async function surviveTwo(
   const backMs: number[] = []
   const comeIn = async (room: Room): Promise<void> => {
     const { code, secret } = room.opened
-    room.host = await insist(`the host of ${code}`, () => joinAt(address.url, code, { role: 'host', secret }))
+    room.instructor = await insist(`the host of ${code}`, () => joinAt(address.url, code, { role: 'host', secret }))
     await Promise.all(
       room.students.map(student => insist(`a student of ${code}`, () => student.join(address.url, code))),
     )
   }
   await Promise.all(rooms.map(comeIn))
   for (let kill = 0; kill < kills; kill++) {
-    for (const { host, students } of rooms) {
-      if (host !== null) await play(host)
+    for (const { instructor, students } of rooms) {
+      if (instructor !== null) await play(instructor)
       for (const student of students) student.click()
     }
     await new Promise(wake => {
@@ -114,8 +114,8 @@ export async function surviveTwo(
       })
     address.leadTo([portOf(other)])
     // Close all connections, including those to the surviving server, so that everyone rejoins.
-    for (const { host, students } of rooms)
-      for (const page of [host, ...students.map(student => student.page)]) page?.room.connection.close()
+    for (const { instructor, students } of rooms)
+      for (const page of [instructor, ...students.map(student => student.page)]) page?.room.connection.close()
     await Promise.all(rooms.flatMap(({ students }) => students.map(student => student.stopped())))
     await Promise.all(rooms.map(comeIn))
     backMs.push(performance.now() - beganMs)
@@ -131,10 +131,10 @@ export async function surviveTwo(
   // Finally, check that every acknowledged value is in exactly one recording, once.
   const found = new Map<number, number>()
   const damaged: string[] = []
-  for (const { host } of rooms) {
-    if (host === null) continue
-    await done(host.command({ kind: 'end' }))
-    for (const { id } of (await host.first('recordings')).recordings) {
+  for (const { instructor } of rooms) {
+    if (instructor === null) continue
+    await done(instructor.command({ kind: 'end' }))
+    for (const { id } of (await instructor.first('recordings')).recordings) {
       const read = readRecording(await (await fetch(`${address.url}/api/recordings/${id}`)).text())
       if (!read.ok) {
         damaged.push(`${id}: ${read.error}`)

@@ -49,8 +49,8 @@ describe('a server that starts with a wrong date', () => {
   /** Creates one open and one closed class. */
   async function twoClasses(url: string): Promise<OpenedClass[]> {
     const opened = [await openAt(url), await openAt(url)] as const
-    const host = await joinAt(url, opened[1].code, { role: 'host', secret: opened[1].secret })
-    await done(host.command({ kind: 'close' }))
+    const instructor = await joinAt(url, opened[1].code, { role: 'host', secret: opened[1].secret })
+    await done(instructor.command({ kind: 'close' }))
     return [...opened]
   }
   /** Returns each class's phase, whether it has its names, and whether a distrusted clock is reported. */
@@ -131,7 +131,7 @@ describe('an expired class', () => {
   }
   async function closedOn(classId: string, day: number): Promise<void> {
     const atMs = startMs + day * DAY_MS
-    await store.createClass({ classId, createdAtMs: atMs, hostSecretHash: 'hash', body: { names: ['Ada'] } })
+    await store.createClass({ classId, createdAtMs: atMs, instructorSecretHash: 'hash', body: { names: ['Ada'] } })
     await store.updateBody(classId, 1, { names: ['Ada'] }, atMs)
     await store.closeClass(classId, 1, atMs)
   }
@@ -217,7 +217,7 @@ describe('an expired class', () => {
   test('keeps its share links and chosen retention after a clock that was years behind was trusted', async () => {
     const linkMs = startMs + 200 * DAY_MS
     const yearMs = startMs + 365 * DAY_MS
-    await store.createClass({ classId: 'KEPT22', createdAtMs: startMs, hostSecretHash: 'hash', body: {} })
+    await store.createClass({ classId: 'KEPT22', createdAtMs: startMs, instructorSecretHash: 'hash', body: {} })
     await store.createRecording({ recordingId: 'R', classId: 'KEPT22', round: 1, cluster: 0, header: {} }, 1)
     await store.closeClass('KEPT22', 1, startMs)
     await store.createShare({ shareId: 'link', recordingId: 'R', names: true, untilMs: linkMs })
@@ -232,7 +232,7 @@ describe('an expired class', () => {
 
   test('has an interrupted deletion finished at the next start, even if the clock resets on every boot', async () => {
     await sweepOn(0)
-    await store.createClass({ classId: 'MINE22', createdAtMs: startMs, hostSecretHash: 'hash', body: {} })
+    await store.createClass({ classId: 'MINE22', createdAtMs: startMs, instructorSecretHash: 'hash', body: {} })
     await store.append('MINE22', 1, 1, [{ round: 1, cluster: 0, author: null, clientSeq: null, body: 'typed words' }])
     await sweepOn(-2_400)
     const broken = { ...store, trimClass: () => Promise.reject(new Error('The power is gone.')) }
@@ -295,10 +295,10 @@ test('only the primary instructor can restore an expired class, with its names a
   let aheadMs = 0
   const options = { store: { ...store, close: async () => {} }, wallMs: () => Date.now() + aheadMs }
   let served = await serve(options)
-  const { opened, host, recordings, co, tokens } = await playedClass(served.url, 2)
+  const { opened, instructor, recordings, co, tokens } = await playedClass(served.url, 2)
   const [id = ''] = recordings
-  await done(host.command({ kind: 'close' }))
-  await until('the line to end', () => host.closed)
+  await done(instructor.command({ kind: 'close' }))
+  await until('the line to end', () => instructor.closed)
   const keeping = `/api/classes/${opened.code}/keeping`
   const back = (...keys: string[]) =>
     ask<ClassKeeping>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })

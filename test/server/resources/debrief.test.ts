@@ -9,20 +9,20 @@ test("restores a debrief's results after a restart, even if the next mission is 
   onTestFinished(() => served.stop())
   const {
     opened: { code, secret },
-    host,
+    instructor,
     students,
   } = await classOf(served.url, 1)
   const ana = students[0]!
-  await startRound(host, 5, false, { level: 'L2' })
+  await startRound(instructor, 5, false, { level: 'L2' })
   await done(ana.act({ kind: 'stand' }))
   await done(ana.act({ kind: 'lead' }))
-  await until('the breach', () => factsOf(host, 0).some(({ kind }) => kind === 'breached'))
-  await done(host.command({ kind: 'end' }))
+  await until('the breach', () => factsOf(instructor, 0).some(({ kind }) => kind === 'breached'))
+  await done(instructor.command({ kind: 'end' }))
   const score = await ana.first('score')
   const { token } = await ana.first('welcome')
-  await done(host.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5 }))
+  await done(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5 }))
   const textOf = async (encoding: string): Promise<string> => {
-    const { recordings } = await host.first('recordings')
+    const { recordings } = await instructor.first('recordings')
     return (
       await fetch(`${served.url}/api/recordings/${recordings[0]!.id}`, { headers: { 'accept-encoding': encoding } })
     ).text()
@@ -41,7 +41,7 @@ test("restores a debrief's results after a restart, even if the next mission is 
   const wall = (await answer.json()) as WallView
   expect(wall.clusters[0]?.broken.map(({ claim: invariant }) => invariant)).toContain('quorum-to-lead')
   expect([wall.mission, (await instructorView.first('cockpit')).mission]).toEqual(['election', 'election'])
-  expect(factsOf(instructorView, 0)).toEqual(factsOf(host, 0))
+  expect(factsOf(instructorView, 0)).toEqual(factsOf(instructor, 0))
   expect(await back.first('score')).toEqual(score)
   expect(await textOf('identity')).toBe(text)
 })

@@ -9,8 +9,8 @@ test('an unfinished round can be replayed once its class is closed for its age',
   const store = { ...memoryStore(), async close() {} }
   let served = await serve({ store })
   onTestFinished(() => served.stop())
-  const { opened, host, students } = await classOf(served.url, 1)
-  await startRound(host, 5, false, { level: 'L2' })
+  const { opened, instructor, students } = await classOf(served.url, 1)
+  await startRound(instructor, 5, false, { level: 'L2' })
   await done(students[0]!.act({ kind: 'stand' }))
   await served.stop()
   // Close the class as the sweep does, whether it is in memory or dormant.

@@ -22,18 +22,18 @@ async function playing(disk = diskLimits()) {
   const memory = new MemoryBudget(BUDGET_BYTES)
   const parts = { memory, disk, now: () => nowMs, dropMs: 10_000 }
   const session = await sessionOf(parts)
-  const host = await Visitor.host(session)
+  const instructor = await Visitor.instructor(session)
   const ana = await Visitor.student(session, 'Ana')
   onTestFinished(() => session.dispose())
-  await host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 })
-  await host.command({ kind: 'brief' })
-  await host.command({ kind: 'start', chaos: true })
-  await host.command({ kind: 'pause' })
-  for (let n = 0; n < 60; n++) await host.command({ kind: 'step', cluster: null })
-  await host.command({ kind: 'resume' })
+  await instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 })
+  await instructor.command({ kind: 'brief' })
+  await instructor.command({ kind: 'start', chaos: true })
+  await instructor.command({ kind: 'pause' })
+  for (let n = 0; n < 60; n++) await instructor.command({ kind: 'step', cluster: null })
+  await instructor.command({ kind: 'resume' })
   return {
     session,
-    host,
+    instructor,
     ana,
     memory,
     pass: (ms: number): void => {
@@ -41,8 +41,8 @@ async function playing(disk = diskLimits()) {
       memory.look()
     },
     end: async (): Promise<void> => {
-      await host.command({ kind: 'pause' })
-      await host.command({ kind: 'end' })
+      await instructor.command({ kind: 'pause' })
+      await instructor.command({ kind: 'end' })
       await until('the scores', () => ana.heard.score)
     },
     restart: async (): Promise<ClassSession> => {
@@ -62,9 +62,9 @@ function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
 const factsIn = ({ round }: ClassSession) => [...round!.clusters[0]!.facts]
 
 test('keeps a round through a one-minute outage, unloads an unwatched one and reloads it paused', async () => {
-  const { session, host, ana, memory, pass } = await playing()
+  const { session, instructor, ana, memory, pass } = await playing()
   const shown = factsIn(session)
-  host.leave()
+  instructor.leave()
   pass(2 * DESERTED_MS)
   ana.leave()
   pass(65_000)
@@ -75,7 +75,7 @@ test('keeps a round through a one-minute outage, unloads an unwatched one and re
   await session.residency.reading
   expect(session.round?.why).toMatch(/^Nobody was here/)
   expect(factsIn(session).slice(0, shown.length)).toEqual(shown)
-  expect(await host.command({ kind: 'resume' })).toBeNull()
+  expect(await instructor.command({ kind: 'resume' })).toBeNull()
 })
 
 test('unloads a finished round, retains its scores, and reloads it for an instructor', async () => {
@@ -90,7 +90,7 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
   await ana.comeBack()
   expect([wallOf(session).clusters, session.round, session.residency.reading]).toEqual([wall, null, null])
   expect(ana.heard.score).toEqual([wall[0]!.score, wall[0]!.score])
-  const instructorView = await Visitor.host(session)
+  const instructorView = await Visitor.instructor(session)
   await session.residency.reading
   expect([factsIn(session), instructorView.heard.cockpit?.length]).toEqual([facts, 1])
 })
@@ -112,14 +112,14 @@ test('evicts from the network that uses the most memory: unused rounds first, th
 test.each(['waits', 'is ended'])(
   'a round that does not fit reports so, %s, and is reloaded once memory is free',
   async how => {
-    const { session, host, memory, pass } = await playing()
+    const { session, instructor, memory, pass } = await playing()
     const other = tenant('other', BUDGET_BYTES)
     session.residency.evict()
     memory.add(other)
     pass(1)
     expect(wallOf(session)).toMatchObject({ readback: 'no-room', paused: true })
-    expect(await host.command({ kind: 'resume' })).toMatch(/no memory/)
-    if (how === 'is ended') await host.command({ kind: 'end' })
+    expect(await instructor.command({ kind: 'resume' })).toMatch(/no memory/)
+    if (how === 'is ended') await instructor.command({ kind: 'end' })
     memory.delete(other)
     pass(1)
     await session.residency.reading
@@ -128,8 +128,8 @@ test.each(['waits', 'is ended'])(
 )
 
 test('reads no log at startup, loads a round in batches and retries after a store error', async () => {
-  const { session, host, pass, end, restart } = await playing()
-  for (let n = 0; n < RECORDS_READ; n++) await host.command({ kind: 'speed', speed: 1 })
+  const { session, instructor, pass, end, restart } = await playing()
+  for (let n = 0; n < RECORDS_READ; n++) await instructor.command({ kind: 'speed', speed: 1 })
   await end()
   const read = vi.spyOn(session.store, 'read')
   const facts = factsIn(session)
@@ -157,18 +157,18 @@ test('reports a debrief of another version as unreadable', async () => {
 })
 
 test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {
-  const { session, host, ana, restart } = await playing(diskLimits(100_000))
-  await host.command({ kind: 'pause' })
-  for (let n = 0; n < 40; n++) await host.command(LONG_PLAN)
+  const { session, instructor, ana, restart } = await playing(diskLimits(100_000))
+  await instructor.command({ kind: 'pause' })
+  for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
   await until('the debrief', () => ana.heard.score)
-  expect(host.heard.notice?.map(({ text }) => text)).toEqual([
+  expect(instructor.heard.notice?.map(({ text }) => text)).toEqual([
     expect.stringMatching(/most of its/),
     session.quota.refusal,
   ])
   expect(ana.heard.notice?.at(-1)?.text).toMatch(/has used its 0.1 MB/)
-  await host.command({ kind: 'brief' })
-  expect(await host.command({ kind: 'start', chaos: false })).toMatch(/has used its/)
+  await instructor.command({ kind: 'brief' })
+  expect(await instructor.command({ kind: 'start', chaos: false })).toMatch(/has used its/)
   const again = await restart()
-  await Visitor.host(again)
+  await Visitor.instructor(again)
   expect(again.quota.refusal).toMatch(/has used its/)
 })

@@ -24,18 +24,18 @@ const settings = settingsFor(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
 const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 
 /** Creates a round of two clusters, paused at its start. */
-async function pausedRound(minutes: number): Promise<{ session: ClassSession; host: Visitor; round: Round }> {
+async function pausedRound(minutes: number): Promise<{ session: ClassSession; instructor: Visitor; round: Round }> {
   const session = await sessionOf({ newSeed: () => 1, now: () => 0 })
-  const host = await Visitor.host(session)
+  const instructor = await Visitor.instructor(session)
   for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await Visitor.student(session, name)
-  await host.command({ kind: 'set-up', scenario: mission.id, level: 'L2', clusterSize: 3, minutes })
+  await instructor.command({ kind: 'set-up', scenario: mission.id, level: 'L2', clusterSize: 3, minutes })
   for (const kind of ['brief', 'start', 'pause'] as const)
-    expect(await host.command(kind === 'start' ? { kind, chaos: false } : { kind })).toBeNull()
-  return { session, host, round: session.round as Round }
+    expect(await instructor.command(kind === 'start' ? { kind, chaos: false } : { kind })).toBeNull()
+  return { session, instructor, round: session.round as Round }
 }
 
-async function stepTo(host: Visitor, round: Round, atMs: number): Promise<void> {
-  while (round.elapsedMs < atMs && !round.over) await host.command({ kind: 'step', cluster: null })
+async function stepTo(instructor: Visitor, round: Round, atMs: number): Promise<void> {
+  while (round.elapsedMs < atMs && !round.over) await instructor.command({ kind: 'step', cluster: null })
 }
 
 /** Restores a cluster from these entries, and collects the planned inputs that fall due. */
@@ -48,11 +48,11 @@ function restored(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
 }
 
 test('extends every cluster by a minute, records that, and replays to the same digest', async () => {
-  const { session, host, round } = await pausedRound(1)
-  await stepTo(host, round, 50_000)
-  expect(await host.command({ kind: 'extend' })).toBeNull()
+  const { session, instructor, round } = await pausedRound(1)
+  await stepTo(instructor, round, 50_000)
+  expect(await instructor.command({ kind: 'extend' })).toBeNull()
   expect(lobbyFields(session).durationMs).toBe(120_000)
-  await stepTo(host, round, Infinity)
+  await stepTo(instructor, round, Infinity)
   await until('the debrief', () => session.record.phase === 'debrief')
   const stored = await session.store.read(session.id, { round: 1 })
   expect(round.clusters).toHaveLength(2)
@@ -63,7 +63,7 @@ test('extends every cluster by a minute, records that, and replays to the same d
     expect(lengthOf(read.recording)).toBe(120_000)
     expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, damage: null, digest: sim.digest() })
   }
-  expect(await host.command({ kind: 'extend' })).toBe('No round is being played.')
+  expect(await instructor.command({ kind: 'extend' })).toBe('No round is being played.')
   await session.dispose()
 })
 
@@ -111,8 +111,8 @@ test('reports a recording as damaged if an extension does not lengthen the round
 
 test('refuses to extend past the maximum length or the replay limit, or once a cluster is ending', async () => {
   const longest = await pausedRound(59)
-  expect(await longest.host.command({ kind: 'extend' })).toBeNull()
-  expect(await longest.host.command({ kind: 'extend' })).toBe('At L2 a round of this mission cannot last longer.')
+  expect(await longest.instructor.command({ kind: 'extend' })).toBeNull()
+  expect(await longest.instructor.command({ kind: 'extend' })).toBe('At L2 a round of this mission cannot last longer.')
   await longest.session.dispose()
 
   const { session, round } = await pausedRound(1)

@@ -61,29 +61,32 @@ afterAll(async () => {
 
 describe('when the disk fails', () => {
   test('pauses the round with a reason, refuses the unstored action, and can resume', async () => {
-    const { host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
     await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 22_000 }))
     trouble = { append: 'storage-failed', lastSeq: 'storage-failed' }
     const answer = students[0]!.act({ kind: 'set-timeout', timeoutMs: 44_000 })
-    expect((await host.first('notice', one => one.kind === 'warning')).text).toMatch(/cannot write to its disk/)
+    expect((await instructor.first('notice', one => one.kind === 'warning')).text).toMatch(/cannot write to its disk/)
     expect((await students[0]!.first('notice')).text).toMatch(/cannot write to its disk/)
-    await until('the pause, and why', () => host.lobby.paused && /cannot write to its disk/.test(host.lobby.whyPaused))
+    await until(
+      'the pause, and why',
+      () => instructor.lobby.paused && /cannot write to its disk/.test(instructor.lobby.whyPaused),
+    )
     trouble = {}
-    await host.first('notice', one => /works again/.test(one.text))
+    await instructor.first('notice', one => /works again/.test(one.text))
     await until('the new reason', () => /works again/.test(students[0]!.lobby.whyPaused))
     expect(await answer).toEqual({
       ok: false,
       reason: 'The server could not write this down, so it was not done. Try again.',
     })
-    await done(host.command({ kind: 'resume' }))
-    await until('no reason', () => !host.lobby.paused && host.lobby.whyPaused === '')
+    await done(instructor.command({ kind: 'resume' }))
+    await until('no reason', () => !instructor.lobby.paused && instructor.lobby.whyPaused === '')
     await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 55_000 }))
-    await done(host.command({ kind: 'pause' }))
-    await until('a pause that needs none', () => host.lobby.paused && host.lobby.whyPaused === '')
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'pause' }))
+    await until('a pause that needs none', () => instructor.lobby.paused && instructor.lobby.whyPaused === '')
+    await done(instructor.command({ kind: 'end' }))
     const facts = await until('the end', () => {
-      const all = host.all('facts').flatMap(one => one.facts)
+      const all = instructor.all('facts').flatMap(one => one.facts)
       return all.some(fact => fact.kind === 'ended') ? all : null
     })
     const values = facts.flatMap(fact =>
@@ -93,21 +96,21 @@ describe('when the disk fails', () => {
   })
 
   test('reports a full disk as full, not as recovered', async () => {
-    const { host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
     trouble = { append: 'storage-full' }
     expect(await students[0]!.act({ kind: 'stand' })).toMatchObject({ ok: false })
-    expect((await host.first('notice', one => one.kind === 'info')).text).toBe(
+    expect((await instructor.first('notice', one => one.kind === 'info')).text).toBe(
       'The disk of the server is full. Make room there, then press Go on.',
     )
-    await until('why it stands still', () => /is full/.test(host.lobby.whyPaused))
+    await until('why it stands still', () => /is full/.test(instructor.lobby.whyPaused))
     trouble = {}
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('refuses an action when the store is overloaded, without pausing', async () => {
-    const { host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
+    const { instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
     trouble = { append: 'overloaded' }
     expect(await students[0]!.act({ kind: 'stand' })).toEqual({
       ok: false,
@@ -115,42 +118,42 @@ describe('when the disk fails', () => {
     })
     trouble = {}
     expect(await students[0]!.act({ kind: 'stand' })).toEqual({ ok: true })
-    expect(host.lobby.paused).toBe(false)
-    await done(host.command({ kind: 'end' }))
+    expect(instructor.lobby.paused).toBe(false)
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('refuses a newcomer who cannot be stored and leaves no partial roster entry', async () => {
-    const { opened, host } = await classOf(served.url, 0)
+    const { opened, instructor } = await classOf(served.url, 0)
     trouble = { updateBody: 'storage-failed' }
     await expect(joinAt(served.url, opened.code, { role: 'student', name: 'Ada' })).rejects.toMatchObject({ code: 503 })
-    expect(await host.command({ kind: 'brief' })).toMatchObject({ ok: false })
+    expect(await instructor.command({ kind: 'brief' })).toMatchObject({ ok: false })
     trouble = {}
     const ada = await joinAt(served.url, opened.code, { role: 'student', name: 'Ada' })
     expect(ada.lobby.here).toBe(1)
     expect(
-      [...host.lobby.clusters]
+      [...instructor.lobby.clusters]
         .flatMap(one => [...one.seats])
         .filter(seat => seat.name !== '')
         .map(seat => seat.name),
     ).toEqual(['Ada'])
     // A refused write is not an error: nothing is logged and no notice is sent.
     expect(printed).toEqual([])
-    expect(host.all('notice')).toEqual([])
+    expect(instructor.all('notice')).toEqual([])
   })
 
   test('stops serving a class that another server has acquired, without affecting others', async () => {
     const one = await classOf(served.url, 1)
     const other = await classOf(served.url, 1)
-    await startRound(one.host, 3)
+    await startRound(one.instructor, 3)
     await memory.claim(one.opened.code)
     await until('the line', () => one.students[0]!.closed)
     expect(printed.join('')).toMatch(
       new RegExp(`"class":"${one.opened.code}","msg":"The class is not served here any more`),
     )
     expect((await fetch(`${served.url}/api/classes/${one.opened.code}`)).status).toBe(404)
-    await startRound(other.host, 3)
+    await startRound(other.instructor, 3)
     await done(other.students[0]!.act({ kind: 'stand' }))
-    await done(other.host.command({ kind: 'end' }))
+    await done(other.instructor.command({ kind: 'end' }))
   })
 })
 
@@ -158,23 +161,23 @@ describe('on an internal error', () => {
   test('stops only the affected round, which can still be ended', async () => {
     const one = await classOf(served.url, 1)
     const other = await classOf(served.url, 1)
-    await startRound(other.host, 3)
-    await done(one.host.command({ kind: 'set-up', scenario: 'faulty', level: 'L0', clusterSize: 3 }))
-    await done(one.host.command({ kind: 'brief' }))
-    await done(one.host.command({ kind: 'start', chaos: false }))
+    await startRound(other.instructor, 3)
+    await done(one.instructor.command({ kind: 'set-up', scenario: 'faulty', level: 'L0', clusterSize: 3 }))
+    await done(one.instructor.command({ kind: 'brief' }))
+    await done(one.instructor.command({ kind: 'start', chaos: false }))
     one.students[0]!.room.send('act', { seq: 1, action: { kind: 'stand' } })
-    expect((await one.host.first('notice')).text).toBe(
+    expect((await one.instructor.first('notice')).text).toBe(
       'Cluster Heron failed because of a mistake in Netsplit. The round stands still; end it to go on.',
     )
     expect(printed.join('')).toContain('a mistake of ours')
-    expect(await one.host.command({ kind: 'resume' })).toMatchObject({ ok: false })
-    await done(one.host.command({ kind: 'end' }))
-    await until('the debrief', () => one.host.lobby.phase === 'debrief')
-    await startRound(one.host, 3)
+    expect(await one.instructor.command({ kind: 'resume' })).toMatchObject({ ok: false })
+    await done(one.instructor.command({ kind: 'end' }))
+    await until('the debrief', () => one.instructor.lobby.phase === 'debrief')
+    await startRound(one.instructor, 3)
     await done(one.students[0]!.act({ kind: 'stand' }, 2))
-    await done(one.host.command({ kind: 'end' }))
+    await done(one.instructor.command({ kind: 'end' }))
     await done(other.students[0]!.act({ kind: 'stand' }))
-    await done(other.host.command({ kind: 'end' }))
+    await done(other.instructor.command({ kind: 'end' }))
     await openAt(served.url)
   })
 })

@@ -48,7 +48,7 @@ async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Ro
       return memory.append(classId, ownerEpoch, firstSeq, records)
     },
   }
-  const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, hostSecretHash: '', body: {} })
+  const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, instructorSecretHash: '', body: {} })
   const log = new ClassLog(store, ID, ownerEpoch, { failed() {}, recovered() {}, lost() {} })
   const settings = settingsFor(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
   const made = new Round([{ header: headerOf(mission, 1, settings, 'Heron', 1), entries: [] }], 1, own, {

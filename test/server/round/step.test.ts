@@ -34,7 +34,7 @@ const own: OwnPlan = {
 
 test("a step reaches its target and updates the student's clock even if a plan's fault starts on the way", async () => {
   const store = memoryStore()
-  const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, hostSecretHash: '', body: {} })
+  const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, instructorSecretHash: '', body: {} })
   const log = new ClassLog(store, ID, ownerEpoch, { failed() {}, recovered() {}, lost() {} })
   const settings = { ...settingsFor(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']), customers: false }
   const clocks: number[] = []

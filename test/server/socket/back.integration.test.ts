@@ -21,7 +21,7 @@ const STUDENTS = 40
 const CLUSTER_SIZE = 5
 /** The time limits for reconnecting: for all students, and for the instructor. */
 const SEAT_MS = 5_000
-const HOST_MS = 3_000
+const INSTRUCTOR_REJOIN_MS_MAX = 3_000
 /** Factor applied to the limits, because the server and forty laptops share a test machine that may be busy. */
 const SLACK = 1.5
 /** Time until the server drops a silent connection: three ping intervals, plus a margin. */
@@ -41,10 +41,10 @@ const seatsOf = (lobby: TestPage['lobby']): string[] =>
 const placesOf = (told: readonly Told[]): string[] => told.map(({ name, node }) => `${name} ${node}`)
 
 /** Ends the round and lists each seat's changes of player from the recordings, checking their digests. */
-async function handsIn(url: string, host: TestPage): Promise<string[]> {
-  await done(host.command({ kind: 'end' }))
+async function handsIn(url: string, instructor: TestPage): Promise<string[]> {
+  await done(instructor.command({ kind: 'end' }))
   const hands: string[] = []
-  for (const { id, name } of (await host.first('recordings')).recordings) {
+  for (const { id, name } of (await instructor.first('recordings')).recordings) {
     const read = readRecording(await (await fetch(`${url}/api/recordings/${id}`)).text())
     if (!read.ok) throw new Error(read.error)
     const { facts, digestOk } = replay(read.recording, read.damage)
@@ -73,54 +73,54 @@ describe('reconnecting', () => {
 
   async function playing(
     students: number,
-  ): Promise<{ host: TestPage; laptops: Laptops; code: string; secret: string }> {
+  ): Promise<{ instructor: TestPage; laptops: Laptops; code: string; secret: string }> {
     const { code, secret } = await openAt(served.url)
-    const host = await joinAt(served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(served.url, code, { role: 'host', secret })
     laptops = await Laptops.join(served.url, code, students)
-    await startRound(host, CLUSTER_SIZE)
-    await done(host.command({ kind: 'speed', speed: 1 }))
+    await startRound(instructor, CLUSTER_SIZE)
+    await done(instructor.command({ kind: 'speed', speed: 1 }))
     await until(
       'everybody to play',
-      () => seatsOf(host.lobby).filter(seat => seat.endsWith('here student')).length === students,
+      () => seatsOf(instructor.lobby).filter(seat => seat.endsWith('here student')).length === students,
     )
-    return { host, laptops, code, secret }
+    return { instructor, laptops, code, secret }
   }
 
   test('returns forty laptops that wake at once to their seats within 5 s, after bots stood in', async () => {
-    const { host, laptops: forty } = await playing(STUDENTS)
-    const seats = seatsOf(host.lobby)
+    const { instructor, laptops: forty } = await playing(STUDENTS)
+    const seats = seatsOf(instructor.lobby)
     const places = placesOf(await forty.seated())
     forty.sleep()
     await until(
       'the bots',
-      () => seatsOf(host.lobby).every(seat => seat.endsWith('away bot')),
+      () => seatsOf(instructor.lobby).every(seat => seat.endsWith('away bot')),
       (SILENT_MS + 2_000) * SLACK,
     )
     const wokeMs = performance.now()
     forty.wake()
-    await until('everybody in their seat', () => seatsOf(host.lobby).join() === seats.join())
+    await until('everybody in their seat', () => seatsOf(instructor.lobby).join() === seats.join())
     expect(performance.now() - wokeMs).toBeLessThan(SEAT_MS * SLACK)
     const told = await forty.tell()
     expect(placesOf(told)).toEqual(places)
     expect(told.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
-    expect(new Set((await handsIn(served.url, host)).map(one => one.replace(/^\S+ \S /, '')))).toEqual(
+    expect(new Set((await handsIn(served.url, instructor)).map(one => one.replace(/^\S+ \S /, '')))).toEqual(
       new Set(['bot student']),
     )
   })
 
   test('keeps every seat across a network change, a reload and a closed tab, with a bot only for the last', async () => {
-    const { host, laptops: five, code, secret } = await playing(CLUSTER_SIZE)
+    const { instructor, laptops: five, code, secret } = await playing(CLUSTER_SIZE)
     const places = placesOf(await five.seated())
     five.leave(0, 'change', 0)
     five.leave(1, 'reload', 0)
     five.leave(2, 'close', 4_000)
-    await until('the bot of who closed the tab', () => seatsOf(host.lobby)[2]?.endsWith('away bot'))
+    await until('the bot of who closed the tab', () => seatsOf(instructor.lobby)[2]?.endsWith('away bot'))
     // Meanwhile, the instructor reloads the page.
-    await host.leave()
+    await instructor.leave()
     const reloadedMs = performance.now()
     const again = await joinAt(served.url, code, { role: 'host', secret })
     await again.first('cockpit')
-    expect(performance.now() - reloadedMs).toBeLessThan(HOST_MS * SLACK)
+    expect(performance.now() - reloadedMs).toBeLessThan(INSTRUCTOR_REJOIN_MS_MAX * SLACK)
     await until('everybody in their seat', () => seatsOf(again.lobby).every(seat => seat.endsWith('here student')))
     let told = await five.tell()
     while (told.some(({ backMs, left }) => backMs.length < left)) told = await five.tell()
@@ -143,14 +143,14 @@ describe('reconnecting after the server was killed', () => {
   let folder: string
   let programs: Programs
   let laptops: Laptops | null = null
-  let host: Link | null = null
+  let instructor: Link | null = null
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-back-'))
     programs = new Programs(folder)
   })
   afterEach(() => {
     laptops?.end()
-    host?.close()
+    instructor?.close()
     programs.killAll()
     rmSync(folder, { recursive: true, force: true })
   })
@@ -160,7 +160,7 @@ describe('reconnecting after the server was killed', () => {
     const { url } = first
     const PORT = new URL(url).port
     const { code, secret } = await openAt(url)
-    const link = (host = connect(
+    const link = (instructor = connect(
       code,
       () => ({ role: 'host', secret, device: 'desk' }),
       {},
@@ -182,7 +182,7 @@ describe('reconnecting after the server was killed', () => {
     const before = seats()
     expect(before.filter(seat => seat.endsWith('here'))).toHaveLength(STUDENTS)
 
-    const tookMs: { host: number[]; students: number[] } = { host: [], students: [] }
+    const tookMs: { instructor: number[]; students: number[] } = { instructor: [], students: [] }
     let program = first
     for (const asleep of [false, true]) {
       if (asleep) forty.sleep()
@@ -192,7 +192,7 @@ describe('reconnecting after the server was killed', () => {
       program = await programs.serve({ PORT })
       let sinceMs = performance.now()
       await until('the instructor', () => link.state.value === 'live')
-      tookMs.host.push(performance.now() - sinceMs)
+      tookMs.instructor.push(performance.now() - sinceMs)
       if (asleep) {
         sinceMs = performance.now()
         forty.wake()
@@ -200,7 +200,7 @@ describe('reconnecting after the server was killed', () => {
       await until('everybody in their seat', () => seats().join() === before.join())
       tookMs.students.push(performance.now() - sinceMs)
     }
-    expect(Math.max(...tookMs.host), 'the instructor').toBeLessThan(HOST_MS * SLACK)
+    expect(Math.max(...tookMs.instructor), 'the instructor').toBeLessThan(INSTRUCTOR_REJOIN_MS_MAX * SLACK)
     expect(Math.max(...tookMs.students), 'the students').toBeLessThan(SEAT_MS * SLACK)
   })
 })

@@ -59,17 +59,23 @@ export async function churn(
   const draw = draws()
   const { url, err } = await programs.serve({ LOG_LEVEL: 'warn' })
   const { code, secret } = await openAt(url)
-  const host = await joinAt(url, code, { role: 'host', secret })
+  const instructor = await joinAt(url, code, { role: 'host', secret })
   const laptops = await Laptops.join(url, code, STUDENTS, clickMs)
   try {
     await done(
-      host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: CLUSTER_SIZE, minutes: MINUTES }),
+      instructor.command({
+        kind: 'set-up',
+        scenario: 'election',
+        level: 'L2',
+        clusterSize: CLUSTER_SIZE,
+        minutes: MINUTES,
+      }),
     )
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: true }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: true }))
     let stoodMs = 0
     const moved = new Map<number, { nowMs: number; atMs: number }>()
-    host.room.onMessage('times', ({ nowMs }: { nowMs: number[] }) => {
+    instructor.room.onMessage('times', ({ nowMs }: { nowMs: number[] }) => {
       const atMs = performance.now()
       for (const [cluster, now] of nowMs.entries()) {
         const before = moved.get(cluster)
@@ -90,7 +96,7 @@ export async function churn(
       const awayMs = AWAY_MS_MIN + draw(AWAY_MS_MAX - AWAY_MS_MIN)
       away.set(who, performance.now() + awayMs + RETURN_MS_MAX / 2)
       laptops.leave(who, LEAVINGS[turn++ % LEAVINGS.length] ?? 'close', awayMs)
-      host.forget()
+      instructor.forget()
     }
     let told = await laptops.tell()
     for (
@@ -100,7 +106,7 @@ export async function churn(
     )
       await wait(200)
     // Pause first, so that clicking stops and every click gets its reply.
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'pause' }))
     await wait(1_000)
     told = await laptops.tell()
 
@@ -115,9 +121,9 @@ export async function churn(
       twice: [],
       broken: told.filter(({ backMs, left }) => backMs.length < left).map(({ name }) => `${name} did not come back`),
     }
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     const found = new Map<number, number>()
-    for (const { id } of (await host.first('recordings')).recordings) {
+    for (const { id } of (await instructor.first('recordings')).recordings) {
       const read = readRecording(await (await fetch(`${url}/api/recordings/${id}`)).text())
       if (!read.ok) {
         result.broken.push(`${id}: ${read.error}`)

@@ -117,17 +117,17 @@ function leaksIn(frames: readonly Uint8Array[], node: string, lost: ReadonlySet<
   return [...new Set(leaks)]
 }
 
-const factsOf = (host: TestPage): Fact[] => unpackedAll(host.all('facts').flatMap(one => one.facts))
+const factsOf = (instructor: TestPage): Fact[] => unpackedAll(instructor.all('facts').flatMap(one => one.facts))
 const wordOf = (fact: Fact): string =>
   'body' in fact && 'word' in fact.body && typeof fact.body.word === 'string' ? fact.body.word : ''
 
 describe('what a student receives over the wire', () => {
   test('contains nothing that the node could not know, under a partition, loss, a crash and a pause', async () => {
-    const { host, students } = await classOf(served.url, 3)
-    await startRound(host, 5, false, { mission: 'planted', level: 'L2' })
+    const { instructor, students } = await classOf(served.url, 3)
+    await startRound(instructor, 5, false, { mission: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
     await done(
-      host.command({
+      instructor.command({
         kind: 'fault',
         cluster: null,
         type: 'loss',
@@ -136,7 +136,7 @@ describe('what a student receives over the wire', () => {
       }),
     )
     await done(
-      host.command({
+      instructor.command({
         kind: 'fault',
         cluster: null,
         type: 'partition',
@@ -146,22 +146,23 @@ describe('what a student receives over the wire', () => {
     )
     for (const page of students) expect(await page.act({ kind: 'stand' })).toEqual({ ok: true })
     await done(students[0]!.act({ kind: 'set-timeout', timeoutMs: 66_613 }))
-    await until('messages to arrive', () => factsOf(host).filter(fact => fact.kind === 'delivered').length > 15)
+    await until('messages to arrive', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 15)
     await done(
-      host.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 3_000 }),
+      instructor.command({ kind: 'fault', cluster: null, type: 'crash', params: { nodes: ['B'] }, durationMs: 3_000 }),
     )
     await done(
-      host.command({ kind: 'fault', cluster: null, type: 'pause', params: { nodes: ['C'] }, durationMs: 5_000 }),
+      instructor.command({ kind: 'fault', cluster: null, type: 'pause', params: { nodes: ['C'] }, durationMs: 5_000 }),
     )
     students[0]!.room.send('resync', {})
     await until(
       'everybody to be back',
       () =>
-        factsOf(host).some(fact => fact.kind === 'resumed') && factsOf(host).some(fact => fact.kind === 'restarted'),
+        factsOf(instructor).some(fact => fact.kind === 'resumed') &&
+        factsOf(instructor).some(fact => fact.kind === 'restarted'),
     )
-    await until('some more', () => factsOf(host).filter(fact => fact.kind === 'delivered').length > 40)
-    await done(host.command({ kind: 'pause' }))
-    const facts = factsOf(host)
+    await until('some more', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 40)
+    await done(instructor.command({ kind: 'pause' }))
+    const facts = factsOf(instructor)
     const lost = new Set(facts.filter(fact => fact.kind === 'sent').map(wordOf))
     for (const fact of facts) if (fact.kind === 'delivered') lost.delete(wordOf(fact))
     expect(lost.size).toBeGreaterThan(3)
@@ -189,28 +190,29 @@ describe('what a student receives over the wire', () => {
     }
 
     // The search can fail: it finds leaks in the instructor's frames, and in a single extra frame.
-    const seenByHost = leaksIn(framesOf(host.room.sessionId), 'B', lost)
-    for (const name of ['because', 'before', 'arrivals', 'fault', 'clockOffsetsMs']) expect(seenByHost).toContain(name)
-    expect(seenByHost.some(leak => /zq-[ACDE]>[ACDE]/.test(leak))).toBe(true)
-    expect(seenByHost.some(leak => leak.includes('never arrived'))).toBe(true)
-    expect(seenByHost.some(leak => / #\d/.test(leak))).toBe(true)
+    const instructorLeaks = leaksIn(framesOf(instructor.room.sessionId), 'B', lost)
+    for (const name of ['because', 'before', 'arrivals', 'fault', 'clockOffsetsMs'])
+      expect(instructorLeaks).toContain(name)
+    expect(instructorLeaks.some(leak => /zq-[ACDE]>[ACDE]/.test(leak))).toBe(true)
+    expect(instructorLeaks.some(leak => leak.includes('never arrived'))).toBe(true)
+    expect(instructorLeaks.some(leak => / #\d/.test(leak))).toBe(true)
     const slip = new TextEncoder().encode('zq-memory-C.')
     expect(leaksIn([...framesOf(students[1]!.room.sessionId), slip], 'B', lost)).toEqual(['zq-memory-C.'])
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('contains no leak under clock faults, holds, rate limits, flapping and a fault plan', async () => {
-    const { host, students } = await classOf(served.url, 3)
-    await startRound(host, 5, false, { mission: 'planted', level: 'L2' })
+    const { instructor, students } = await classOf(served.url, 3)
+    await startRound(instructor, 5, false, { mission: 'planted', level: 'L2' })
     const everybody = ['A', 'B', 'C', 'D', 'E']
     const links = { from: everybody, to: everybody }
     const fault = (
       type: string,
       params: { [name: string]: string | number | string[] },
       durationMs: number | null = null,
-    ): Promise<void> => done(host.command({ kind: 'fault', cluster: null, type, params, durationMs }))
+    ): Promise<void> => done(instructor.command({ kind: 'fault', cluster: null, type, params, durationMs }))
     // The faults must still be active when the students act, even on a slow machine.
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     await fault('hold', links, 9_000)
     await fault('rate', { ...links, perMinute: 60, queue: 2, drop: 'oldest' })
     await fault('flapping', { side: ['A', 'B'], everyMs: 1_500 }, 6_000)
@@ -220,7 +222,7 @@ describe('what a student receives over the wire', () => {
     await fault('clock-bump', { nodes: ['C'], byMs: 5_000 })
     await fault('slow-node', { nodes: ['D'], workMs: 400 })
     await done(
-      host.command({
+      instructor.command({
         kind: 'run-plan',
         cluster: null,
         plan: {
@@ -243,15 +245,15 @@ describe('what a student receives over the wire', () => {
       }),
     )
     for (const page of [students[0]!, students[1]!]) expect(await page.act({ kind: 'stand' })).toEqual({ ok: true })
-    await done(host.command({ kind: 'speed', speed: 4 }))
-    await until('C to wake up', () => factsOf(host).some(fact => fact.kind === 'resumed'))
-    await done(host.command({ kind: 'set-clocks', cluster: null }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
+    await until('C to wake up', () => factsOf(instructor).some(fact => fact.kind === 'resumed'))
+    await done(instructor.command({ kind: 'set-clocks', cluster: null }))
     for (const kind of ['held', 'released', 'fault-turned', 'clock-bent'] as const)
-      await until(kind, () => factsOf(host).some(fact => fact.kind === kind))
-    await until('some more', () => factsOf(host).filter(fact => fact.kind === 'delivered').length > 10)
-    await done(host.command({ kind: 'halt', cluster: null }))
-    await done(host.command({ kind: 'pause' }))
-    const facts = factsOf(host)
+      await until(kind, () => factsOf(instructor).some(fact => fact.kind === kind))
+    await until('some more', () => factsOf(instructor).filter(fact => fact.kind === 'delivered').length > 10)
+    await done(instructor.command({ kind: 'halt', cluster: null }))
+    await done(instructor.command({ kind: 'pause' }))
+    const facts = factsOf(instructor)
     expect(facts.some(fact => fact.kind === 'fault-started' && fact.fault.endsWith('zq-step'))).toBe(true)
     const lost = new Set(facts.filter(fact => fact.kind === 'sent').map(wordOf))
     for (const fact of facts) if (fact.kind === 'delivered') lost.delete(wordOf(fact))
@@ -270,21 +272,21 @@ describe('what a student receives over the wire', () => {
     const from = types.indexOf('frozen')
     expect(types.slice(from + 1, types.indexOf('frozen', from + 1))).toEqual(['step'])
     // The same search finds all of these in the instructor's frames.
-    const seenByHost = leaksIn(framesOf(host.room.sessionId), 'B', lost)
+    const instructorLeaks = leaksIn(framesOf(instructor.room.sessionId), 'B', lost)
     for (const name of ['held', 'released', 'turned', 'bent', 'driftPpm', 'byMs', 'inMs'])
-      expect(seenByHost).toContain(name)
-    await done(host.command({ kind: 'end' }))
+      expect(instructorLeaks).toContain(name)
+    await done(instructor.command({ kind: 'end' }))
   })
 
   test('contains no recording id while the round is in progress', async () => {
-    const { host } = await classOf(served.url, 1)
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
-    expect(host.all('recordings')).toEqual([])
-    await done(host.command({ kind: 'end' }))
-    const { recordings } = await host.first('recordings')
+    const { instructor } = await classOf(served.url, 1)
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    expect(instructor.all('recordings')).toEqual([])
+    await done(instructor.command({ kind: 'end' }))
+    const { recordings } = await instructor.first('recordings')
     expect(recordings[0]!.id.length).toBeGreaterThanOrEqual(22)
-    await done(host.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'brief' }))
     expect((await fetch(`${served.url}/api/recordings/${recordings[0]!.id}`)).status).toBe(200)
     expect((await fetch(`${served.url}/api/recordings/unknown`)).status).toBe(404)
   })

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import patches from 'fast-json-patch'
 import type { Operation } from 'fast-json-patch'
 import { describe, expect, test } from 'vitest'
-import { reachableHosts } from '#server/infra/reachable-hosts.ts'
+import { reachableAddresses } from '#server/infra/reachable-hosts.ts'
 import { fits, hashOf, idOf, newCode, newSeatToken } from '#server/infra/secrets.ts'
 import { networkOf } from '#server/infra/networks.ts'
 import { TokenBucket, WindowCounter } from '#server/infra/rate-limits.ts'
@@ -158,7 +158,7 @@ const record = (clientSeq: number | null, author: string | null = 'host'): NewRe
 describe('ClassLog', () => {
   const open = async (change: Partial<Store> = {}): Promise<{ log: ClassLog; memory: Store; said: string[] }> => {
     const memory = memoryStore()
-    await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
+    await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, instructorSecretHash: '', body: {} })
     const said: string[] = []
     const log = new ClassLog({ ...memory, ...change }, 'CLASS2', 1, {
       failed: () => said.push('failed'),
@@ -181,7 +181,7 @@ describe('ClassLog', () => {
   test('lets a refused input be resent with the same sequence number, without a gap', async () => {
     let full = true
     const memory = memoryStore()
-    await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
+    await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, instructorSecretHash: '', body: {} })
     const { log } = await open({
       append: async (...args) => {
         if (full) throw new StoreError('overloaded', 'x')
@@ -198,7 +198,7 @@ describe('ClassLog', () => {
   test('polls the store after a failure to learn whether the write was stored', async () => {
     for (const stored of [true, false]) {
       const memory = memoryStore()
-      await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, hostSecretHash: '', body: {} })
+      await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, instructorSecretHash: '', body: {} })
       let failures = 1
       const { log, said } = await open({
         lastSeq: memory.lastSeq,
@@ -244,7 +244,7 @@ describe('reachableAddresses', () => {
       wlan0: at('192.168.1.7'),
       six: at('fe80::1', 'IPv6'),
     }
-    return expect(reachableHosts('0.0.0.0', interfaces, () => Promise.resolve(null))).resolves.toEqual([
+    return expect(reachableAddresses('0.0.0.0', interfaces, () => Promise.resolve(null))).resolves.toEqual([
       '192.168.1.7',
       '10.1.2.3',
       '172.17.0.1',

@@ -36,7 +36,7 @@ export function keepingPromises(promise: (title: string, check: () => Promise<vo
       // The previous owner's epoch is now stale.
       await expectRefusal(store.updateBody('LEFT', 1, {}, 9_999), 'stale-owner')
       for (const id of ['YOUNG', 'OPEN'])
-        expect(await store.readClass(id)).toMatchObject({ hostSecretHash: 'hash', body: {} })
+        expect(await store.readClass(id)).toMatchObject({ instructorSecretHash: 'hash', body: {} })
     },
   )
 

@@ -35,7 +35,7 @@ const create = id.map((classId): Operation => ({
   text: `create ${classId}`,
   classId,
   run: (store, prefix) =>
-    store.createClass({ classId: prefix + classId, createdAtMs: 1, hostSecretHash: '', body: null }),
+    store.createClass({ classId: prefix + classId, createdAtMs: 1, instructorSecretHash: '', body: null }),
   expected(model) {
     if (model.has(classId)) return 'class-taken'
     model.set(classId, { epoch: 1, open: true, inputs: [] })

@@ -18,7 +18,7 @@ export async function meet(
   deeds: readonly [readonly Deed[], readonly Deed[]],
   classId: string,
 ): Promise<string[]> {
-  await stores[0].createClass({ classId, createdAtMs: 1, hostSecretHash: '', body: null })
+  await stores[0].createClass({ classId, createdAtMs: 1, instructorSecretHash: '', body: null })
   const acquisitions: Claimed[] = []
   const acknowledged = new Map<number, string>()
 

@@ -6,7 +6,7 @@ import type { NewRecord, Share, StoreErrorCode } from '#server/store/types.ts'
 export const aClass = (classId: string, createdAtMs = 1_000) => ({
   classId,
   createdAtMs,
-  hostSecretHash: 'hash',
+  instructorSecretHash: 'hash',
   body: { names: ['Ada'] },
 })
 export const anInput = (clientSeq: number, author = 'seat:1'): NewRecord => ({

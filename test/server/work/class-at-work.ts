@@ -29,12 +29,12 @@ export interface Writer extends Access {
   id: string
 }
 
-export async function classAtWork(url: string, count: number): Promise<{ host: Access; students: Writer[] }> {
+export async function classAtWork(url: string, count: number): Promise<{ instructor: Access; students: Writer[] }> {
   const { code, secret } = await openAt(url)
   const students: Writer[] = []
   for (let n = 1; n <= count; n++) {
     const { student, token } = await sure(enrol(code, `Student ${n}`))
     students.push({ code, key: token, id: student.id })
   }
-  return { host: { code, key: secret }, students }
+  return { instructor: { code, key: secret }, students }
 }

@@ -32,15 +32,15 @@ const wanted: WantedExercise = {
 }
 
 async function withHomework() {
-  const { host, students } = await classAtWork(served.url, 2)
-  const exercise = await sure(api.setExercise(host, wanted))
+  const { instructor, students } = await classAtWork(served.url, 2)
+  const exercise = await sure(api.setExercise(instructor, wanted))
   const task = taskOf('election', exercise)
   const handIn = (who: Access, content: string) => pieceWriter(who, roundItemOf(exercise), 0).handIn(content)
-  return { host, ada: students[0]!, ben: students[1]!, exercise, task, handIn }
+  return { instructor, ada: students[0]!, ben: students[1]!, exercise, task, handIn }
 }
 
 test('replays a submission, refusing a forged result or an easier seed, and timestamps it itself', async () => {
-  const { host, ada, exercise, task, handIn } = await withHomework()
+  const { instructor, ada, exercise, task, handIn } = await withHomework()
   const { solution } = solve(task)
   const { claimed } = solution
   const easier = taskOf('election', { ...exercise, seed: 8 })
@@ -51,43 +51,46 @@ test('replays a submission, refusing a forged result or an easier seed, and time
   ] as const) {
     const refused = { ok: false, reason: expect.stringContaining(why) }
     expect(await handIn(ada, content)).toMatchObject(refused)
-    expect(await putIn(host, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(refused)
+    expect(await putIn(instructor, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(refused)
   }
   await sure(handIn(ada, roundCodeOf(task, solution)))
-  const { pieces } = await sure(askClassWork(host))
+  const { pieces } = await sure(askClassWork(instructor))
   expect(pieces.map(({ handed }) => resultOf(exercise, handed))).toMatchObject([
     { earned: claimed.earned, lateness: { is: 'late' } },
   ])
 })
 
 test('only an instructor creates, changes or withdraws homework, and only with valid settings', async () => {
-  const { host, ada, exercise, task, handIn } = await withHomework()
+  const { instructor, ada, exercise, task, handIn } = await withHomework()
   const { id } = exercise
   const refused = [
     api.setExercise(ada, wanted),
     api.changeExercise(ada, id, { dueAtMs: 2 }),
     api.withdrawExercise(ada, id),
     api.askPasses(ada, id),
-    api.changeExercise(host, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
+    api.changeExercise(instructor, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
     ...[{ mission: 'constructor' }, { nodes: 99 }, { minutes: 600 }, { role: 'king' }, { sheets: ['stamps'] }].map(
-      odd => api.setExercise(host, { ...wanted, ...odd }),
+      odd => api.setExercise(instructor, { ...wanted, ...odd }),
     ),
   ]
   expect((await Promise.all(refused)).filter(({ ok }) => ok)).toEqual([])
-  await sure(api.withdrawExercise(host, (await sure(api.setExercise(host, wanted))).id))
-  await sure(api.changeExercise(host, id, { dueAtMs: 2 }))
+  await sure(api.withdrawExercise(instructor, (await sure(api.setExercise(instructor, wanted))).id))
+  await sure(api.changeExercise(instructor, id, { dueAtMs: 2 }))
   await sure(handIn(ada, roundCodeOf(task, solve(task).solution)))
-  expect(await api.withdrawExercise(host, id)).toMatchObject({ ok: false, reason: expect.stringContaining('it stays') })
+  expect(await api.withdrawExercise(instructor, id)).toMatchObject({
+    ok: false,
+    reason: expect.stringContaining('it stays'),
+  })
   expect((await sure(askOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
 })
 
 test("a typed name gives no access to another student's work, even after the class has closed", async () => {
-  const { host, ada, ben, exercise } = await withHomework()
-  const instructorView = await joinAt(served.url, host.code, { role: 'host', secret: host.key })
+  const { instructor, ada, ben, exercise } = await withHomework()
+  const instructorView = await joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key })
   await done(instructorView.command({ kind: 'close' }))
-  const other = await sure(api.setExercise(host, wanted))
-  const { students } = await sure(askClassWork(host))
-  const passes = await sure(api.askPasses(host, exercise.id))
+  const other = await sure(api.setExercise(instructor, wanted))
+  const { students } = await sure(askClassWork(instructor))
+  const passes = await sure(api.askPasses(instructor, exercise.id))
   const passOf = async (who: Access, id = exercise.id) => (await sure(api.askOwnPass(who, id))).pass
   const ownerAs = (name: string, pass: number | null) => ownerOf({ name, pass }, students, passes)
   expect(ownerAs('Student 1', await passOf(ada))).toMatchObject({ is: 'seat', student: { id: ada.id } })
@@ -95,5 +98,5 @@ test("a typed name gives no access to another student's work, even after the cla
   expect(ownerAs('Student 1', await passOf(ada, other.id)).is).toBe('namesake')
   expect(ownerAs('student 1', null).is).toBe('namesake')
   expect(ownerAs('Cleo', null)).toEqual({ is: 'new', free: 'Cleo' })
-  expect((await sure(enrol(host.code, 'Student 1'))).student.id).not.toBe(ada.id)
+  expect((await sure(enrol(instructor.code, 'Student 1'))).student.id).not.toBe(ada.id)
 })

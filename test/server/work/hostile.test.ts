@@ -36,12 +36,14 @@ const wanted: WantedExercise = {
 }
 
 async function withHomework(state: 'open' | 'ended' = 'open') {
-  const { host, students } = await classAtWork(served.url, 2)
-  const exercise = await sure(setExercise(host, wanted))
+  const { instructor, students } = await classAtWork(served.url, 2)
+  const exercise = await sure(setExercise(instructor, wanted))
   if (state === 'ended')
-    await done((await joinAt(served.url, host.code, { role: 'host', secret: host.key })).command({ kind: 'close' }))
-  await expect.poll(async () => (await sure(api.askClassWork(host))).open).toBe(state === 'open')
-  return { host, ada: students[0]!, eve: students[1]!, exercise }
+    await done(
+      (await joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key })).command({ kind: 'close' }),
+    )
+  await expect.poll(async () => (await sure(api.askClassWork(instructor))).open).toBe(state === 'open')
+  return { instructor, ada: students[0]!, eve: students[1]!, exercise }
 }
 
 const isOnDisk = (words: string): boolean =>
@@ -51,13 +53,13 @@ test.for([
   ['its names', eraseNames],
   ['itself', eraseClass],
 ] as const)('concurrent enrolments do not keep a closed class from erasing %s', async ([what, erase]) => {
-  const { host, ada } = await withHomework('ended')
+  const { instructor, ada } = await withHomework('ended')
   const words = `to go with ${what}`
   await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(words)))
   expect(isOnDisk(words)).toBe(true)
-  const asking = Array.from({ length: 20 }, () => api.enrol(host.code, 'Eve'))
+  const asking = Array.from({ length: 20 }, () => api.enrol(instructor.code, 'Eve'))
   await asking[0]
-  await sure(erase(host.code, host.key))
+  await sure(erase(instructor.code, instructor.key))
   await Promise.all(asking)
   expect(isOnDisk(words)).toBe(false)
 })
@@ -91,36 +93,39 @@ test('refuses a submission for an occasion that the class never had', async () =
 test.for(['open', 'ended'] as const)(
   'an instructor removes fake names and their work from an %s class',
   async state => {
-    const { host, ada, eve } = await withHomework(state)
+    const { instructor, ada, eve } = await withHomework(state)
     const words = `invented in an ${state} class`
     await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet('mine')))
     await sure(api.pieceWriter(eve, ITEM, 0).save(aSheet(words)))
     expect(isOnDisk(words)).toBe(true)
     expect((await api.takeOff(eve, [ada.id])).ok).toBe(false)
-    await sure(api.takeOff(host, [eve.id, 'gone-before']))
-    await sure(api.enrol(host.code, 'Zoe'))
-    const { students, pieces } = await sure(api.askClassWork(host))
+    await sure(api.takeOff(instructor, [eve.id, 'gone-before']))
+    await sure(api.enrol(instructor.code, 'Zoe'))
+    const { students, pieces } = await sure(api.askClassWork(instructor))
     expect([students.map(({ name }) => name), pieces.length, isOnDisk(words)]).toEqual([['Student 1', 'Zoe'], 1, false])
   },
 )
 
 test('retains a class until a week after its homework is due', async () => {
-  const { host, exercise } = await withHomework()
+  const { instructor, exercise } = await withHomework()
   const dueAtMs = Date.now() + 100 * DAY_MS
-  await sure(changeExercise(host, exercise.id, { dueAtMs }))
-  for (const keeping of [await askKeeping(host.code, host.key), await chooseKeeping(host.code, host.key, 'usual')])
+  await sure(changeExercise(instructor, exercise.id, { dueAtMs }))
+  for (const keeping of [
+    await askKeeping(instructor.code, instructor.key),
+    await chooseKeeping(instructor.code, instructor.key, 'usual'),
+  ])
     expect(keeping).toMatchObject({ value: { keep: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
-  await sure(setExercise(host, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
-  expect((await sure(askKeeping(host.code, host.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
+  await sure(setExercise(instructor, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
+  expect((await sure(askKeeping(instructor.code, instructor.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
 })
 
 test('stores nothing from a write in flight when its student is removed from a closed class', async () => {
-  const { host, eve } = await withHomework('ended')
+  const { instructor, eve } = await withHomework('ended')
   const words = 'sent slowly'
   const headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' }
   const slow = request(`${served.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
   await once(slow, 'continue')
-  await sure(api.takeOff(host, [eve.id]))
+  await sure(api.takeOff(instructor, [eve.id]))
   slow.end(JSON.stringify({ base: 0, writer: 'slow', count: 1, content: words, handIn: false }))
   const [answer] = (await once(slow, 'response')) as [IncomingMessage]
   expect([answer.resume().statusCode, isOnDisk(words)]).toEqual([422, false])

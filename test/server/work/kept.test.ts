@@ -11,7 +11,12 @@ import { ITEM, pagesAsk, sure } from './class-at-work.ts'
 const DAY_MS = 86_400_000
 const { id, token } = newSeatToken()
 const body = { ...newClass('Term'), students: [{ id, name: 'Ada', tokenHash: hashOf(token) }] }
-const aClass = (classId: string, createdAtMs: number) => ({ classId, createdAtMs, hostSecretHash: hashOf('key'), body })
+const aClass = (classId: string, createdAtMs: number) => ({
+  classId,
+  createdAtMs,
+  instructorSecretHash: hashOf('key'),
+  body,
+})
 
 test('a class with submitted work stays open over the holidays, and expires after half a year', async () => {
   const store = memoryStore()

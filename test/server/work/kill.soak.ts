@@ -33,7 +33,7 @@ afterEach(() => {
  */
 async function handInAll(url: () => string, die: (acknowledged: string[]) => Promise<void>, opensAt = url()) {
   pagesAsk(url)
-  const { host, students } = await classAtWork(opensAt, STUDENTS)
+  const { instructor, students } = await classAtWork(opensAt, STUDENTS)
   const acknowledged: string[] = []
   const beganMs = performance.now()
   let dying = Promise.resolve()
@@ -50,7 +50,7 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
   const allMs = performance.now() - beganMs
   await dying
   for (const [n, { id }] of students.entries())
-    expect(await sure(askPiece(host, { student: id, item: ITEM }))).toMatchObject({
+    expect(await sure(askPiece(instructor, { student: id, item: ITEM }))).toMatchObject({
       content: aSheet(`Sheet ${n}`),
       handed: { n: 1 },
     })

@@ -37,26 +37,26 @@ beforeEach(() => pagesAsk(() => served.url))
 
 /** Creates a class in which Ada has the worksheet open. */
 async function withAda(students = 1) {
-  const { host, students: all } = await classAtWork(served.url, students)
+  const { instructor, students: all } = await classAtWork(served.url, students)
   const ada = all[0]!
   return {
-    host,
+    instructor,
     ada,
     all,
     page: api.pieceWriter(ada, ITEM, 0),
     hers: { student: ada.id, item: ITEM },
-    pieces: async () => (await sure(api.askClassWork(host))).pieces,
-    instructorView: () => joinAt(served.url, host.code, { role: 'host', secret: host.key }),
+    pieces: async () => (await sure(api.askClassWork(instructor))).pieces,
+    instructorView: () => joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key }),
   }
 }
 
 test('a draft is private, and the instructor sees only the submitted content', async () => {
-  const { host, ada, page, hers, pieces } = await withAda()
+  const { instructor, ada, page, hers, pieces } = await withAda()
   await sure(page.save(aSheet('half a thought')))
-  expect([await pieces(), (await api.askPiece(host, hers)).ok]).toEqual([[], false])
+  expect([await pieces(), (await api.askPiece(instructor, hers)).ok]).toEqual([[], false])
   await sure(page.handIn(aSheet('done')))
   await sure(page.save(aSheet('second thoughts')))
-  expect(await sure(api.askPiece(host, hers))).toMatchObject({ content: aSheet('done'), handed: { n: 1 } })
+  expect(await sure(api.askPiece(instructor, hers))).toMatchObject({ content: aSheet('done'), handed: { n: 1 } })
   expect(await sure(api.askOwnPiece(ada, ITEM))).toMatchObject({ content: aSheet('second thoughts'), hasDraft: true })
 })
 
@@ -85,82 +85,82 @@ test('a write whose reply is lost is applied once and causes no conflict', async
 })
 
 test('a grade refers to the submission that was graded', async () => {
-  const { host, ada, page, hers, pieces } = await withAda()
+  const { instructor, ada, page, hers, pieces } = await withAda()
   const standing = async () => (await pieces()).map(standingOf)
   const mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
   await sure(page.handIn(aSheet('first')))
-  await sure(api.markPiece(host, hers, mark))
+  await sure(api.markPiece(instructor, hers, mark))
   await sure(page.handIn(aSheet('first')))
   expect(await standing()).toEqual(['marked'])
   await sure(page.handIn(aSheet('second')))
-  expect((await sure(api.markPiece(host, hers, { ...mark, level: 'excellent' }))).outcome).toBe('changed')
+  expect((await sure(api.markPiece(instructor, hers, { ...mark, level: 'excellent' }))).outcome).toBe('changed')
   expect(await standing()).toEqual(['changed'])
   expect((await sure(askOwnWork(ada))).pieces).toMatchObject([{ mark, handed: { n: 2 } }])
-  await sure(api.markPiece(host, hers, { of: 2, level: null, line: '' }))
+  await sure(api.markPiece(instructor, hers, { of: 2, level: null, line: '' }))
   expect(await standing()).toEqual(['unmarked'])
 })
 
 test('refuses an invalid or wrong worksheet and a look-alike name, without enrolling anyone', async () => {
-  const { host, ada, page, pieces } = await withAda()
+  const { instructor, ada, page, pieces } = await withAda()
   expect(await page.handIn({ sheet: 'explain' })).toMatchObject({
     ok: false,
     reason: expect.stringContaining('no worksheet'),
   })
   expect((await api.pieceWriter(ada, { ...ITEM, name: 'stamps' }, 0).handIn(aSheet('text'))).ok).toBe(false)
-  expect((await api.putIn(host, ITEM, { who: { name: 'Eve' }, content: 7 })).ok).toBe(false)
-  expect(await api.putIn(host, ITEM, { who: { name: 'student 1' }, content: aSheet('text') })).toMatchObject({
+  expect((await api.putIn(instructor, ITEM, { who: { name: 'Eve' }, content: 7 })).ok).toBe(false)
+  expect(await api.putIn(instructor, ITEM, { who: { name: 'student 1' }, content: aSheet('text') })).toMatchObject({
     reason: expect.stringContaining('like this one: Student 1'),
   })
-  expect([await pieces(), (await sure(api.askClassWork(host))).students.length]).toEqual([[], 1])
+  expect([await pieces(), (await sure(api.askClassWork(instructor))).students.length]).toEqual([[], 1])
 })
 
 test('a closed class accepts work and grades, and new names only from its instructor', async () => {
-  const { host, page, hers, pieces, instructorView } = await withAda()
+  const { instructor, page, hers, pieces, instructorView } = await withAda()
   await (await instructorView()).command({ kind: 'close' })
-  await expect.poll(async () => (await store.readClass(host.code))?.open).toBe(false)
+  await expect.poll(async () => (await store.readClass(instructor.code))?.open).toBe(false)
   await sure(page.handIn(aSheet('from home')))
-  await sure(api.markPiece(host, hers, { of: 1, level: 'minimum', line: '' }))
-  expect(await api.enrol(host.code, 'Eve')).toMatchObject({ ok: false, reason: 'This class has ended.' })
-  const byMail = () => sure(api.putIn(host, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') }))
+  await sure(api.markPiece(instructor, hers, { of: 1, level: 'minimum', line: '' }))
+  expect(await api.enrol(instructor.code, 'Eve')).toMatchObject({ ok: false, reason: 'This class has ended.' })
+  const byMail = () => sure(api.putIn(instructor, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') }))
   const first = await byMail()
   expect([await byMail(), first.handed.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
-  const { token } = await sure(api.renewSeat(host, first.student))
-  expect((await sure(askOwnWork({ ...host, key: token }))).student.name).toBe('Zoe')
+  const { token } = await sure(api.renewSeat(instructor, first.student))
+  expect((await sure(askOwnWork({ ...instructor, key: token }))).student.name).toBe('Zoe')
 })
 
 test("a renewed token gives access to the student's work, and invalidates the old token and page", async () => {
-  const { host, ada, page } = await withAda()
-  const old = await joinAt(served.url, host.code, { role: 'student', name: 'Ada', token: ada.key })
+  const { instructor, ada, page } = await withAda()
+  const old = await joinAt(served.url, instructor.code, { role: 'student', name: 'Ada', token: ada.key })
   await sure(page.save(aSheet('mine')))
-  const { token } = await sure(api.renewSeat(host, ada.id))
+  const { token } = await sure(api.renewSeat(instructor, ada.id))
   expect((await sure(api.askOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(aSheet('mine'))
   expect((await api.askOwnPiece(ada, ITEM)).ok).toBe(false)
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSED.removed)
 })
 
 test('a full roster evicts a student without work', async () => {
-  const { host, all, page } = await withAda(STUDENTS_MAX)
+  const { instructor, all, page } = await withAda(STUDENTS_MAX)
   await sure(page.save(aSheet('mine')))
-  await sure(api.enrol(host.code, 'One more'))
-  const listed = (await sure(api.askClassWork(host))).students.map(({ id }) => id)
+  await sure(api.enrol(instructor.code, 'One more'))
+  const listed = (await sure(api.askClassWork(instructor))).students.map(({ id }) => id)
   expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
 })
 
 test('work is deleted with its student, with the names and with the class', async () => {
   const left = async (code: string) => (await store.listWork(code, null)).length
   for (const erase of [eraseNames, eraseClass]) {
-    const { host, ada, all, instructorView } = await withAda(2)
+    const { instructor, ada, all, instructorView } = await withAda(2)
     for (const one of all) await sure(api.pieceWriter(one, ITEM, 0).handIn(aSheet('mine')))
     await done((await instructorView()).command({ kind: 'remove', student: ada.id }))
-    expect(await left(host.code)).toBe(1)
-    await sure(erase(host.code, host.key))
-    expect([await left(host.code), (await api.askClassWork(host)).ok]).toEqual([0, false])
+    expect(await left(instructor.code)).toBe(1)
+    await sure(erase(instructor.code, instructor.key))
+    expect([await left(instructor.code), (await api.askClassWork(instructor)).ok]).toEqual([0, false])
   }
 })
 
 test("the first submission extends a class's retention to 180 days", async () => {
-  const { host, page } = await withAda()
-  const days = async () => (await sure(askKeeping(host.code, host.key))).keepDays
+  const { instructor, page } = await withAda()
+  const days = async () => (await sure(askKeeping(instructor.code, instructor.key))).keepDays
   await sure(page.save(aSheet('draft')))
   expect(await days()).toBe(30)
   await sure(page.handIn(aSheet('done')))

@@ -2,8 +2,8 @@
 
 export interface Event {
   text: string
-  host: string
-  clock: { readonly [host: string]: number }
+  node: string
+  clock: { readonly [node: string]: number }
 }
 
 /** Parses a log file with the expression in its first line. A delimiter in the second line is rejected. */
@@ -17,7 +17,7 @@ export function readLog(file: string): Event[] {
 export function readPasted(log: string, parser: string): Event[] {
   return [...log.trim().matchAll(new RegExp(parser, 'gm'))].map(({ groups = {} }) => ({
     text: groups['event'] ?? '',
-    host: groups['host'] ?? '',
+    node: groups['host'] ?? '',
     clock: JSON.parse(groups['clock'] ?? '') as Event['clock'],
   }))
 }
@@ -27,27 +27,27 @@ export function readPasted(log: string, parser: string): Event[] {
  * than 1, refers to a missing event, or does not dominate the clock of an event that it refers to.
  */
 export function logComplaints(events: readonly Event[]): string[] {
-  const counts: { [host: string]: number } = {}
-  const complaints = events.flatMap(({ host, clock }, at) => {
-    const own = clock[host]
-    const expected = (counts[host] ?? 0) + 1
-    counts[host] = expected
-    return own === expected ? [] : [`event ${at} of ${host} has ${own}, not ${expected}`]
+  const counts: { [node: string]: number } = {}
+  const complaints = events.flatMap(({ node, clock }, at) => {
+    const own = clock[node]
+    const expected = (counts[node] ?? 0) + 1
+    counts[node] = expected
+    return own === expected ? [] : [`event ${at} of ${node} has ${own}, not ${expected}`]
   })
   for (const [at, { clock }] of events.entries()) {
-    for (const [host, count] of Object.entries(clock))
-      if (count < 1 || count > (counts[host] ?? 0))
-        complaints.push(`event ${at} knows event ${count} of ${host}, which is not there`)
+    for (const [node, count] of Object.entries(clock))
+      if (count < 1 || count > (counts[node] ?? 0))
+        complaints.push(`event ${at} knows event ${count} of ${node}, which is not there`)
   }
   const nth = new Map<string, Event>()
-  const seen: { [host: string]: number } = {}
-  for (const event of events) nth.set(`${event.host} ${(seen[event.host] = (seen[event.host] ?? 0) + 1)}`, event)
+  const seen: { [node: string]: number } = {}
+  for (const event of events) nth.set(`${event.node} ${(seen[event.node] = (seen[event.node] ?? 0) + 1)}`, event)
   // A clock must dominate the clocks of the events that it refers to, including its node's previous event.
-  for (const [at, { host, clock }] of events.entries()) {
+  for (const [at, { node, clock }] of events.entries()) {
     for (const [other, count] of Object.entries(clock)) {
-      const known = nth.get(`${other} ${other === host ? count - 1 : count}`)
+      const known = nth.get(`${other} ${other === node ? count - 1 : count}`)
       if (known !== undefined && Object.entries(known.clock).some(([third, most]) => (clock[third] ?? 0) < most))
-        complaints.push(`event ${at} of ${host} knows event ${count} of ${other}, and not all that it knew`)
+        complaints.push(`event ${at} of ${node} knows event ${count} of ${other}, and not all that it knew`)
     }
   }
   return complaints

@@ -32,7 +32,7 @@ function disagreements(events: readonly Event[], facts: readonly Fact[]): string
   return events.flatMap(a =>
     events.flatMap(b => {
       if (a === b) return []
-      const known = (b.clock[a.host] ?? 0) >= (a.clock[a.host] ?? Infinity)
+      const known = (b.clock[a.node] ?? 0) >= (a.clock[a.node] ?? Infinity)
       return known === (past[factOf(b)]?.has(factOf(a)) ?? false)
         ? []
         : [`fact ${factOf(a)} and fact ${factOf(b)}: the clocks say ${known}`]
@@ -53,7 +53,7 @@ describe('ShiViz export', () => {
         const lived = round.facts.filter(fact => fact.node !== null)
         expect(events.map(factOf), `seed ${seed}`).toEqual(lived.map(({ n }) => n))
         expect(
-          events.map(({ host }) => host),
+          events.map(({ node }) => node),
           `seed ${seed}`,
         ).toEqual(lived.map(({ node }) => node))
         expect(logComplaints(events), `seed ${seed}`).toEqual([])
@@ -115,32 +115,32 @@ describe('ShiViz export', () => {
   test('the validators detect a missing event, a clock jump, and a missing or extra dependency', () => {
     const events = readLog(file)
     expect(logComplaints(events.toSpliced(5, 1)).length).toBeGreaterThan(0)
-    const own = events.find(({ clock, host }) => (clock[host] ?? 0) > 3) as Event
+    const own = events.find(({ clock, node }) => (clock[node] ?? 0) > 3) as Event
     expect(
-      logComplaints(events.map(one => (one === own ? { ...one, clock: { ...one.clock, [one.host]: 99 } } : one)))
+      logComplaints(events.map(one => (one === own ? { ...one, clock: { ...one.clock, [one.node]: 99 } } : one)))
         .length,
     ).toBeGreaterThan(0)
-    const second = events.findIndex(({ clock, host }) => Object.keys(clock).length > 1 && (clock[host] ?? 0) > 1)
+    const second = events.findIndex(({ clock, node }) => Object.keys(clock).length > 1 && (clock[node] ?? 0) > 1)
     const forgot = events[second] as Event
     expect(
       logComplaints(
         events.map((one, at) =>
-          at === second ? { ...forgot, clock: { [forgot.host]: forgot.clock[forgot.host] ?? 0 } } : one,
+          at === second ? { ...forgot, clock: { [forgot.node]: forgot.clock[forgot.node] ?? 0 } } : one,
         ),
       ).length,
     ).toBeGreaterThan(0)
     const learnt = events.find(({ clock }) => Object.keys(clock).length > 1) as Event
     expect(
       disagreements(
-        events.map(one => (one === learnt ? { ...one, clock: { [one.host]: one.clock[one.host] ?? 0 } } : one)),
+        events.map(one => (one === learnt ? { ...one, clock: { [one.node]: one.clock[one.node] ?? 0 } } : one)),
         round.facts,
       ).length,
     ).toBeGreaterThan(0)
     const alone = events.find(({ clock }) => Object.keys(clock).length === 1) as Event
-    const stranger = events.find(({ host }) => host !== alone.host) as Event
+    const stranger = events.find(({ node }) => node !== alone.node) as Event
     expect(
       disagreements(
-        events.map(one => (one === alone ? { ...one, clock: { ...one.clock, [stranger.host]: 1 } } : one)),
+        events.map(one => (one === alone ? { ...one, clock: { ...one.clock, [stranger.node]: 1 } } : one)),
         round.facts,
       ).length,
     ).toBeGreaterThan(0)

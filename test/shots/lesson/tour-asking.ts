@@ -6,10 +6,10 @@ import type { Walk } from '../tour-class.ts'
 /** Tours repeated votes on a lobby question and on a card's question, and the pre- and post-course surveys. */
 export async function asking({ url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url)
-  const host = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
+  const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const others: TestPage[] = []
   for (let n = 0; n < 9; n++) others.push(await joinAt(url, code, { role: 'student', name: `Student ${n}` }))
-  await done(host.command({ kind: 'set-up', scenario: 'exactly-once', level: 'L2', clusterSize: 5 }))
+  await done(instructor.command({ kind: 'set-up', scenario: 'exactly-once', level: 'L2', clusterSize: 5 }))
   const instructorView = await visit(`/host#${code}.${secret}`)
   const wall = await visit(`/wall#${code}.${secret}`)
   const student = await visit(`/play?code=${code}#name=Ann`)
@@ -45,7 +45,7 @@ export async function asking({ url, look, visit }: Walk): Promise<void> {
   await look('asking-answer-host', instructorView)
   await press('Take it off')
 
-  await done(host.command({ kind: 'show', slide: { kind: 'card', card: 'silence' } }))
+  await done(instructor.command({ kind: 'show', slide: { kind: 'card', card: 'silence' } }))
   await instructorView.locator('.presenter').waitFor()
   await instructorView.getByRole('button', { name: /^A Ask/ }).click()
   await student.getByText('Press its number, or click.').waitFor()
@@ -57,11 +57,11 @@ export async function asking({ url, look, visit }: Walk): Promise<void> {
   await allSend('answer', at => ({ question: 4, option: at % 2, confidence: 75 }))
   await instructorView.getByText('Explain it again.').waitFor()
   await look('asking-card-host', instructorView)
-  await done(host.command({ kind: 'close-question', shows: 'answer' }))
+  await done(instructor.command({ kind: 'close-question', shows: 'answer' }))
   await wall.getByText('Right answer').waitFor()
   await look('asking-card-answer-wall', wall, true)
-  await done(host.command({ kind: 'dismiss' }))
-  await done(host.command({ kind: 'show', slide: null }))
+  await done(instructor.command({ kind: 'dismiss' }))
+  await done(instructor.command({ kind: 'show', slide: null }))
 
   await press('Ask')
   await instructorView.getByRole('radio', { name: 'Before and after' }).click()
@@ -83,9 +83,9 @@ export async function asking({ url, look, visit }: Walk): Promise<void> {
   await student.getByRole('button', { name: 'Later' }).click()
   await look('asking-survey-later', student)
   // A student who has postponed the survey still sees the slides.
-  await done(host.command({ kind: 'show', slide: { kind: 'card', card: 'cap' } }))
+  await done(instructor.command({ kind: 'show', slide: { kind: 'card', card: 'cap' } }))
   await student.locator('[data-card="cap"]').waitFor()
-  await done(host.command({ kind: 'show', slide: null }))
+  await done(instructor.command({ kind: 'show', slide: null }))
   await allSend(
     'survey',
     at => ({ time: 'after', choices: RIGHT_OPTIONS.map((right, n) => (at % 2 === 0 && n % 3 === 1 ? 0 : right)) }),
@@ -98,5 +98,5 @@ export async function asking({ url, look, visit }: Walk): Promise<void> {
   const marks = await visit(`/marks?class=${code}&tab=survey#${secret}`)
   await marks.getByText('10 students answered before, and 8 after.').waitFor()
   await look('asking-survey-results', marks)
-  await Promise.all([host, ...others].map(page => page.leave()))
+  await Promise.all([instructor, ...others].map(page => page.leave()))
 }

@@ -11,11 +11,11 @@ import { texts as common } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { picked } from '../lesson/ask/picked.ts'
 import { WallCards } from '../lesson/wall-cards.tsx'
-import { HostBar } from './lobby.tsx'
+import { InstructorBar } from './lobby.tsx'
 import { followFacts } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { Setup } from '../setup/setup.tsx'
-import { texts as hostTexts } from '../../../texts/host.ts'
+import { texts as instructorTexts } from '../../../texts/host.ts'
 import { clockText, secondsText } from '#shared/i18n/format.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -25,7 +25,7 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 import type { Position } from '#shared/sim/model/shown/position.ts'
 import { missionNow } from '../../../localized/missions.ts'
 
-const words = hostTexts.debrief
+const words = instructorTexts.debrief
 const askTexts = directTexts.ask
 /** Maximum number of violations listed. The replay has all of them. */
 const VIOLATIONS_MAX = 60
@@ -50,7 +50,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
   const question = session.question.value
   return (
     <div class="host-debrief">
-      <HostBar session={session} lobby={lobby} />
+      <InstructorBar session={session} lobby={lobby} />
       <main>
         <section class="debrief-main" aria-label={words.what}>
           <h1>{words.round(lobby.round, session.mission()?.title ?? '')}</h1>
@@ -111,8 +111,8 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
           </ol>
           <WallCards session={session} missionId={(played ?? mission)?.id ?? lobby.missionId} />
         </section>
-        <section class="next" aria-label={hostTexts.setup.title}>
-          <h2>{hostTexts.setup.title}</h2>
+        <section class="next" aria-label={instructorTexts.setup.title}>
+          <h2>{instructorTexts.setup.title}</h2>
           <Setup session={session} lobby={lobby} />
           <Button
             kind="primary"
@@ -121,7 +121,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
               void session.command({ kind: 'brief' })
             }}
           >
-            {hostTexts.setup.brief}
+            {instructorTexts.setup.brief}
           </Button>
         </section>
       </main>

@@ -14,13 +14,13 @@ export function JoinPanel({ session }: { session: Session }) {
   const { code } = session
   const wallKey = session.links.value?.wall
   const [first = ownAddress(), ...others] = origins.value
-  const [open, host, type] = texts.join.open(bare(first))
+  const [open, address, type] = texts.join.open(bare(first))
   const preflight = `${bare(first)}/preflight`
   return (
     <section class="join-panel" aria-label={texts.join.label}>
       <KeyNotKept />
       <p class="join-at">
-        {open} <b class="mono">{host}</b> {type}
+        {open} <b class="mono">{address}</b> {type}
       </p>
       <p class="join-code mono" aria-label={texts.join.code([...code].join(' '))}>
         {spaced(code)}

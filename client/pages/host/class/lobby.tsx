@@ -21,7 +21,7 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 const slowMs = 400
 
 /** Top bar between rounds. */
-export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView }) {
+export function InstructorBar({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const { link } = session
   const rttMs = link.rttMs.value
   return (
@@ -105,7 +105,7 @@ export function HostBar({ session, lobby }: { session: Session; lobby: LobbyView
 export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyView }) {
   return (
     <div class="host-lobby">
-      <HostBar session={session} lobby={lobby} />
+      <InstructorBar session={session} lobby={lobby} />
       <main>
         <JoinPanel session={session} />
         <Roster session={session} lobby={lobby}>

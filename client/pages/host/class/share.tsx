@@ -27,7 +27,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
         <QrCode text={joinUrl(code)} sizePx={92} label={words.join} />
       </div>
       {keys === null ? (
-        <p class="quiet">{words.onlyHost}</p>
+        <p class="quiet">{words.onlyInstructor}</p>
       ) : (
         <>
           <CopyLink label={words.wall} url={`${origin}/wall#${code}.${keys.wall}`}>
@@ -68,7 +68,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
         />
       </div>
       <p class="quiet" role="status">
-        {words.pages(session.hosts.value)}
+        {words.pages(session.instructorCount.value)}
       </p>
     </Sheet>
   )

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import type { CueAt, RunningSession } from '#shared/classroom/session/plan.ts'
 import { cueAt, placesFrom, wasPlayed } from '#shared/lesson/sessions/cues.ts'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
 import { marksPath } from '../../../components/class/marks-link.tsx'
 import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
@@ -34,7 +34,7 @@ export function switchScreen(): void {
   change?.catch(() => undefined)
 }
 
-const commanding = (session: Session, words: string, command: HostCommand): Move => ({
+const commanding = (session: Session, words: string, command: InstructorCommand): Move => ({
   words,
   run: () => void session.command(command),
 })

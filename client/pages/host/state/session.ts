@@ -4,12 +4,12 @@ import { missionNow, missionToCome } from '../../../localized/missions.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { HostCommand, IdleSeat, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, IdleSeat, ToClient } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { hostLink } from '../../../link/room/host-link.ts'
+import { connectAsInstructor } from '../../../link/room/host-link.ts'
 import { inOrder } from '../../../link/room/in-order.ts'
-import type { HostLink } from '../../../link/room/host-link.ts'
+import type { InstructorConnection } from '../../../link/room/host-link.ts'
 import { hearLooked } from './see-as.ts'
 import { createInstructorModel } from '../../../model/cluster/cockpit.ts'
 import type { ClusterSeen, InstructorModel } from '../../../model/cluster/cockpit.ts'
@@ -31,7 +31,7 @@ const sayMs = 6_000
 /** The instructor page's connection to one class, and the state received through it. */
 export interface Session {
   readonly code: string
-  readonly link: HostLink
+  readonly link: InstructorConnection
   readonly classView: ReadonlySignal<InstructorModel | null>
   readonly recordings: ReadonlySignal<ToClient['recordings'] | null>
   /** The fault plan of the next rounds, or null for the mission's own. */
@@ -51,7 +51,7 @@ export interface Session {
   /** Returns the server's clock, in ms since the Unix epoch. */
   serverMs(): number
   /** Number of open instructor pages. */
-  readonly hosts: ReadonlySignal<number>
+  readonly instructorCount: ReadonlySignal<number>
   readonly secret: string
   /** The open dialog, if any. */
   readonly sheet: Signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>
@@ -64,7 +64,7 @@ export interface Session {
   /** Shows a notice for a few seconds. */
   say(text: string): void
   /** Sends a command and resolves to whether it was accepted. A refusal is shown as a notice. */
-  command(command: HostCommand): Promise<boolean>
+  command(command: InstructorCommand): Promise<boolean>
   mission(): Mission | null
   close(): void
 }
@@ -80,7 +80,7 @@ export function openSession(code: string, secret: string): Session {
   const question = signal<AskedQuestion | null>(null)
   const sittings = signal<ToClient['sittings']>({ before: null, after: null })
   const links = signal<ToClient['hostWelcome']['links']>(null)
-  const hosts = signal(1)
+  const instructorCount = signal(1)
   const idle = signal<readonly IdleSeat[]>([])
   const alike = signal<ToClient['alike'] | null>(null)
   const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
@@ -137,12 +137,12 @@ export function openSession(code: string, secret: string): Session {
       idle.value = message.seats
     },
     hosts: message => {
-      hosts.value = message.pages
+      instructorCount.value = message.pages
     },
     notice: message => say(inOwnWords(message.text)),
   }
   // Server messages are queued while the round's mission is loading.
-  const link = hostLink(
+  const link = connectAsInstructor(
     code,
     secret,
     inOrder(handlers, (name, message) =>
@@ -190,7 +190,7 @@ export function openSession(code: string, secret: string): Session {
     question,
     sittings,
     links,
-    hosts,
+    instructorCount,
     idle,
     say,
     alike,

@@ -40,7 +40,7 @@ export function SurveyTab({ access }: TabProps) {
       )}
       {after?.open !== false && <p>{texts.start}</p>}
       {results === null ? (
-        <p class="quiet">{all.host.words}</p>
+        <p class="quiet">{all.instructor.words}</p>
       ) : (
         <>
           <Misconceptions results={results} />

@@ -15,7 +15,7 @@ export const everythingAgain: Attack = {
   tried: 'somebody opens a large class of their own, and all its cockpits ask for everything again and again',
   async run({ victim }) {
     const {
-      host,
+      instructor,
       opened: { code, secret },
     } = await classOf(victim.url, 0)
     const lines: RawLine[] = []
@@ -26,10 +26,10 @@ export const everythingAgain: Attack = {
       return line
     }
     for (let n = 0; n < STUDENTS; n++) await join({ role: 'student', name: `Seat ${n}` })
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 7, minutes: 5 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: true }))
-    await done(host.command({ kind: 'speed', speed: 10 }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L3', clusterSize: 7, minutes: 5 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: true }))
+    await done(instructor.command({ kind: 'speed', speed: 10 }))
     await rest(PLAYED_MS)
     const instructorViews: RawLine[] = []
     for (let n = 0; n < PAGES; n++) instructorViews.push(await join({ role: 'host', secret, device: `cockpit${n}` }))
@@ -40,7 +40,7 @@ export const everythingAgain: Attack = {
     }
     // The harness checks the bystanders' latency.
     await victim.health()
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     for (const line of lines) line.end()
     return `${PAGES * ASKED} times; each cockpit is shown everything once in five seconds`
   },

@@ -18,8 +18,8 @@ export const fullHouse: Attack = {
       for (let n = 0; n < CLASSES; n++) await openFrom(url, `127.0.0.${network}`)
     const late = await openFrom(url, '127.0.0.91')
     foiled(late !== null, 'a teacher could open none')
-    const host = await joinAt(url, prepared.code, { role: 'host', secret: prepared.secret })
-    foiled(host.closed === null, 'a class that a teacher had prepared was gone')
+    const instructor = await joinAt(url, prepared.code, { role: 'host', secret: prepared.secret })
+    foiled(instructor.closed === null, 'a class that a teacher had prepared was gone')
     return `${NETWORKS * CLASSES} were opened; a teacher opened one more, and another found the class of the evening before`
   },
 }

@@ -29,7 +29,7 @@ export const guessing: Attack = {
   async run({ another }) {
     const first = await another()
     const { code, secret } = await openAt(first.url)
-    const host = await joinAt(first.url, code, { role: 'host', secret })
+    const instructor = await joinAt(first.url, code, { role: 'host', secret })
     const guesses = await guessAway(first.url)
     const pages = await Promise.allSettled(
       Array.from({ length: STUDENTS }, (_, n) =>
@@ -41,7 +41,7 @@ export const guessing: Attack = {
     const lines = first.printed.split('\n').filter(line => line.includes('127.0.0.1') && line.includes('wrong'))
     foiled(lines.length === 1, `the log has ${lines.length} lines about it`)
     foiled(!first.printed.includes('ZZZ'), 'the log holds what was guessed')
-    await host.leave()
+    await instructor.leave()
     await first.end()
 
     // On a server that has no class from this address, a valid code must be indistinguishable from an invalid one.

@@ -31,7 +31,7 @@ export const madeUpNames: Attack = {
     let pushed = 0
     for (const keepsLines of [false, true]) {
       const { code, secret } = await openAt(url)
-      const host = await joinAt(url, code, { role: 'host', secret })
+      const instructor = await joinAt(url, code, { role: 'host', secret })
       const lines: RawLine[] = []
       for (let n = 1; n <= NAMES; n++) {
         const line = await RawLine.join(
@@ -52,19 +52,19 @@ export const madeUpNames: Attack = {
       }
       // Connected fake names look like students. The instructor is notified and removes them with one command.
       if (keepsLines) {
-        await host.first('notice', ({ text }) => text.startsWith('The list of this class is full.'))
-        const first = [...host.lobby.clusters]
+        await instructor.first('notice', ({ text }) => text.startsWith('The list of this class is full.'))
+        const first = [...instructor.lobby.clusters]
           .flatMap(({ seats }) => [...seats])
           .find(({ name }) => name === 'Nobody 1')
         foiled(first !== undefined, 'the instructor does not see the invented names')
-        await done(host.command({ kind: 'remove', student: first.student, alike: true }))
+        await done(instructor.command({ kind: 'remove', student: first.student, alike: true }))
       }
       const { pages, refused } = await joinAll(url, code)
       foiled(
         refused === 0,
         `${refused} of ${STUDENTS} students found the class full of names ${keepsLines ? 'with' : 'without'} a line`,
       )
-      await until('the invented names to be gone', () => host.lobby.here === STUDENTS)
+      await until('the invented names to be gone', () => instructor.lobby.here === STUDENTS)
       foiled(
         pages.every(({ closed }) => closed === null),
         'a student was pushed out',

@@ -18,14 +18,14 @@ export const manyAnswers: Attack = {
     // Allow as many answers as a whole class could send.
     await victim.liftRateLimits()
     const {
-      host,
+      instructor,
       students,
       opened: { code },
     } = await classOf(url, 20)
-    await startRound(host, 5)
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
-    await done(host.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
+    await startRound(instructor, 5)
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
     const { token } = await students[0]!.first('welcome')
     const endMs = performance.now() + FOR_MS
     let seq = 0
@@ -42,7 +42,7 @@ export const manyAnswers: Attack = {
       }),
     )
     const beganMs = performance.now()
-    await done(host.command({ kind: 'close-question' }))
+    await done(instructor.command({ kind: 'close-question' }))
     const waitedMs = performance.now() - beganMs
     foiled(waitedMs < WAIT_MS_MAX, `the instructor waited ${(waitedMs / 1_000).toFixed(1)} s to close it`)
     return `${seq} answers were sent; the instructor closed the question in ${waitedMs.toFixed(0)} ms`

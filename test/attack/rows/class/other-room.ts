@@ -9,12 +9,12 @@ export const otherRoom: Attack = {
   tried: "another room's facts are asked for, while it plays and after",
   async run({ victim: { url } }) {
     const own = await openAt(url, 'My own class')
-    const ownHost = await joinAt(url, own.code, { role: 'host', secret: own.secret })
+    const ownInstructor = await joinAt(url, own.code, { role: 'host', secret: own.secret })
     const eve = await RawLine.join(url, own.code, { role: 'student', name: 'Eve' })
-    const { opened, host, students } = await classOf(url, 2)
-    await startRound(ownHost, 3)
-    await startRound(host, 3)
-    const keys = [own.secret, (await ownHost.first('hostWelcome')).links?.wall ?? '']
+    const { opened, instructor, students } = await classOf(url, 2)
+    await startRound(ownInstructor, 3)
+    await startRound(instructor, 3)
+    const keys = [own.secret, (await ownInstructor.first('hostWelcome')).links?.wall ?? '']
     for (const key of keys)
       foiled(
         (await ask(url, `/api/wall/${opened.code}`, { keys: [key] })).status === 403,
@@ -23,8 +23,8 @@ export const otherRoom: Attack = {
     eve.say('look', { cluster: 0, seat: 0 })
     eve.say('resync', {})
     await done(students[0]!.act({ kind: 'stand' }))
-    await done(host.command({ kind: 'end' }))
-    const { recordings } = await host.first('recordings')
+    await done(instructor.command({ kind: 'end' }))
+    const { recordings } = await instructor.first('recordings')
     const id = recordings[0]?.id ?? ''
     // Anybody with a recording's URL may watch it, but gets no names.
     const told = await ask<RecordingAbout>(url, `/api/recordings/${id}/about`, { keys })
@@ -37,7 +37,7 @@ export const otherRoom: Attack = {
       text.length > 1_000 && !text.includes('Student 1') && !text.includes(opened.code),
       'a recording tells who played it',
     )
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     await until('some of the own round', () => eve.count('self') > 0)
     const leaks = [opened.code, 'Distributed systems', 'Student 1', id].filter(word => eve.text.includes(word))
     foiled(eve.text.includes(own.code) && leaks.length === 0, `a student of another class was sent ${leaks.join(', ')}`)

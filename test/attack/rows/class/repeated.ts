@@ -9,10 +9,10 @@ export const repeated: Attack = {
   async run({ victim: { url } }) {
     const {
       opened: { code },
-      host,
+      instructor,
       students: [ada],
     } = await classOf(url, 1)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     // Resuming first dismisses the open question, and the duplicates arrive in between.
     const commands = [
       { kind: 'resume' },
@@ -21,20 +21,22 @@ export const repeated: Attack = {
       { kind: 'halt', cluster: null },
     ] as const
     for (const [index, command] of commands.entries()) {
-      await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }, 10 + 10 * index))
+      await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }, 10 + 10 * index))
       const seq = 11 + 10 * index
-      for (let n = 0; n < TIMES; n++) host.room.send('command', { seq, command })
+      for (let n = 0; n < TIMES; n++) instructor.room.send('command', { seq, command })
       await until(
         'all answers',
         () =>
-          host.closed !== null ||
-          [...host.all('ack'), ...host.all('nack')].filter(one => one.seq === seq).length === TIMES,
+          instructor.closed !== null ||
+          [...instructor.all('ack'), ...instructor.all('nack')].filter(one => one.seq === seq).length === TIMES,
       )
       foiled(
-        host.closed === null && ada!.closed === null && (await fetch(`${url}/api/classes/${code}`)).status === 200,
+        instructor.closed === null &&
+          ada!.closed === null &&
+          (await fetch(`${url}/api/classes/${code}`)).status === 200,
         `${command.kind}, sent twice, ended the class for everybody`,
       )
-      await done(host.command({ kind: 'dismiss' }, 15 + 10 * index))
+      await done(instructor.command({ kind: 'dismiss' }, 15 + 10 * index))
     }
     return `${commands.length} commands came ${TIMES} times each, and were done once`
   },

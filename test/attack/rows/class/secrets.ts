@@ -17,12 +17,12 @@ export const secrets: Attack = {
   async run({ victim }) {
     const { url } = victim
     const { code, secret } = await openAt(url)
-    const host = await joinAt(url, code, { role: 'host', secret })
-    const { links } = await host.first('hostWelcome')
+    const instructor = await joinAt(url, code, { role: 'host', secret })
+    const { links } = await instructor.first('hostWelcome')
     const ada = await joinAt(url, code, { role: 'student', name: 'Ada' })
     const { token } = await ada.first('welcome')
     const eve = await RawLine.join(url, code, { role: 'student', name: 'Eve' })
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     // Failed requests that contain a key are the most likely to leak it into the log.
     const wrong = (path: string, body: string): Promise<Response> =>
       fetch(url + path, {
@@ -35,7 +35,7 @@ export const secrets: Attack = {
     await wrong(`/api/recordings/${secret}/shares`, '{}')
     await fetch(`${url}/${secret}`)
     eve.say('command', { seq: 1, command: { kind: 'end' } })
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     await until('the debrief', () => eve.count('recordings') > 0)
 
     const keys = {

@@ -9,10 +9,10 @@ export const token: Attack = {
   async run({ victim: { url } }) {
     const {
       opened: { code },
-      host,
+      instructor,
       students: [ada],
     } = await classOf(url, 1)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     const { token: stolen, student } = await ada!.first('welcome')
     const options = { role: 'student', name: 'Eve', token: stolen } as const
     const thief = await joinAt(url, code, options)
@@ -35,7 +35,7 @@ export const token: Attack = {
     back.room.send('act', { seq: 1, action: { kind: 'set-timeout', timeoutMs: 33_000 } })
     await done(back.act({ kind: 'set-timeout', timeoutMs: 44_000 }))
     const acts = await until('what was done', () => {
-      const found = factsOf(host, 0).flatMap(fact =>
+      const found = factsOf(instructor, 0).flatMap(fact =>
         fact.kind === 'acted' && fact.rule === null && 'timeoutMs' in fact.action ? [fact.action.timeoutMs] : [],
       )
       return found.includes(44_000) ? found : null
@@ -51,7 +51,7 @@ export const token: Attack = {
     await until('the second line to end', () => second.isOver)
     own.end()
 
-    await done(host.command({ kind: 'remove', student }))
+    await done(instructor.command({ kind: 'remove', student }))
     foiled(
       await joinAt(url, code, options).then(
         () => false,

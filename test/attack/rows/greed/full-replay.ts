@@ -16,14 +16,14 @@ export const fullReplay: Attack = {
     const { url } = victim
     await victim.liftRateLimits()
     const {
-      host,
+      instructor,
       opened: { code, secret },
       students: [eve, ada],
     } = await classOf(url, 2)
-    await startRound(host, 7, false, { level: 'L2' })
-    await done(host.command({ kind: 'speed', speed: 1 }))
+    await startRound(instructor, 7, false, { level: 'L2' })
+    await done(instructor.command({ kind: 'speed', speed: 1 }))
     // Disconnect the instructor, who would be sent every fact.
-    await host.leave()
+    await instructor.leave()
     let moves = 0
     let isTold = false
     for (; moves < MOVES_MAX && !isTold; moves += AT_ONCE) {

@@ -9,8 +9,8 @@ const TRIES = 60
 export const manyInstructorViews: Attack = {
   tried: 'a co-instructor opens cockpits by the dozen, and then one of them again and again',
   async run({ victim: { url } }) {
-    const { host, opened } = await classOf(url, 0)
-    const co = (await host.first('hostWelcome')).links?.co ?? ''
+    const { instructor, opened } = await classOf(url, 0)
+    const co = (await instructor.first('hostWelcome')).links?.co ?? ''
     const opens = (secret: string, device: string): Promise<boolean> =>
       joinAt(url, opened.code, { role: 'host', secret, device }).then(
         () => true,

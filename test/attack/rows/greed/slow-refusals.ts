@@ -30,7 +30,7 @@ export const slowRefusals: Attack = {
   long: true,
   async run({ victim: { url } }) {
     const {
-      host,
+      instructor,
       opened,
       students: [eve],
     } = await classOf(url, 1)
@@ -45,7 +45,7 @@ export const slowRefusals: Attack = {
     for (const line of lines) line.end()
     for (const [page, expected] of [
       [eve!, /^Only the instructor/],
-      [host, /at most \d+ fields/],
+      [instructor, /at most \d+ fields/],
     ] as const) {
       page.room.send('command', { seq: 1, command })
       const answer = await page.answer(1)

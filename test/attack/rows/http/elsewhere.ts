@@ -8,11 +8,11 @@ export const elsewhere: Attack = {
   async run({ victim: { url } }) {
     const {
       opened,
-      host,
+      instructor,
       students: [eve, ada],
     } = await classOf(url, 2)
     const other = await classOf(url, 1)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     const { student, token } = await ada!.first('welcome')
     const aim = [{ seat: 1 }, { node: 'B' }, { student }, { cluster: 0 }, { author: `student:${student}` }, { token }]
     for (const [index, field] of aim.entries()) {
@@ -41,11 +41,13 @@ export const elsewhere: Attack = {
     await until('that line to end', () => line.isOver)
     await done(eve!.act({ kind: 'set-timeout', timeoutMs: 44_000 }, 300))
     const acted = await until('what was done', () => {
-      const found = factsOf(host, 0).flatMap(fact => (fact.kind === 'acted' && fact.rule === null ? [fact.node] : []))
+      const found = factsOf(instructor, 0).flatMap(fact =>
+        fact.kind === 'acted' && fact.rule === null ? [fact.node] : [],
+      )
       return found.length > 0 ? found : null
     })
     foiled(acted.join() === 'A', `nodes that acted: ${acted.join()}`)
-    foiled(other.host.lobby.here === 1 && other.host.closed === null, 'the other class noticed')
+    foiled(other.instructor.lobby.here === 1 && other.instructor.closed === null, 'the other class noticed')
     return `${aim.length * 2 + 3} ways were refused; only the own node ever acted`
   },
 }

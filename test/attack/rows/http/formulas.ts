@@ -26,13 +26,13 @@ export const formulas: Attack = {
   tried: "formulas as names and titles, for the instructor's spreadsheet",
   async run({ victim: { url } }) {
     const { code, secret } = await openAt(url, '=1+1')
-    const host = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'host', secret })
     for (const name of NAMES) await joinAt(url, code, { role: 'student', name })
-    await startRound(host, 7)
-    await done(host.command({ kind: 'end' }))
+    await startRound(instructor, 7)
+    await done(instructor.command({ kind: 'end' }))
     const {
       recordings: [first],
-    } = await host.first('recordings')
+    } = await instructor.first('recordings')
     const id = first?.id ?? ''
     const read = readRecording((await ask(url, `/api/recordings/${id}`)).text)
     const mission = scenarios['election']

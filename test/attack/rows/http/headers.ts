@@ -43,12 +43,12 @@ export const headers: Attack = {
   tried: 'an answer without our headers, or with a loose policy',
   async run({ victim: { url } }) {
     const { code, secret } = await openAt(url)
-    const host = await joinAt(url, code, { role: 'host', secret })
-    await startRound(host, 3)
-    await done(host.command({ kind: 'end' }))
+    const instructor = await joinAt(url, code, { role: 'host', secret })
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'end' }))
     const {
       recordings: [first],
-    } = await host.first('recordings')
+    } = await instructor.first('recordings')
     const recording = `/api/recordings/${first?.id}`
     const page = await (await fetch(`${url}/`)).text()
     const asset = /\/assets\/[\w.-]+\.js/.exec(page)?.[0] ?? ''

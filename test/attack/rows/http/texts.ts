@@ -13,25 +13,25 @@ export const texts: Attack = {
   tried: 'control characters and reversed writing in every text field',
   async run({ victim: { url } }) {
     const { code, secret } = await openAt(url, `T ${INVISIBLE}`)
-    const host = await joinAt(url, code, { role: 'host', secret })
+    const instructor = await joinAt(url, code, { role: 'host', secret })
     const eve = await joinAt(url, code, { role: 'student', name: INVISIBLE })
     const { student } = await eve.first('welcome')
     const names = [
       eve.lobby.title,
-      ...[...host.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name)),
+      ...[...instructor.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name)),
     ]
-    await done(host.command({ kind: 'rename', student, name: `R ${INVISIBLE}` }))
+    await done(instructor.command({ kind: 'rename', student, name: `R ${INVISIBLE}` }))
     const renamed = await until('the new name', () =>
-      [...host.lobby.clusters]
+      [...instructor.lobby.clusters]
         .flatMap(({ seats }) => [...seats].map(({ name }) => name))
         .find(name => name.startsWith('R')),
     )
-    await startRound(host, 3)
-    await done(host.command({ kind: 'message', student: null, text: INVISIBLE }))
-    await done(host.command({ kind: 'ask', text: INVISIBLE, options: [INVISIBLE, `2 ${INVISIBLE}`] }))
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'message', student: null, text: INVISIBLE }))
+    await done(instructor.command({ kind: 'ask', text: INVISIBLE, options: [INVISIBLE, `2 ${INVISIBLE}`] }))
     const { question } = await eve.first('question', one => one.question !== null)
     const { text } = await eve.first('notice')
-    const plan = await host.command({
+    const plan = await instructor.command({
       kind: 'run-plan',
       cluster: null,
       plan: { format: 'netsplit-plan/1', title: INVISIBLE, scenario: null, seed: null, steps: [] },

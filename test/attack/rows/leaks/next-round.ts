@@ -13,22 +13,22 @@ export const nextRound: Attack = {
   async run({ victim: { url } }) {
     for (const mission of Object.keys(scenarios)) {
       const {
-        host,
+        instructor,
         opened: { code },
         students: [eve],
       } = await classOf(url, 1)
-      const wallKey = (await host.first('hostWelcome')).links?.wall ?? ''
+      const wallKey = (await instructor.first('hostWelcome')).links?.wall ?? ''
       const seeds: number[] = []
       const times = new Set<string>()
       for (let round = 1; round <= ROUNDS; round++) {
-        await startRound(host, 5, true, { mission, level: 'L2', sameLuck: true })
-        const { seed, plans } = (await host.first('cockpit', told => told.round === round)).clusters[0]!
+        await startRound(instructor, 5, true, { mission, level: 'L2', sameLuck: true })
+        const { seed, plans } = (await instructor.first('cockpit', told => told.round === round)).clusters[0]!
         seeds.push(seed)
         times.add(plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)).join())
         const asked = [await ask(url, `/api/classes/${code}`), await ask(url, `/api/wall/${code}`, { keys: [wallKey] })]
         const known = JSON.stringify([eve!.heard, eve!.lobby, asked])
-        await done(host.command({ kind: 'end' }))
-        const { id } = (await host.first('recordings', told => told.round === round)).recordings[0]!
+        await done(instructor.command({ kind: 'end' }))
+        const { id } = (await instructor.first('recordings', told => told.round === round)).recordings[0]!
         foiled(!known.includes(String(seed)), `${mission} tells its seed while it is played`)
         foiled(!known.includes(id), `${mission} tells where its recording is while it is played`)
       }

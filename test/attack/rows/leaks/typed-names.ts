@@ -11,8 +11,8 @@ export const typedNames: Attack = {
       opened: { secret },
       recordings: [id = ''],
       tokens,
-    } = await playedClass(url, 1, async (host, [student]) => {
-      await done(host.command({ kind: 'ask', text: 'Does Lovelace lead?', options: ['Lovelace does', 'No'] }))
+    } = await playedClass(url, 1, async (instructor, [student]) => {
+      await done(instructor.command({ kind: 'ask', text: 'Does Lovelace lead?', options: ['Lovelace does', 'No'] }))
       student!.room.send('answer', { seq: 1, question: 1, option: 0, confidence: 80 })
       await done(student!.answer(1))
     })

@@ -17,12 +17,12 @@ export const fullDisk: Attack = {
   long: true,
   async run({ another }) {
     const first = await another()
-    const { opened, host } = await classOf(first.url, STUDENTS)
-    await startRound(host, 3)
-    await done(host.command(LONG_PLAN))
+    const { opened, instructor } = await classOf(first.url, STUDENTS)
+    await startRound(instructor, 3)
+    await done(instructor.command(LONG_PLAN))
     for (let n = 0; n < PLANS; n++) {
-      host.forget()
-      await Promise.all([host.command(LONG_PLAN), rest(SEND_EVERY_MS)])
+      instructor.forget()
+      await Promise.all([instructor.command(LONG_PLAN), rest(SEND_EVERY_MS)])
     }
     await first.end()
     const storedMb = statSync(join(first.folder, 'netsplit.sqlite')).size / 1_000_000

@@ -12,9 +12,9 @@ export const joinedOnce: Attack = {
   long: true,
   async run({ another }) {
     let server = await another()
-    const { opened, host } = await classOf(server.url, 0)
+    const { opened, instructor } = await classOf(server.url, 0)
     const codes: string[] = []
-    await host.leave()
+    await instructor.leave()
     for (let n = 0; n < NETWORKS * CLASSES; n++) {
       const one = await openFrom(server.url, `127.0.0.${1 + (n % NETWORKS)}`)
       if (one === null) continue

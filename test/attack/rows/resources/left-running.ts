@@ -21,16 +21,18 @@ export const leftRunning: Attack = {
     const before = await first.health()
     const left: OpenedClass[] = []
     const lesson = await classOf(first.url, 40)
-    await done(lesson.host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
-    await done(lesson.host.command({ kind: 'brief' }))
-    await done(lesson.host.command({ kind: 'start', chaos: true }))
+    await done(lesson.instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
+    await done(lesson.instructor.command({ kind: 'brief' }))
+    await done(lesson.instructor.command({ kind: 'start', chaos: true }))
     for (let n = 0; n < CLASSES; n++) {
-      const { opened, host, students } = await classOf(first.url, STUDENTS)
-      await done(host.command({ kind: 'set-up', scenario: 'quorum-store', level: 'L3', clusterSize: 7, minutes: 10 }))
-      await done(host.command({ kind: 'brief' }))
+      const { opened, instructor, students } = await classOf(first.url, STUDENTS)
+      await done(
+        instructor.command({ kind: 'set-up', scenario: 'quorum-store', level: 'L3', clusterSize: 7, minutes: 10 }),
+      )
+      await done(instructor.command({ kind: 'brief' }))
       await Promise.all(students.map(page => page.leave()))
-      await done(host.command({ kind: 'start', chaos: false }))
-      await host.leave()
+      await done(instructor.command({ kind: 'start', chaos: false }))
+      await instructor.leave()
       left.push(opened)
     }
     let mostMb = 0
@@ -40,18 +42,20 @@ export const leftRunning: Attack = {
     }
     const keptMb = (await first.health()).heapMb - before.heapMb
     foiled(keptMb < KEPT_MB_MAX, `rounds without anybody kept ${keptMb.toFixed(0)} MB`)
-    foiled(!lesson.host.lobby.paused, 'a lesson of the same network was paused')
+    foiled(!lesson.instructor.lobby.paused, 'a lesson of the same network was paused')
     await first.end()
 
     const second = await another(first.folder, HEAP_MB)
-    const hosts = await Promise.all(left.map(({ code, secret }) => joinAt(second.url, code, { role: 'host', secret })))
+    const instructors = await Promise.all(
+      left.map(({ code, secret }) => joinAt(second.url, code, { role: 'host', secret })),
+    )
     const teacher = await joinAt(second.url, lesson.opened.code, { role: 'host', secret: lesson.opened.secret })
     await until('each round, or why not', () =>
-      hosts.every(({ lobby }) => lobby.readback === 'no-room' || Boolean(lobby.whyPaused)),
+      instructors.every(({ lobby }) => lobby.readback === 'no-room' || Boolean(lobby.whyPaused)),
     )
     await until('the lesson', () => Boolean(teacher.lobby.whyPaused))
     await done(teacher.command({ kind: 'resume' }))
-    const told = hosts.filter(({ lobby }) => lobby.readback === 'no-room').length
+    const told = instructors.filter(({ lobby }) => lobby.readback === 'no-room').length
     return `the server held ${mostMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${told} of ${CLASSES} were told to wait`
   },
 }

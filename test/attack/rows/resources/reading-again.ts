@@ -30,10 +30,10 @@ export const readingAgain: Attack = {
   long: true,
   async run({ another }) {
     const first = await another()
-    const { opened, host } = await classOf(first.url, 1)
-    await startRound(host)
-    await done(host.command({ kind: 'end' }))
-    const { recordings } = await host.first('recordings')
+    const { opened, instructor } = await classOf(first.url, 1)
+    await startRound(instructor)
+    await done(instructor.command({ kind: 'end' }))
+    const { recordings } = await instructor.first('recordings')
     await first.end()
     await lengthen(first.folder, opened.code)
     const { url } = await another(first.folder)

@@ -8,10 +8,10 @@ const ADAS = ['Ada', 'Ada\u034f', 'A\ufe0fda', 'Ad\u17b4a', '\u0410da', '\u0391d
 export const lookAlikes: Attack = {
   tried: 'seven students are all called Ada to the eye',
   async run({ victim: { url } }) {
-    const { host, opened } = await classOf(url, 0)
+    const { instructor, opened } = await classOf(url, 0)
     for (const name of ADAS) await joinAt(url, opened.code, { role: 'student', name })
-    await until('all of them', () => host.lobby.here === ADAS.length)
-    const names = [...host.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name)).join()
+    await until('all of them', () => instructor.lobby.here === ADAS.length)
+    const names = [...instructor.lobby.clusters].flatMap(({ seats }) => [...seats].map(({ name }) => name)).join()
     foiled(!/\p{M}/u.test(names), 'marks that nobody sees stand in the list')
     foiled(new Set(names.match(/\d/g)).size === ADAS.length - 1, `the list reads ${names}`)
     return 'unseen marks went, and all but the first have a number'

@@ -1,10 +1,10 @@
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-const runPlan: HostCommand = {
+const runPlan: InstructorCommand = {
   kind: 'run-plan',
   cluster: 0,
   plan: { format: PLAN_FORMAT, title: 'Later', scenario: null, seed: null, steps: [{ do: 'halt', atMs: 200_000 }] },
@@ -15,15 +15,15 @@ export const ranks: Attack = {
   async run({ victim: { url } }) {
     for (const named of [{}, { device: 'desk' }]) {
       const { code, secret } = await openAt(url)
-      const host = await joinAt(url, code, { role: 'host', secret, ...named })
-      const { links } = await host.first('hostWelcome')
+      const instructor = await joinAt(url, code, { role: 'host', secret, ...named })
+      const { links } = await instructor.first('hostWelcome')
       const co = await joinAt(url, code, { role: 'host', secret: links?.co ?? '', ...named })
       foiled((await co.first('hosts')).pages === 2, "the host's page was put out")
-      await startRound(host, 3)
-      for (const page of [co, host]) await done(page.command(runPlan, 100))
-      const { plans } = await host.first('plans', told => told.plans.length === 2)
+      await startRound(instructor, 3)
+      for (const page of [co, instructor]) await done(page.command(runPlan, 100))
+      const { plans } = await instructor.first('plans', told => told.plans.length === 2)
       foiled(plans[0]?.name !== plans[1]?.name, 'the plans of both have one name')
-      await done(host.command({ kind: 'end' }))
+      await done(instructor.command({ kind: 'end' }))
     }
     return 'both pages stayed, and the commands of each were done'
   },

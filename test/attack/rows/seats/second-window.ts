@@ -7,24 +7,25 @@ export const secondWindow: Attack = {
   tried: 'a student opens a second window in mid-round, for a second node',
   browser: true,
   async run({ victim: { url } }) {
-    const { opened, host } = await classOf(url, 0)
+    const { opened, instructor } = await classOf(url, 0)
     const browser = await launch()
     try {
       const first = await visit(browser, `${url}/play?code=${opened.code}#name=Ana`)
       await first.waitForURL(/seat=/)
       const page = await first.context().newPage()
       await page.goto(`${url}/${opened.code}`)
-      await startRound(host)
-      await done(host.command({ kind: 'pause' }))
+      await startRound(instructor)
+      await done(instructor.command({ kind: 'pause' }))
       await page.getByRole('button', { name: 'I am somebody else' }).click()
       await page.getByRole('button', { name: 'Join the class' }).click()
       await page.getByText(/has a seat in this class already|Peers tell you/).waitFor()
-      const seated = (): number => [...(host.lobby.clusters[0]?.seats ?? [])].filter(one => one.student !== '').length
+      const seated = (): number =>
+        [...(instructor.lobby.clusters[0]?.seats ?? [])].filter(one => one.student !== '').length
       foiled(seated() === 1, 'it was given a seat')
-      await done(host.command({ kind: 'shared-laptops', allowed: true }))
+      await done(instructor.command({ kind: 'shared-laptops', allowed: true }))
       await page.getByRole('button', { name: 'Try again' }).click()
       await until('the second seat', () => seated() === 2)
-      await done(host.command({ kind: 'end' }))
+      await done(instructor.command({ kind: 'end' }))
       return 'it was told so, and came in when the instructor allowed it'
     } finally {
       await browser.close()

@@ -26,10 +26,10 @@ export const floods: Attack = {
     const { url } = victim
     const {
       opened: { code },
-      host,
+      instructor,
       students: [clumsy],
     } = await classOf(url, 1)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     for (let n = 1; n <= WARNED_BY; n++) clumsy!.room.send('ping', { n })
     await clumsy!.first('nack', ({ reason }) => reason === 'Too many messages at once. Slow down.')
     foiled(clumsy!.closed === null, 'the first message too many closed the line, without a warning')

@@ -31,16 +31,16 @@ export const frames: Attack = {
     let answered = 0
     for (let one = 0; one < CLASSES && performance.now() < endMs; one++) {
       const opened = await openAt(victim.url)
-      const host = await joinAt(victim.url, opened.code, { role: 'host', secret: opened.secret })
-      await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: LINES - 1 }))
-      await done(host.command({ kind: 'brief' }))
-      await done(host.command({ kind: 'start', chaos: true }))
+      const instructor = await joinAt(victim.url, opened.code, { role: 'host', secret: opened.secret })
+      await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: LINES - 1 }))
+      await done(instructor.command({ kind: 'brief' }))
+      await done(instructor.command({ kind: 'start', chaos: true }))
       for (let n = 0; n < each && performance.now() < endMs; n += PER_LINE * LINES) {
         const told = await Promise.all(Array.from({ length: LINES }, (_, at) => flood(victim, opened, at, lines + at)))
         lines += LINES
         answered += told.reduce((sum, now) => sum + now, 0)
       }
-      await host.leave()
+      await instructor.leave()
       // An open class may retain memory. A closed one must retain none.
       await endClass(await joinAt(victim.url, opened.code, { role: 'host', secret: opened.secret }))
       heaps.push((await victim.health()).heapMb)
@@ -60,14 +60,14 @@ export const frames: Attack = {
 }
 
 /** Closes a class. Pending fuzzed commands may start another round meanwhile, so this ends rounds and retries. */
-async function endClass(host: TestPage): Promise<void> {
+async function endClass(instructor: TestPage): Promise<void> {
   const reasons: string[] = []
   while (reasons.length < ENDINGS_MAX) {
-    const closed = await host.command({ kind: 'close' })
-    if (closed.ok) return void (await until('the end of the class', () => host.closed))
-    const ended = await host.command({ kind: 'end' })
+    const closed = await instructor.command({ kind: 'close' })
+    if (closed.ok) return void (await until('the end of the class', () => instructor.closed))
+    const ended = await instructor.command({ kind: 'end' })
     reasons.push(
-      `round ${host.lobby.round}, ${host.lobby.phase}: ${closed.reason} ${ended.ok ? 'Ended.' : ended.reason}`,
+      `round ${instructor.lobby.round}, ${instructor.lobby.phase}: ${closed.reason} ${ended.ok ? 'Ended.' : ended.reason}`,
     )
     await new Promise(wake => {
       setTimeout(wake, 100)

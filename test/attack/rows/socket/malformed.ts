@@ -61,10 +61,10 @@ export const malformed: Attack = {
   async run({ victim: { url } }) {
     const {
       opened: { code },
-      host,
+      instructor,
       students: [ada],
     } = await classOf(url, 1)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     let token: string | undefined
     for (const [what, [bytes, expected]] of Object.entries(FRAMES)) {
       const eve = await RawLine.join(url, code, studentAs('Eve', token))

@@ -14,10 +14,10 @@ export const pollution: Attack = {
     const { url } = victim
     const {
       opened: { code, secret },
-      host,
+      instructor,
       students: [ada],
     } = await classOf(url, 1)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     const post = async (path: string, body: unknown): Promise<number> =>
       (
         await fetch(url + path, {

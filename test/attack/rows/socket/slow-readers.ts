@@ -19,7 +19,7 @@ export const slowReaders: Attack = {
     const { url } = victim
     const {
       opened: { code, secret },
-      host,
+      instructor,
     } = await classOf(url, 0)
     const before = await victim.health()
     const beganMs = performance.now()
@@ -37,7 +37,7 @@ export const slowReaders: Attack = {
       line.socket.pause()
       lines.push(line)
     }
-    await startRound(host, 7)
+    await startRound(instructor, 7)
     let turn = 0
     const asking = setInterval(() => {
       turn++
@@ -64,7 +64,7 @@ export const slowReaders: Attack = {
     for (const line of lines) line.end()
     foiled(heldMb < HELD_MB_MAX, `the server held ${heldMb.toFixed(0)} MB for them`)
     foiled(grownMb < GROWTH_MB_MAX, `the server kept ${grownMb.toFixed(0)} MB for them`)
-    foiled(host.closed === null, 'their instructor was cut off with them')
+    foiled(instructor.closed === null, 'their instructor was cut off with them')
     return `all ${READERS} were cut off within ${tookS.toFixed(0)} s; the server held ${heldMb.toFixed(0)} MB for them`
   },
 }

@@ -25,10 +25,10 @@ export const unfoldingFrame: Attack = {
     const victim = await another()
     const {
       opened: { code },
-      host,
+      instructor,
       students: [ada],
     } = await classOf(victim.url, 1)
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     const eve = await RawLine.join(victim.url, code, { role: 'student', name: 'Eve' })
     const list = new Raw(unfolding(DEEP))
     for (const body of [
@@ -43,7 +43,7 @@ export const unfoldingFrame: Attack = {
     })
     await until('an answer', () => eve.isOver || eve.count('nack') === 3)
     await done(ada!.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
-    foiled(host.closed === null, 'the instructor was cut off')
+    foiled(instructor.closed === null, 'the instructor was cut off')
     eve.end()
     return 'refused at once'
   },

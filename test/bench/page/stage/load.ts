@@ -65,5 +65,5 @@ function scene(): StageScene {
   }
 }
 
-const host = document.getElementById('stage')
-if (host !== null) mountStage(host, { scene, renderer, theme: 'dark' })
+const container = document.getElementById('stage')
+if (container !== null) mountStage(container, { scene, renderer, theme: 'dark' })

@@ -12,7 +12,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 
 /** A variant of the mission that allows clock faults. */
 const bendable: Mission = { ...(scenarios['election'] as Mission), bentClocks: true }
@@ -84,9 +84,9 @@ const wordsOf = (value: ComponentChildren): string =>
 
 test('lists clocks that remain skewed after a fault ends, and resets them with one button', () => {
   const cluster = bent()
-  const sent: HostCommand[] = []
+  const sent: InstructorCommand[] = []
   const session = {
-    command: (command: HostCommand) => {
+    command: (command: InstructorCommand) => {
       sent.push(command)
       return Promise.resolve(true)
     },

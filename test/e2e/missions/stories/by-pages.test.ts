@@ -17,15 +17,15 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
     seed = luck[mission] ?? 0
     return beginMission(at, mission, level, nodes, 10)
   }
-  const end = (host: Page, student: Page): Promise<Page> => endMission(at, host, student)
+  const end = (instructor: Page, student: Page): Promise<Page> => endMission(at, instructor, student)
 
   test('heartbeat: warns about a premature suspicion, reports the violation and allows trusting again', async () => {
     const {
-      host,
+      instructor,
       students: [ada, bo],
     } = await begin('heartbeat', 'L1')
     if (ada === undefined || bo === undefined) throw new Error('two students')
-    await host.getByRole('radio', { name: '4x' }).click()
+    await instructor.getByRole('radio', { name: '4x' }).click()
     await expect.poll(() => ada.locator('.waits li').count()).toBe(4)
     expect(await ada.getByText('Customers ask you').count()).toBe(0)
     await ada.locator('.slip', { hasText: 'beats' }).first().waitFor()
@@ -49,12 +49,12 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
         async () => {
           await ada.waitForTimeout(WARNED_MS_LEAST)
           await suspect.click()
-          return host.locator('.feed .breach', { hasText: 'suspicion-earned' }).count()
+          return instructor.locator('.feed .breach', { hasText: 'suspicion-earned' }).count()
         },
         { timeout: 60_000 },
       )
       .toBeGreaterThan(0)
-    await host.locator('.lamp-broken', { hasText: 'suspicion-earned' }).waitFor()
+    await instructor.locator('.lamp-broken', { hasText: 'suspicion-earned' }).waitFor()
     // She may also have suspected peers that she had never heard from, which gives no warning.
     await expect
       .poll(
@@ -70,7 +70,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
         { timeout: 60_000, interval: 200 },
       )
       .toContain('nobody')
-    const replay = await end(host, ada)
+    const replay = await end(instructor, ada)
     // This mission has no clients, so the debrief shows its own metrics.
     await ada.locator('.debrief .policy-figures tr', { hasText: 'False alarms a minute' }).waitFor()
     await replay
@@ -80,8 +80,8 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
   })
 
   test('quorum-store: queries the replicas, then reads or writes and replies to the client', async () => {
-    const { host, students } = await begin('quorum-store', 'L2')
-    await host.getByRole('radio', { name: '2x' }).click()
+    const { instructor, students } = await begin('quorum-store', 'L2')
+    await instructor.getByRole('radio', { name: '2x' }).click()
     // Use whichever student gets a request first; clients may go to the bots for a while.
     const asked = await Promise.any(
       students.map(async page => {
@@ -107,7 +107,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
       await asked.waitForTimeout(WARNED_MS_LEAST)
     }
     await asked.locator('.answers li').first().waitFor()
-    const replay = await end(host, asked)
+    const replay = await end(instructor, asked)
     expect(await replay.locator('body').innerText()).not.toContain('undefined')
   })
   test(
@@ -115,14 +115,14 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
     { timeout: 240_000 },
     async () => {
       const {
-        host,
+        instructor,
         students: [ada, bo],
       } = await begin('logical-clocks', 'L2', 3)
       if (ada === undefined || bo === undefined) throw new Error('two students')
       const hot = (page: Page) => page.locator('.ticket-hot')
       const stamp = (page: Page) => hot(page).getByRole('button', { name: /Stamp and send/ })
       const row = (page: Page) => hot(page).locator('.key-in-row')
-      await host.getByRole('radio', { name: '4x' }).click()
+      await instructor.getByRole('radio', { name: '4x' }).click()
       /**
        * Timestamps both students' operations until a client asks one of them which of two came first. Returns that
        * student's page.
@@ -164,26 +164,26 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
         await expect.poll(() => page.locator('.answers li').first().innerText()).not.toBe(before)
         return page.locator('.answers li').first().innerText()
       }
-      const wrongs = (): Promise<number> => host.locator('.feed .breach', { hasText: 'right-answer' }).count()
-      const slow = (): Promise<void> => host.getByRole('radio', { name: '0.5x' }).click()
+      const wrongs = (): Promise<number> => instructor.locator('.feed .breach', { hasText: 'right-answer' }).count()
+      const slow = (): Promise<void> => instructor.getByRole('radio', { name: '0.5x' }).click()
 
       let asked = await untilAsked()
       await slow()
       // A button ignores presses just after it appears.
       await asked.waitForTimeout(STEADY_MS)
       expect(await answer(asked, true)).toMatch(/is (before|after)|are concurrent/)
-      await host.waitForTimeout(500)
+      await instructor.waitForTimeout(500)
       expect(await wrongs()).toBe(0)
-      await host.locator('.lamp-kept', { hasText: 'right-answer' }).waitFor()
+      await instructor.locator('.lamp-kept', { hasText: 'right-answer' }).waitFor()
 
-      await host.getByRole('radio', { name: '4x' }).click()
+      await instructor.getByRole('radio', { name: '4x' }).click()
       asked = await untilAsked()
       await slow()
       await asked.waitForTimeout(STEADY_MS)
       expect(await answer(asked, false)).toMatch(/is (before|after)|are concurrent/)
-      await host.locator('.lamp-broken', { hasText: 'right-answer' }).waitFor()
+      await instructor.locator('.lamp-broken', { hasText: 'right-answer' }).waitFor()
       expect(await wrongs()).toBe(1)
-      const replay = await end(host, ada)
+      const replay = await end(instructor, ada)
       expect(await replay.locator('body').innerText()).not.toContain('undefined')
     },
   )

@@ -13,12 +13,12 @@ import { fitsAt, laptop, low, site } from '../../browser.ts'
 const SEED = 39
 
 /** Steps the paused simulation until each of `nodes` has received a bank request. */
-async function stepUntilAsked(host: TestPage, nodes: readonly string[]): Promise<void> {
+async function stepUntilAsked(instructor: TestPage, nodes: readonly string[]): Promise<void> {
   const isAsked = (node: string): boolean =>
-    factsOf(host, 0).some(
+    factsOf(instructor, 0).some(
       fact => fact.kind === 'requested' && fact.node === node && ['withdraw', 'balance'].includes(fact.operation.kind),
     )
-  while (!nodes.every(isAsked)) await done(host.command({ kind: 'step', cluster: 0 }))
+  while (!nodes.every(isAsked)) await done(instructor.command({ kind: 'step', cluster: 0 }))
 }
 
 async function press(page: Page, label: RegExp): Promise<void> {
@@ -33,21 +33,21 @@ describe.skipIf(needs('chromium'))('cap', () => {
 
   test("shows the class's costs on the buttons during a partition and charges them in the debrief", async () => {
     const { code, secret } = await openAt(at.served.url)
-    const host = await joinAt(at.served.url, code, { role: 'host', secret })
+    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
     const ann = await at.visit(`/play?code=${code}#name=Ann`)
-    await until('Ann', () => host.lobby.here === 1)
+    await until('Ann', () => instructor.lobby.here === 1)
     const bo = await at.visit(`/play?code=${code}#name=Bo`)
-    await until('Bo', () => host.lobby.here === 2)
+    await until('Bo', () => instructor.lobby.here === 2)
     const chosen = { refusedCosts: 7, markedCosts: 3, wrongCosts: 9 }
-    await done(host.command({ kind: 'set-up', scenario: 'cap', level: 'L2', clusterSize: 3, chosen }))
-    await done(host.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'cap', level: 'L2', clusterSize: 3, chosen }))
+    await done(instructor.command({ kind: 'brief' }))
     await ann.getByText('A refusal costs 7. “So far” takes off 3.').waitFor()
-    await done(host.command({ kind: 'start', chaos: false }))
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'pause' }))
     await done(
-      host.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
+      instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
-    await stepUntilAsked(host, ['A', 'B'])
+    await stepUntilAsked(instructor, ['A', 'B'])
     for (const page of [ann, bo]) await page.locator('.drawing').getByText('One account, 3 parts').waitFor()
     await ann.locator('.ticket-hot').getByText('−9 if overdrawn').waitFor()
     await ann.locator('.drawing').getByText('15 more').waitFor()
@@ -55,23 +55,23 @@ describe.skipIf(needs('chromium'))('cap', () => {
     expect(await barriers(ann)).toEqual([])
 
     // Actions are disabled while paused. At this speed a client waits for more than a minute.
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
-    await done(host.command({ kind: 'resume' }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'resume' }))
     await press(ann, /Refuse.*costs 7/)
     await press(bo, /so far.*costs 2/)
     const replyOf = (node: string): Promise<FactOf<'replied'>> =>
       until(`an answer of ${node}`, () =>
-        factsOf(host, 0)
+        factsOf(instructor, 0)
           .flatMap(fact => (fact.kind === 'replied' && fact.node === node ? fact : []))
           .find(({ reply }) => ['refused', 'balance'].includes(reply.kind)),
       )
     const replies = (await Promise.all(['A', 'B'].map(replyOf))).map(({ reply }) => reply as Reply)
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     expect(replies).toMatchObject([{ kind: 'refused' }, { kind: 'balance', isSure: false }])
     for (const page of [ann, bo]) await page.getByText('Refused, marked or missing answers cost 10.').waitFor()
     await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
     // The debrief survives a reload, even after the next mission has been selected.
-    await done(host.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 3 }))
     await ann.reload()
     await ann.getByText('You refused to pay 35, with a part of 20.').first().waitFor()
   })

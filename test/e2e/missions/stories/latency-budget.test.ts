@@ -12,8 +12,8 @@ describe.skipIf(needs('chromium'))('latency-budget in a class', () => {
   const at = site('latency-budget', () => ({ newSeed: () => 1 }))
 
   /** Starts a paused round without faults, with Ada and Bo. */
-  async function begin(level: Level): Promise<{ host: TestPage; ada: Page; bo: Page }> {
-    const { opened, host } = await classOf(at.served.url, 0)
+  async function begin(level: Level): Promise<{ instructor: TestPage; ada: Page; bo: Page }> {
+    const { opened, instructor } = await classOf(at.served.url, 0)
     const join = async (name: string): Promise<Page> => {
       const page = await at.visit(`/?code=${opened.code}`)
       await page.getByLabel('Your name').fill(name)
@@ -22,75 +22,75 @@ describe.skipIf(needs('chromium'))('latency-budget in a class', () => {
       return page
     }
     const [ada, bo] = [await join('Ada'), await join('Bo')]
-    await done(host.command({ kind: 'set-up', scenario: 'latency-budget', level, clusterSize: 5 }))
-    await done(host.command({ kind: 'brief' }))
-    await done(host.command({ kind: 'start', chaos: false }))
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'set-up', scenario: 'latency-budget', level, clusterSize: 5 }))
+    await done(instructor.command({ kind: 'brief' }))
+    await done(instructor.command({ kind: 'start', chaos: false }))
+    await done(instructor.command({ kind: 'pause' }))
     for (const page of [ada, bo]) await page.locator('.dock').waitFor()
-    return { host, ada, bo }
+    return { instructor, ada, bo }
   }
 
   /** Runs at quarter speed during `pressKeys`, because actions are disabled while paused. */
-  async function slowly(host: TestPage, pages: readonly Page[], keys: () => Promise<void>): Promise<void> {
+  async function slowly(instructor: TestPage, pages: readonly Page[], keys: () => Promise<void>): Promise<void> {
     await pages[0]?.waitForTimeout(STEADY_MS)
-    await done(host.command({ kind: 'speed', speed: 0.25 }))
-    await done(host.command({ kind: 'resume' }))
+    await done(instructor.command({ kind: 'speed', speed: 0.25 }))
+    await done(instructor.command({ kind: 'resume' }))
     for (const page of pages) await page.locator('.stopped').waitFor({ state: 'detached' })
     await keys()
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'pause' }))
   }
 
   test('at L2, both students hedge, reply with a full page and see the debrief', async () => {
-    const { host, ada, bo } = await begin('L2')
-    const count = (holds: (fact: Fact) => boolean): number => factsOf(host, 0).filter(holds).length
+    const { instructor, ada, bo } = await begin('L2')
+    const count = (holds: (fact: Fact) => boolean): number => factsOf(instructor, 0).filter(holds).length
     const byHand = (kind: string): number =>
       count(fact => fact.kind === 'acted' && fact.rule === null && fact.action.kind === kind)
     const ticket = (page: Page, text: string) => page.locator('.ticket-hot', { hasText: text })
     const bothPress = (key: string, kind: string): Promise<void> =>
-      slowly(host, [ada, bo], async () => {
+      slowly(instructor, [ada, bo], async () => {
         for (const page of [ada, bo]) await page.keyboard.press(key)
         await until(kind, () => byHand(kind) === 2)
       })
-    await done(host.command({ kind: 'stand-in', afterS: 0 }))
+    await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
     // Step until each student has a client request.
     while (!['A', 'B'].every(id => count(({ kind, node }) => kind === 'requested' && node === id) > 0)) {
-      const known = factsOf(host, 0).length
-      await done(host.command({ kind: 'step', cluster: 0 }))
-      await until('the step', () => factsOf(host, 0).length > known)
+      const known = factsOf(instructor, 0).length
+      await done(instructor.command({ kind: 'step', cluster: 0 }))
+      await until('the step', () => factsOf(instructor, 0).length > known)
     }
     for (const page of [ada, bo]) await ticket(page, 'Ask the other').waitFor()
     expect(await ada.locator('.drawing svg').getAttribute('aria-label')).toMatch(/^Page \d+: \d of 3/)
     await bothPress('3', 'hedge')
 
-    await done(host.command({ kind: 'speed', speed: 4 }))
-    await done(host.command({ kind: 'resume' }))
+    await done(instructor.command({ kind: 'speed', speed: 4 }))
+    await done(instructor.command({ kind: 'resume' }))
     for (const page of [ada, bo]) await ticket(page, 'All three parts are here').waitFor()
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'pause' }))
     await bothPress('1', 'whole')
     // A bet may be hiding the latest outcomes.
     for (const page of [ada, bo])
       await page.locator('.answers li', { hasText: /page \d+, whole/ }).waitFor({ state: 'attached' })
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
     for (const page of [ada, bo]) await page.locator('.reveal-story').waitFor()
   })
 
   test("at L3, both students see the cluster's histogram, which resets when one moves a slider", async () => {
-    const { host, ada, bo } = await begin('L3')
+    const { instructor, ada, bo } = await begin('L3')
     const summary = (page: Page) => page.locator('.drawing svg').getAttribute('aria-label')
-    const answers = (): number => factsOf(host, 0).filter(({ kind }) => kind === 'replied').length
-    await done(host.command({ kind: 'resume' }))
+    const answers = (): number => factsOf(instructor, 0).filter(({ kind }) => kind === 'replied').length
+    await done(instructor.command({ kind: 'resume' }))
     await until('some pages', () => answers() >= 5)
-    await done(host.command({ kind: 'pause' }))
+    await done(instructor.command({ kind: 'pause' }))
     for (const page of [ada, bo]) {
       await expect.poll(async () => (await summary(page))?.startsWith(`${answers()} pages at these`)).toBe(true)
       expect(await page.locator('.drawing .mark-box').count()).toBe(answers())
     }
-    await slowly(host, [ada, bo], async () => {
+    await slowly(instructor, [ada, bo], async () => {
       await ada.keyboard.press('1')
       await ada.keyboard.press('ArrowLeft')
       await expect.poll(() => bo.getByRole('slider', { name: 'Ask the other after' }).inputValue()).toBe('39000')
     })
     await expect.poll(() => summary(bo)).toBe('0 pages at these settings.')
-    await done(host.command({ kind: 'end' }))
+    await done(instructor.command({ kind: 'end' }))
   })
 })

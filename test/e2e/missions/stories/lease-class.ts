@@ -15,13 +15,13 @@ export async function press(page: Page, key: string): Promise<void> {
  */
 export async function grantedInClass(at: ReturnType<typeof site>) {
   const { code, secret } = await openAt(at.served.url)
-  const host = await joinAt(at.served.url, code, { role: 'host', secret })
-  const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
+  const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
+  const command = (given: Parameters<typeof instructor.command>[0]) => done(instructor.command(given))
   const [one, other] = await Promise.all([
     at.visit(`/play?code=${code}#name=Ada`),
     at.visit(`/play?code=${code}#name=Bo`),
   ])
-  await until('both', () => host.lobby.here === 2)
+  await until('both', () => instructor.lobby.here === 2)
   await command({ kind: 'set-up', scenario: 'lease', level: 'L2', clusterSize: 4, minutes: 20 })
   await command({ kind: 'stand-in', afterS: 0 })
   await command({ kind: 'brief' })

@@ -12,12 +12,12 @@ export async function beginMission(
   level: Level,
   nodes?: number,
   minutes?: number,
-): Promise<{ host: Page; students: Page[] }> {
-  const host = await at.visit('/host')
-  await host.getByLabel('Name of the class').fill(mission)
-  await host.getByRole('button', { name: 'Open the class' }).click()
-  await host.getByText(mission).first().waitFor()
-  const code = new URL(host.url()).hash.slice(1)
+): Promise<{ instructor: Page; students: Page[] }> {
+  const instructor = await at.visit('/host')
+  await instructor.getByLabel('Name of the class').fill(mission)
+  await instructor.getByRole('button', { name: 'Open the class' }).click()
+  await instructor.getByText(mission).first().waitFor()
+  const code = new URL(instructor.url()).hash.slice(1)
   const students: Page[] = []
   for (const name of ['Ada', 'Bo']) {
     const page = await at.visit(`/?code=${code}`)
@@ -26,27 +26,27 @@ export async function beginMission(
     await page.locator('.meet-node').waitFor()
     students.push(page)
   }
-  await host.getByLabel('Mission').selectOption(mission)
-  await host.getByRole('radiogroup', { name: 'Help level' }).getByRole('radio', { name: level }).click()
+  await instructor.getByLabel('Mission').selectOption(mission)
+  await instructor.getByRole('radiogroup', { name: 'Help level' }).getByRole('radio', { name: level }).click()
   if (nodes !== undefined)
-    await host
+    await instructor
       .getByRole('radiogroup', { name: 'Nodes' })
       .getByRole('radio', { name: String(nodes) })
       .click()
-  if (minutes !== undefined) await host.locator('.setup-minutes').selectOption(String(minutes))
-  await host.getByRole('radio', { name: 'Only you' }).click()
-  await host.getByRole('button', { name: 'Brief the class' }).click()
+  if (minutes !== undefined) await instructor.locator('.setup-minutes').selectOption(String(minutes))
+  await instructor.getByRole('radio', { name: 'Only you' }).click()
+  await instructor.getByRole('button', { name: 'Brief the class' }).click()
   for (const page of students) await page.locator('.briefing-rules').waitFor()
-  await host.getByRole('button', { name: 'Start the round' }).click()
-  await host.locator('.stage canvas').waitFor()
+  await instructor.getByRole('button', { name: 'Start the round' }).click()
+  await instructor.locator('.stage canvas').waitFor()
   for (const page of students) await page.locator('.dock').waitFor()
-  return { host, students }
+  return { instructor, students }
 }
 
 /** Ends the round and opens its replay from the student's link. */
-export async function endMission(at: Site, host: Page, student: Page): Promise<Page> {
-  await host.getByRole('button', { name: 'End', exact: true }).click()
-  await host.getByRole('button', { name: 'Really end' }).click()
+export async function endMission(at: Site, instructor: Page, student: Page): Promise<Page> {
+  await instructor.getByRole('button', { name: 'End', exact: true }).click()
+  await instructor.getByRole('button', { name: 'Really end' }).click()
   const path = (await student.getByRole('link', { name: /Watch/ }).getAttribute('href')) ?? ''
   const replay = await at.visit(path)
   await replay.locator('.replay-digest[data-digest]').waitFor()

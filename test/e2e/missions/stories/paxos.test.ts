@@ -10,12 +10,12 @@ describe.skipIf(needs('chromium'))('paxos in a class', () => {
 
   test('blames the proposer who ignores an accepted value, although the acceptor accepts correctly', async () => {
     const { code, secret } = await openAt(at.served.url)
-    const host = await joinAt(at.served.url, code, { role: 'host', secret })
-    const command = (given: Parameters<typeof host.command>[0]) => done(host.command(given))
+    const instructor = await joinAt(at.served.url, code, { role: 'host', secret })
+    const command = (given: Parameters<typeof instructor.command>[0]) => done(instructor.command(given))
     const proposer = await at.visit(`/play?code=${code}#name=Ada`)
-    await until('Ada', () => host.lobby.here === 1)
+    await until('Ada', () => instructor.lobby.here === 1)
     const acceptor = await at.visit(`/play?code=${code}#name=Bo`)
-    await until('Bo', () => host.lobby.here === 2)
+    await until('Bo', () => instructor.lobby.here === 2)
     await command({ kind: 'set-up', scenario: 'paxos', level: 'L2', clusterSize: 3, minutes: 20 })
     await command({ kind: 'stand-in', afterS: 0 })
     await command({ kind: 'brief' })

@@ -12,7 +12,7 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
 
   test('quorum-store: changing W by keyboard updates the node and the metrics', async () => {
     const {
-      host,
+      instructor,
       students: [ada, bo],
     } = await beginMission(at, 'quorum-store', 'L3', undefined, minutes)
     if (ada === undefined || bo === undefined) throw new Error('two students')
@@ -49,15 +49,15 @@ describe.skipIf(needs('chromium'))('quorum sizes at L3', () => {
     // The runbook's table of quorum costs must fit at every size. It appears four simulated minutes in, so close the
     // students' pages meanwhile.
     for (const page of [ada, bo]) await page.goto('about:blank')
-    await host.locator('.runbook-table').waitFor({ timeout: 60_000 })
-    expect(await host.locator('.runbook-table tbody tr').count()).toBe(5)
+    await instructor.locator('.runbook-table').waitFor({ timeout: 60_000 })
+    expect(await instructor.locator('.runbook-table tbody tr').count()).toBe(5)
     for (const size of [laptop, low]) {
-      await host.setViewportSize(size)
+      await instructor.setViewportSize(size)
       await expect
         .poll(async () => {
           const [table, column] = [
-            await host.locator('.runbook-table').boundingBox(),
-            await host.locator('.cockpit-judge').boundingBox(),
+            await instructor.locator('.runbook-table').boundingBox(),
+            await instructor.locator('.cockpit-judge').boundingBox(),
           ]
           return (
             table !== null &&

@@ -27,14 +27,16 @@ describe('class questions', () => {
   })
 
   test('pauses the round, counts each answer once and hides the tally until the vote closes', async () => {
-    const { host, students } = await classOf(served.url, 3)
+    const { instructor, students } = await classOf(served.url, 3)
     const [ann, bob, cyd] = students as [TestPage, TestPage, TestPage]
-    await startRound(host, 3)
-    expect(await host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'A'] })).toMatchObject({ ok: false })
-    await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
-    expect(host.lobby.paused).toBe(true)
+    await startRound(instructor, 3)
+    expect(await instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'A'] })).toMatchObject({
+      ok: false,
+    })
+    await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
+    expect(instructor.lobby.paused).toBe(true)
     await until('the question everywhere', () => students.every(one => lastQuestion(one)?.open === true))
-    expect(await host.command({ kind: 'ask', text: 'Another?', options: ['x', 'y'] })).toMatchObject({
+    expect(await instructor.command({ kind: 'ask', text: 'Another?', options: ['x', 'y'] })).toMatchObject({
       ok: false,
       reason: 'A question is open already. Close it first.',
     })
@@ -45,8 +47,8 @@ describe('class questions', () => {
     expect(await answer(bob, 1, 1, 1, 70)).toEqual({ ok: true })
     expect(await answer(bob, 2, 1, 7)).toMatchObject({ ok: false })
     expect(await answer(bob, 3, 9, 1)).toEqual({ ok: false, reason: 'This question is closed.' })
-    await until("the tally on the host's page", () => lastQuestion(host)?.answered === 2)
-    expect(lastQuestion(host)).toMatchObject({
+    await until("the tally on the host's page", () => lastQuestion(instructor)?.answered === 2)
+    expect(lastQuestion(instructor)).toMatchObject({
       asked: 3,
       tally: [
         { count: 0, confidence: null },
@@ -57,26 +59,26 @@ describe('class questions', () => {
     expect(lastQuestion(ann)).toMatchObject({ own: { option: 1, confidence: 50 }, tally: null, answered: 1 })
     // An uninvolved student receives no frames.
     expect(framesOf(cyd.room.sessionId)).toHaveLength(before)
-    await done(host.command({ kind: 'close-question' }))
+    await done(instructor.command({ kind: 'close-question' }))
     await until('the tally everywhere', () => students.every(one => lastQuestion(one)?.tally?.[1]?.count === 2))
     expect(await answer(cyd, 1, 1, 0)).toEqual({ ok: false, reason: 'This question is closed.' })
-    await done(host.command({ kind: 'resume' }))
+    await done(instructor.command({ kind: 'resume' }))
     await until(
       'the question to be gone',
-      () => students.every(one => lastQuestion(one) === null) && lastQuestion(host) === null,
+      () => students.every(one => lastQuestion(one) === null) && lastQuestion(instructor) === null,
     )
-    expect(host.lobby.paused).toBe(false)
+    expect(instructor.lobby.paused).toBe(false)
   })
 
   test('stores each answer in the recording', async () => {
-    const { opened, host, students } = await classOf(served.url, 1)
-    await startRound(host, 3)
-    await done(host.command({ kind: 'ask', text: 'What will B answer?', options: ['blue', 'nothing'] }))
+    const { opened, instructor, students } = await classOf(served.url, 1)
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'ask', text: 'What will B answer?', options: ['blue', 'nothing'] }))
     await until('the question', () => lastQuestion(students[0]!)?.open === true)
     const { n } = lastQuestion(students[0]!)!
     await done(answer(students[0]!, 1, n, 1, 95))
-    await done(host.command({ kind: 'end' }))
-    const { recordings } = await host.first('recordings')
+    await done(instructor.command({ kind: 'end' }))
+    const { recordings } = await instructor.first('recordings')
     const { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
     const inputs = text.split('\n').filter(line => line.includes('"prediction"'))
     expect(inputs).toHaveLength(1)
@@ -88,38 +90,38 @@ describe('class questions', () => {
   })
 
   test('accepts answers after a round, with or without a seat, until the next briefing', async () => {
-    const { host, students, opened } = await classOf(served.url, 2)
+    const { instructor, students, opened } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
-    await startRound(host, 3)
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
-    await done(host.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] }))
     await until('the question everywhere', () => students.every(one => lastQuestion(one)?.open === true))
     const { n } = lastQuestion(ann)!
     await done(answer(ann, 1, n, 0, 95))
     await done(answer(ann, 2, n, 1, 50))
     expect(lastQuestion(ann)).toMatchObject({ own: { option: 1, confidence: 50 }, tally: null })
     expect(lastQuestion(bob)).toMatchObject({ own: null, tally: null })
-    await until("the tally on the host's page", () => lastQuestion(host)?.answered === 1)
-    expect(lastQuestion(host)).toMatchObject({ asked: 2, tally: [{ count: 0 }, { count: 1, confidence: 50 }] })
+    await until("the tally on the host's page", () => lastQuestion(instructor)?.answered === 1)
+    expect(lastQuestion(instructor)).toMatchObject({ asked: 2, tally: [{ count: 0 }, { count: 1, confidence: 50 }] })
     await joinAt(served.url, opened.code, { role: 'student', name: 'Cyd' })
-    await until('one more to be waited for', () => lastQuestion(host)?.asked === 3)
-    await done(host.command({ kind: 'close-question' }))
+    await until('one more to be waited for', () => lastQuestion(instructor)?.asked === 3)
+    await done(instructor.command({ kind: 'close-question' }))
     await until('the tally everywhere', () => students.every(one => lastQuestion(one)?.tally?.[1]?.count === 1))
-    await done(host.command({ kind: 'brief' }))
-    await until('the question to be gone', () => [host, ...students].every(one => lastQuestion(one) === null))
+    await done(instructor.command({ kind: 'brief' }))
+    await until('the question to be gone', () => [instructor, ...students].every(one => lastQuestion(one) === null))
   })
 
   test('records crash predictions under one question number per crash, without notifying others', async () => {
-    const { host, students } = await classOf(served.url, 2)
+    const { instructor, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
-    await startRound(host, 3)
+    await startRound(instructor, 3)
     // A prediction is refused while the node is up.
     expect(await answer(ann, 1, null, 0)).toEqual({ ok: false, reason: 'This question is closed.' })
     const crash = async (): Promise<void> => {
       const before = ann.all('crashed').length
       await done(
-        host.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }),
+        instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['A'] }, durationMs: 20_000 }),
       )
       await until('the crash', () => ann.all('crashed').length > before)
     }
@@ -133,8 +135,8 @@ describe('class questions', () => {
     await until('the restart', () => ann.all('self').length > selves)
     await crash()
     await done(answer(ann, 5, null, 1))
-    await done(host.command({ kind: 'end' }))
-    const { recordings } = await host.first('recordings')
+    await done(instructor.command({ kind: 'end' }))
+    const { recordings } = await instructor.first('recordings')
     const text = await (await fetch(`${served.url}/api/recordings/${recordings[0]!.id}`)).text()
     const inputs = text
       .split('\n')
@@ -165,10 +167,10 @@ describe('class questions after SIGKILL', () => {
   test('restores the question and its answers, which can still be changed', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
-    const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ann' })
-    await startRound(host, 3)
-    await done(host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'] }))
     await until('the question', () => lastQuestion(student)?.open === true)
     await done(answer(student, 1, 1, 0, 50))
     first.child.kill('SIGKILL')
@@ -187,12 +189,12 @@ describe('class questions after SIGKILL', () => {
   test('restores a question and its answers from the debrief', async () => {
     const first = await programs.serve()
     const opened = await openAt(first.url)
-    const host = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
+    const instructor = await joinAt(first.url, opened.code, { role: 'host', secret: opened.secret })
     const student = await joinAt(first.url, opened.code, { role: 'student', name: 'Ann' })
-    await startRound(host, 3)
-    await done(host.command({ kind: 'end' }))
-    await until('the debrief', () => host.lobby.phase === 'debrief')
-    await done(host.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
+    await startRound(instructor, 3)
+    await done(instructor.command({ kind: 'end' }))
+    await until('the debrief', () => instructor.lobby.phase === 'debrief')
+    await done(instructor.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] }))
     await until('the question', () => lastQuestion(student)?.open === true)
     await done(answer(student, 1, lastQuestion(student)!.n, 1, 75))
     first.child.kill('SIGKILL')

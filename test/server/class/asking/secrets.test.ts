@@ -47,27 +47,36 @@ const counts = (tally: readonly { count: number }[] | null | undefined) => tally
 test.each(['lobby', 'round'])(
   'in the %s, hides votes and the right answer until disclosed, across a second vote and a restart',
   async phase => {
-    const { opened, host, students } = await classOf(served.url, 2)
+    const { opened, instructor, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
-    if (phase === 'round') await startRound(host, 3)
+    if (phase === 'round') await startRound(instructor, 3)
     const wall = async () => (await ask(served.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
     const heard = async (page: TestPage) => textOf(framesOf(page.room.sessionId)) + (await wall())
     await done(
-      host.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B'], right: { option: 0, why: 'Secret one' } }),
+      instructor.command({
+        kind: 'ask',
+        text: 'Who leads?',
+        options: ['A', 'B'],
+        right: { option: 0, why: 'Secret one' },
+      }),
     )
     await Promise.all([vote(ann, 1, 0), vote(bob, 1, 0)])
-    await done(host.command({ kind: 'close-question', shows: 'nothing' }))
-    await done(host.command({ kind: 'mark-answer', right: { option: 1, why: 'Secret two' } }))
-    expect(lastQuestion(host)).toMatchObject({ shows: 'nothing', tally: [{ count: 2 }, {}], right: { option: 1 } })
-    await done(host.command({ kind: 'vote-again' }))
+    await done(instructor.command({ kind: 'close-question', shows: 'nothing' }))
+    await done(instructor.command({ kind: 'mark-answer', right: { option: 1, why: 'Secret two' } }))
+    expect(lastQuestion(instructor)).toMatchObject({
+      shows: 'nothing',
+      tally: [{ count: 2 }, {}],
+      right: { option: 1 },
+    })
+    await done(instructor.command({ kind: 'vote-again' }))
     await vote(ann, 2, 1)
     expect(await heard(ann)).toMatch(/Who leads/)
     expect(await heard(ann)).not.toMatch(/Secret|why(?!Paused)|count/)
 
-    const [hostAgain, annAgain] = await restart(opened, ann)
-    await until('both votes', () => counts(lastQuestion(hostAgain)?.tally)?.[1] === 1)
+    const [instructorAgain, annAgain] = await restart(opened, ann)
+    await until('both votes', () => counts(lastQuestion(instructorAgain)?.tally)?.[1] === 1)
     expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)|count/)
-    await done(hostAgain.command({ kind: 'close-question' }))
+    await done(instructorAgain.command({ kind: 'close-question' }))
     const shown = await until('the votes', () => lastQuestion(annAgain)?.shows === 'votes' && lastQuestion(annAgain))
     expect([counts(shown.first?.tally), counts(shown.tally)]).toEqual([
       [2, 0],
@@ -75,13 +84,13 @@ test.each(['lobby', 'round'])(
     ])
     expect([shown.first?.own?.option, shown.own?.option]).toEqual([0, 1])
     expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)/)
-    await done(hostAgain.command({ kind: 'close-question', shows: 'answer' }))
+    await done(instructorAgain.command({ kind: 'close-question', shows: 'answer' }))
     await until('the answer', () => textOf(framesOf(annAgain.room.sessionId)).includes('Secret two'))
     expect(await wall()).toContain('"right":{"option":1,"why":"Secret two"}')
     if (phase !== 'round') return
 
-    await done(hostAgain.command({ kind: 'end' }))
-    const { recordings } = await hostAgain.first('recordings')
+    await done(instructorAgain.command({ kind: 'end' }))
+    const { recordings } = await instructorAgain.first('recordings')
     const { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
     const read = readRecording(text)
     expect(read.ok && askedIn(read.recording).map(({ answers }) => answers)).toMatchObject([
@@ -92,31 +101,34 @@ test.each(['lobby', 'round'])(
 )
 
 test('counts each survey response once across a restart, discloses nothing early and stores no token', async () => {
-  const { opened, host, students } = await classOf(served.url, 5)
+  const { opened, instructor, students } = await classOf(served.url, 5)
   const [ann] = students as [TestPage]
   const { token } = await ann.first('welcome')
   const told = (key: string) => ask(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
   const before = (choices: readonly number[]) => ({ time: 'before', choices })
-  await done(host.command({ kind: 'survey', time: 'before', open: true }))
+  await done(instructor.command({ kind: 'survey', time: 'before', open: true }))
   await Promise.all([...students, ann].map(page => done(send(page, 'survey', before(RIGHT_OPTIONS)))))
-  expect(await send(host, 'survey', before(RIGHT_OPTIONS))).toEqual({ ok: false, reason: 'Only students answer.' })
-  expect(host.all('sittings').map(one => one.before?.sums)).toEqual(Array(6).fill(null))
+  expect(await send(instructor, 'survey', before(RIGHT_OPTIONS))).toEqual({
+    ok: false,
+    reason: 'Only students answer.',
+  })
+  expect(instructor.all('sittings').map(one => one.before?.sums)).toEqual(Array(6).fill(null))
   expect(JSON.parse((await told(opened.secret)).text)).toEqual({
     before: { open: true, answered: 5, sums: null },
     after: null,
   })
 
-  const [hostAgain, annAgain] = await restart(opened, ann)
+  const [instructorAgain, annAgain] = await restart(opened, ann)
   expect((await annAgain.first('survey')).survey).toEqual({ stage: 'open', time: 'before', hasAnswered: true })
   await done(send(annAgain, 'survey', before(RIGHT_OPTIONS.map(() => 0))))
-  await done(hostAgain.command({ kind: 'survey', time: 'before', open: false }))
-  expect(hostAgain.all('sittings').at(-1)?.before?.sums?.[0]).toEqual([0, 0, 5, 0, 0])
+  await done(instructorAgain.command({ kind: 'survey', time: 'before', open: false }))
+  expect(instructorAgain.all('sittings').at(-1)?.before?.sums?.[0]).toEqual([0, 0, 5, 0, 0])
   expect((await told(token)).status).toBe(403)
 
-  await done(hostAgain.command({ kind: 'survey', time: 'after', open: true }))
+  await done(instructorAgain.command({ kind: 'survey', time: 'after', open: true }))
   await done(send(annAgain, 'survey', { time: 'after', choices: RIGHT_OPTIONS }))
   expect(textOf([ann, annAgain].flatMap(page => framesOf(page.room.sessionId)))).not.toMatch(/right|sums/)
-  await done(hostAgain.command({ kind: 'survey', time: 'after', open: false }))
+  await done(instructorAgain.command({ kind: 'survey', time: 'after', open: false }))
   await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')
 
   // Search every version of the record in the files: receipts are stored, but not the token that derives them.

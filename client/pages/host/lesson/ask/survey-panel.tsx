@@ -7,7 +7,7 @@ import { pathTo } from '../../../../link/page/paths.ts'
 import { texts as all } from '../../../../texts/survey.ts'
 import type { Session } from '../../state/session.ts'
 
-const texts = all.host
+const texts = all.instructor
 
 /** Opens and closes the pre- and post-course surveys, and shows how many students have answered. */
 export function SurveyPanel({ session }: { session: Session }) {

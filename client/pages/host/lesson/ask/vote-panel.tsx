@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { HostCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
 import { Button } from '../../../../components/index.ts'
 import { texts as direct } from '../../../../texts/direct.ts'
@@ -22,8 +22,8 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
   const { open, shows, right, first } = question
   const advice = adviceNow(question)
   const isOver = shows === (right === null ? 'votes' : 'answer')
-  const send = (command: HostCommand) => (): void => void session.command(command)
-  const leave = (command: HostCommand) => (): void => {
+  const send = (command: InstructorCommand) => (): void => void session.command(command)
+  const leave = (command: InstructorCommand) => (): void => {
     session.sheet.value = null
     void session.command(command)
   }

@@ -15,7 +15,7 @@ import { Button } from '../../../../components/index.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
 import { deck } from '../../../../localized/cards.ts'
 import { missionNow } from '../../../../localized/missions.ts'
-import { texts as hostTexts } from '../../../../texts/host.ts'
+import { texts as instructorTexts } from '../../../../texts/host.ts'
 import { texts } from '../../../../texts/session.ts'
 import { cardName, cueName, sheetName, wordsOfStep } from '../names.ts'
 import { begunAt, newCue, replaced } from './edits.ts'
@@ -61,7 +61,7 @@ export function StepFields({ plan, step, onChange }: StepProps) {
               <PositionField
                 mission={missionNow(plan.mission.scenario) ?? {}}
                 value={cue.position}
-                words={hostTexts.setup.position}
+                words={instructorTexts.setup.position}
                 onChange={id => change({ cues: replaced(cues, index, begunAt(cue, id)) })}
               />
             )}
