@@ -91,7 +91,7 @@ export const english = {
     mission: 'Mission',
     position: { label: 'Start from', beginning: 'The beginning' },
     positions: 'Start positions',
-    onWall: 'Put a card on the wall:',
+    onProjector: 'Put a card on the wall:',
     help: 'Help',
     helpLevel: 'Help level',
     nodes: 'Nodes',

@@ -78,7 +78,7 @@ export const english = {
     student: 'as its student had it then. Nothing on it can be pressed.',
     bot: 'as a student would have had it: a bot played here then.',
   },
-  wall: {
+  projector: {
     label: 'Keys',
     button: 'Projector',
     space: 'Space',

@@ -95,7 +95,7 @@ export const english = {
     wrong: (answer: string, right: string): string => `You said “${answer}”. Right was “${right}”.`,
     open: 'The round ended before this was settled.',
   },
-  wall: {
+  projector: {
     at: (time: string): string => `at ${time}`,
     clustersOf: (some: number, all: number): string => `${some} of ${all} clusters:`,
     broke: 'A guarantee broke',

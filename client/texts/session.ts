@@ -87,7 +87,7 @@ export const english = {
     home: ['Ask what is still open.', 'What will you do differently in your own programs?'],
   } satisfies { [Id in ScriptId]: readonly [students: string, say: string] },
   guide: {
-    wall: 'On the wall',
+    projector: 'On the wall',
     students: 'Students',
     say: 'Say',
     afterCard: 'After the card',
@@ -136,7 +136,7 @@ export const english = {
     oneScreen: 'One screen',
     oneScreenWords: 'With a projector as a second screen, open the wall there. With one screen only, press W.',
     notesAgain: 'Back to the notes',
-    openWall: 'Open the wall',
+    openProjector: 'Open the wall',
     here: (count: number): string => `${count} here`,
     openReplay: (cluster: string): string => `Open the replay of ${cluster}`,
     openLab: 'Open the lab',

@@ -234,7 +234,7 @@ export class ClassSession implements Commandable {
     const links = who.rank === 'host' && options.role === 'host' ? keysOf(options.secret) : null
     if (links !== null && this.record.keys === undefined)
       await this.recordStore.change(record =>
-        yes({ ...record, keys: { coHash: hashOf(links.co), wallHash: hashOf(links.wall) } }),
+        yes({ ...record, keys: { coHash: hashOf(links.co), wallHash: hashOf(links.projector) } }),
       )
     this.#admitted(options)
     if (!this.allowances.takeOpening(who.rank, performance.now()))

@@ -9,7 +9,7 @@ import type { Cluster } from '../round/cluster/cluster.ts'
  * Minimum interval between updates to students while the round runs, in wall-clock ms. It is just below the 500 ms of
  * the regular tick, so only the additional calls between ticks are throttled.
  */
-const TELL_WALL_MS = 400
+const UPDATE_INTERVAL_MS = 400
 
 /** The mission's metrics for one cluster, computed incrementally by folding new facts on each read. */
 export class ClusterMetrics {
@@ -79,7 +79,7 @@ export class LiveMetrics {
   /** Like `sendToAll`, but throttled while the round is running. Once it stops, the latest values are sent at once. */
   tellAll(wallMs: number): void {
     const { round } = this.#context
-    if (round === null || (round.running && wallMs - this.#toldMs < TELL_WALL_MS)) return
+    if (round === null || (round.running && wallMs - this.#toldMs < UPDATE_INTERVAL_MS)) return
     this.#toldMs = wallMs
     this.tellNow()
   }

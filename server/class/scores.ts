@@ -13,7 +13,7 @@ import { showScores } from '#shared/classroom/asking/questions.ts'
 import type { Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { RequestId } from '#shared/sim/model/types.ts'
 import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
-import type { WallCluster } from '#shared/wire/messages.ts'
+import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import { change } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
@@ -21,14 +21,14 @@ import { ClusterMetrics, LiveMetrics } from './live-figures.ts'
 import type { Round } from '../round/round.ts'
 
 /** Minimum interval between live score updates to students, in wall-clock ms. */
-const TELL_WALL_MS = 1_000
+const UPDATE_INTERVAL_MS = 1_000
 /** Number of recent client requests that the projector view shows. */
 const LAST_MAX = 10
 /** Number of facts folded per step of `foldAhead`. */
 const FACTS_PER_STEP = 200
 
-type Shown = Pick<WallCluster, 'play' | 'score' | 'metrics' | 'broken'>
-type Outcome = NonNullable<WallCluster['play']>['last'][number]
+type Shown = Pick<ProjectorCluster, 'play' | 'score' | 'metrics' | 'broken'>
+type Outcome = NonNullable<ProjectorCluster['play']>['last'][number]
 type RecentRequest = { request: RequestId; replied: number | null; outcome: Outcome }
 
 /**
@@ -41,7 +41,7 @@ class Tally {
   readonly #earned: EarnedWatch
   readonly #trials: TrialsWatch
   readonly #recentRequests: RecentRequest[] = []
-  readonly #broken: (WallCluster['broken'][number] & { severity: Severity })[] = []
+  readonly #broken: (ProjectorCluster['broken'][number] & { severity: Severity })[] = []
   #next = 0
 
   constructor(cluster: Cluster) {
@@ -98,7 +98,7 @@ class Tally {
    * Returns the results for the projector view. Unless `open` is set, it hides the score and the violations, and
    * reports wrong replies as answered, because they would reveal a safety violation.
    */
-  wall(open: boolean): Omit<Shown, 'metrics'> {
+  projectorView(open: boolean): Omit<Shown, 'metrics'> {
     const score = this.score()
     return {
       play: {
@@ -111,17 +111,21 @@ class Tally {
   }
 }
 
-type Results = Pick<Tally, 'score' | 'quality' | 'wall'>
+type Results = Pick<Tally, 'score' | 'quality' | 'projectorView'>
 
 /** Returns a snapshot of a tally's final results that holds no reference to the cluster. */
 function finalOf(tally: Results): Results {
   const score = tally.score()
-  const open = tally.wall(true)
-  const closed = tally.wall(false)
+  const open = tally.projectorView(true)
+  const closed = tally.projectorView(false)
   const qualities: (QualityTold | null)[] = []
   // A callback that captured `tally` would share its scope with the closures below and keep the cluster in memory.
   for (let seat = 0; seat < CLUSTER_SIZE_MAX; seat++) qualities.push(tally.quality(seat))
-  return { score: () => score, quality: seat => qualities[seat] ?? null, wall: isOpen => (isOpen ? open : closed) }
+  return {
+    score: () => score,
+    quality: seat => qualities[seat] ?? null,
+    projectorView: isOpen => (isOpen ? open : closed),
+  }
 }
 
 type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'round' | 'connections' | 'changed'>
@@ -191,7 +195,7 @@ export class Scores {
   tellLive(wallMs: number): void {
     this.#metrics.tellAll(wallMs)
     const { record } = this.#context
-    if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#toldMs < TELL_WALL_MS) return
+    if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#toldMs < UPDATE_INTERVAL_MS) return
     this.#toldMs = wallMs
     this.tellAll()
   }
@@ -233,11 +237,11 @@ export class Scores {
   }
 
   /** Returns a cluster's results for the projector view. They are empty outside a round or debrief. */
-  wall(cluster: number): Shown {
+  projectorView(cluster: number): Shown {
     const { phase } = this.#context.record
     const tally = phase === 'round' || phase === 'debrief' ? this.#tallies[cluster] : undefined
     return tally === undefined
       ? { play: null, score: null, metrics: null, broken: [] }
-      : { ...tally.wall(this.areOpen), metrics: this.areOpen ? this.#metrics.of(cluster) : null }
+      : { ...tally.projectorView(this.areOpen), metrics: this.areOpen ? this.#metrics.of(cluster) : null }
   }
 }

@@ -21,7 +21,7 @@ import { refuse, TOO_MANY } from './errors.ts'
 import { keepingRoutes } from './retention-routes.ts'
 import { isOurs, refuseOrigin, securityHeaders } from './site/same-origin.ts'
 import { shareRoutes } from './shares.ts'
-import { handedInOf, opensWall, wallOf } from './wall.ts'
+import { handedInOf, isProjectorKey, buildProjectorView } from './wall.ts'
 import { workRoutes } from './work/routes.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -133,8 +133,8 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     const key = onlyKeyShown(request.headers)
     response.setHeader('Cache-Control', 'no-store')
     // A valid key is accepted even if the network has exceeded its limit of failed attempts.
-    if (session !== null && opensWall(session, key))
-      return void response.json(wallOf(session, await handedInOf(session)))
+    if (session !== null && isProjectorKey(session, key))
+      return void response.json(buildProjectorView(session, await handedInOf(session)))
     if (failures.isOver(network, performance.now())) return refuse(response, REFUSED.tooMany, TOO_MANY)
     failures.note(network, performance.now())
     if (session === null) return refuse(response, REFUSED.noClass, NO_CLASS)

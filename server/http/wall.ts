@@ -1,5 +1,5 @@
 import { NODE_IDS } from '#shared/sim/model/types.ts'
-import type { WallView } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, occasionOf } from '#shared/wire/work.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassSession } from '../class/class-session.ts'
@@ -7,7 +7,7 @@ import { fits } from '../infra/secrets.ts'
 import { lobbyClusters, lobbyFields } from '../class/lobby.ts'
 
 /** Returns whether a key grants access to the projector view: the projector key or either instructor key. */
-export function opensWall(session: ClassSession, key: string): boolean {
+export function isProjectorKey(session: ClassSession, key: string): boolean {
   const { keys } = session.record
   const known = [session.instructorSecretHash, ...(keys === undefined ? [] : [keys.coHash, keys.wallHash])]
   return known.some(hash => fits(key, hash))
@@ -29,7 +29,7 @@ export async function handedInOf({ id, store, record: { shown, round } }: ClassS
  * Returns the current state of the projector view, which contains no student names or ids. Each call counts as viewing
  * the round, which loads it or keeps it in memory.
  */
-export function wallOf(session: ClassSession, handedIn: number | null = null): WallView {
+export function buildProjectorView(session: ClassSession, handedIn: number | null = null): ProjectorView {
   session.residency.want('wall')
   const { record, round, here, scores } = session
   const { title, code, phase, paused, readback, speed, elapsedMs, durationMs } = lobbyFields(session)
@@ -65,7 +65,7 @@ export function wallOf(session: ClassSession, handedIn: number | null = null): W
             : who === null || !here.has(who),
       })),
       recording: phase === 'debrief' ? (record.playing?.clusters[cluster]?.recordingId ?? null) : null,
-      ...scores.wall(cluster),
+      ...scores.projectorView(cluster),
     })),
     question: session.questions.seenBy({ role: 'wall' }),
     shown:

@@ -292,8 +292,8 @@ export class Classes {
     if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: FULL }
     const secret = newSecret()
     const instructorSecretHash = hashOf(secret)
-    const { co, wall } = keysOf(secret)
-    const record = newClass(title.name, { coHash: hashOf(co), wallHash: hashOf(wall) })
+    const { co, projector } = keysOf(secret)
+    const record = newClass(title.name, { coHash: hashOf(co), wallHash: hashOf(projector) })
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
       const code = newCode()
       const createdAtMs = this.clock.nowMs()

@@ -22,9 +22,9 @@ import { Watermarks } from './watermarks.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 
 /** Interval between time updates to the instructor view. */
-const TIMES_WALL_MS = 500
+const TIME_UPDATE_INTERVAL_MS = 500
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
-const LOBBY_WALL_MS = 5_000
+const LOBBY_REFRESH_INTERVAL_MS = 5_000
 export interface RoundPorts {
   log: ClassLog
   /** Returns the monotonic wall time in ms. */
@@ -311,13 +311,13 @@ export class Round {
 
   #tick(): void {
     if (!this.running) return this.#watch()
-    const wall = this.#ports.now()
-    this.#watermarks.writeAhead(wall)
-    if (wall - this.#lastTimesMs < TIMES_WALL_MS) return
-    this.#lastTimesMs = wall
-    this.#instructorFeed.tick(wall)
-    if (wall - this.#lastLobbyMs < LOBBY_WALL_MS) return this.#ports.passed()
-    this.#lastLobbyMs = wall
+    const wallMs = this.#ports.now()
+    this.#watermarks.writeAhead(wallMs)
+    if (wallMs - this.#lastTimesMs < TIME_UPDATE_INTERVAL_MS) return
+    this.#lastTimesMs = wallMs
+    this.#instructorFeed.tick(wallMs)
+    if (wallMs - this.#lastLobbyMs < LOBBY_REFRESH_INTERVAL_MS) return this.#ports.passed()
+    this.#lastLobbyMs = wallMs
     this.#ports.changed()
   }
 

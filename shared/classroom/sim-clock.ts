@@ -27,7 +27,7 @@ export class Pace {
   }
 
   /** Returns the wall-clock time at which simulated time reaches `simMs`, or Infinity while paused. */
-  wallAt(simMs: number): number {
+  wallTimeAt(simMs: number): number {
     return this.#running ? this.#baseWallMs + (simMs - this.#baseSimMs) / this.#speed : Infinity
   }
 

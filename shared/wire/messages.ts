@@ -162,7 +162,7 @@ export interface ToClient extends ToSeat {
    * To an instructor. `links` holds the keys for the co-instructor and projector links. It is null for a co-instructor,
    * who may not share them.
    */
-  hostWelcome: { nextSeq: number; title: string; links: { co: string; wall: string } | null }
+  hostWelcome: { nextSeq: number; title: string; links: { co: string; projector: string } | null }
   /** The reply to `look`: the snapshot that a student at that node would receive. */
   looked: { cluster: number; seat: number; snapshot: SelfSnapshot }
   /** The reply to `alike`: the number of matching students, including `student`, and how many of them are connected. */
@@ -293,7 +293,7 @@ export interface ClassGlance {
  * The response to `GET /api/wall/CODE` with `Authorization: Bearer KEY`: everything that the projector view shows. It
  * contains no student names.
  */
-export interface WallView {
+export interface ProjectorView {
   code: string
   title: string
   phase: Phase
@@ -310,12 +310,12 @@ export interface WallView {
   here: number
   /** Whether scores are shown during the round. They are always shown after it. */
   live: boolean
-  clusters: readonly WallCluster[]
+  clusters: readonly ProjectorCluster[]
   question: AskedQuestion | null
   /** The current slide, how long it has been shown and, for a worksheet, the number of submissions. */
   shown: (Shown & { forMs: number; handedIn: number | null }) | null
 }
-export interface WallCluster {
+export interface ProjectorCluster {
   name: string
   seats: readonly { node: NodeId; here: boolean; bot: boolean }[]
   /**

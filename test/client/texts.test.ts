@@ -24,7 +24,7 @@ import { english as englishReport } from '#client/texts/report.ts'
 import { english as englishSheet } from '#client/texts/sheet.ts'
 import { texts as spanishSheet } from '#client/texts/es/sheet.ts'
 import { english as englishPrivacy } from '#client/texts/privacy.ts'
-import { english as englishWall } from '#client/texts/wall.ts'
+import { english as englishProjector } from '#client/texts/wall.ts'
 import { english as englishSurvey } from '#client/texts/survey.ts'
 import { english as englishVote } from '#client/texts/vote.ts'
 import { texts as spanishSurvey } from '#client/texts/es/survey.ts'
@@ -44,7 +44,7 @@ import { texts as spanishPreflight } from '#client/texts/es/preflight.ts'
 import { texts as spanishReplay } from '#client/texts/es/replay.ts'
 import { texts as spanishReport } from '#client/texts/es/report.ts'
 import { texts as spanishPrivacy } from '#client/texts/es/privacy.ts'
-import { texts as spanishWall } from '#client/texts/es/wall.ts'
+import { texts as spanishProjector } from '#client/texts/es/wall.ts'
 import { english as englishMarks } from '#client/texts/marks.ts'
 import { texts as spanishMarks } from '#client/texts/es/marks.ts'
 import { reportWords as spanishMetrics } from '#shared/report/words-es.ts'
@@ -175,7 +175,7 @@ describe.each([
   ['vote', englishVote, spanishVote],
   ['session', englishSession, spanishSession],
   ['slides', englishSlides, spanishSlides],
-  ['wall', englishWall, spanishWall],
+  ['wall', englishProjector, spanishProjector],
   ['direct', englishDirect, spanishDirect],
   ['cockpit', englishInstructorView, spanishInstructorView],
   ['common', englishCommon, spanishCommon],

@@ -117,19 +117,19 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
     const {
       opened: { code, secret },
       tokens: [token = ''],
-      wall: wallKey,
+      projector: projectorKey,
     } = await playedClass(at.served.url, 1)
-    const wall = await at.visit(`/wall#${code}.${wallKey}`)
+    const projector = await at.visit(`/wall#${code}.${projectorKey}`)
     const student = await at.visit(addressOfSeat(code, { name: 'Ann', token }))
     const instructor = await at.visit(`/host#${code}.${secret}`)
-    await wall.locator('.wall-reveal').waitFor()
+    await projector.locator('.wall-reveal').waitFor()
     await student.getByRole('button', { name: 'Yes, I am' }).click()
     await student.getByText('The round is over.').waitFor()
     await instructor.getByRole('heading', { name: /^Round 1/ }).waitFor()
     expect(
       (await ask(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })).status,
     ).toBeLessThan(300)
-    for (const page of [wall, student, instructor]) {
+    for (const page of [projector, student, instructor]) {
       await page.getByText('This class and its rounds were deleted.').waitFor()
       await expect.poll(() => page.getByText(/Replays stay|Try again|has no class|Keep or delete/).count()).toBe(0)
     }
@@ -141,14 +141,14 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
     const {
       opened: { code, secret },
       instructor,
-      wall: wallKey,
+      projector: projectorKey,
     } = await playedClass(at.served.url, 1)
-    const wall = await at.visit(`/wall#${code}.${wallKey}`)
-    await wall.locator('.wall-reveal').waitFor()
+    const projector = await at.visit(`/wall#${code}.${projectorKey}`)
+    await projector.locator('.wall-reveal').waitFor()
     await done(instructor.command({ kind: 'close' }))
-    await wall.getByText('Replays stay where they are.').waitFor()
+    await projector.getByText('Replays stay where they are.').waitFor()
     await ask(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })
-    await wall.getByText('This class and its rounds were deleted.').waitFor()
+    await projector.getByText('This class and its rounds were deleted.').waitFor()
   })
 })
 

@@ -69,7 +69,7 @@ async function gatherClass(): Promise<Classroom> {
   const instructorPage = await joinAt(served.url, code, { role: 'host', secret, device: 'docs' })
   const { links } = await instructorPage.first('hostWelcome')
   const instructor = await open(`/host#${code}.${secret}`)
-  const projector = await open(`/wall#${code}.${links?.wall ?? ''}`)
+  const projector = await open(`/wall#${code}.${links?.projector ?? ''}`)
   const student = await open(`/?code=${code}`)
   await student.getByLabel('Your name for today').fill('Ana')
   await student.getByRole('button', { name: 'Join the class' }).click()

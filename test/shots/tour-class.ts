@@ -21,6 +21,6 @@ export interface Class extends Walk {
   others: TestPage[]
   student: Page
   instructorView: Page
-  wall: Page
+  projector: Page
   own: { id: string; node: string }
 }

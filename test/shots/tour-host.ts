@@ -6,7 +6,7 @@ import type { Class } from './tour-class.ts'
  * Tours the instructor view during a round: a violation, drawing a partition, configuring and running a fault, and
  * viewing as a node.
  */
-export async function tourInstructorRound({ instructorView, wall, instructor, look }: Class): Promise<void> {
+export async function tourInstructorRound({ instructorView, projector, instructor, look }: Class): Promise<void> {
   await instructorView.getByText('Show the witness').first().waitFor()
   await look('host-breach', instructorView, true)
   await instructorView
@@ -38,7 +38,7 @@ export async function tourInstructorRound({ instructorView, wall, instructor, lo
   // The partition may have healed by now.
   await instructorView.locator('.fault-chip').first().waitFor()
   await look('host-faults', instructorView, true)
-  await look('wall-live', wall)
+  await look('wall-live', projector)
   await instructorView.getByRole('combobox', { name: /See as/ }).selectOption('B')
   await instructorView.getByText('What B knows').first().waitFor()
   await look('host-see-as', instructorView, true)
@@ -48,7 +48,7 @@ export async function tourInstructorRound({ instructorView, wall, instructor, lo
 }
 
 /** Tours the instructor view's overlays (node menu, roster and links) and the session timer. */
-export async function tourInstructorDialogs({ instructorView, instructor, wall, look }: Class): Promise<void> {
+export async function tourInstructorDialogs({ instructorView, instructor, projector, look }: Class): Promise<void> {
   await instructorView.getByRole('button', { name: 'Session', exact: true }).click()
   await instructorView.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
   await instructorView.locator('.session-strip [aria-current="step"]').waitFor()
@@ -80,8 +80,8 @@ export async function tourInstructorDialogs({ instructorView, instructor, wall, 
   await instructorView.keyboard.press('Escape')
   await instructorView.getByRole('dialog').waitFor({ state: 'hidden' })
   await done(instructor.command({ kind: 'scores', live: true }))
-  await wall.getByText('earned').first().waitFor()
-  await look('wall-scores', wall)
+  await projector.getByText('earned').first().waitFor()
+  await look('wall-scores', projector)
   await done(instructor.command({ kind: 'pause' }))
   await instructorView.getByText('All clusters stand still.').waitFor()
   await look('host-paused', instructorView, true)

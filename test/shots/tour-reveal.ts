@@ -62,7 +62,7 @@ async function inPractice({ visit, look }: Walk, mission: Mission): Promise<void
 async function inClass({ url, visit, look }: Walk, { id }: Mission): Promise<void> {
   const { code, secret } = await openAt(url, id)
   const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
-  const wall = await visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.wall ?? ''}`)
+  const projector = await visit(`/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector ?? ''}`)
   const student = await visit(`/?code=${code}`)
   await student.getByRole('button', { name: 'Join the class' }).click()
   await student.getByText('You are A.').waitFor()
@@ -89,11 +89,11 @@ async function inClass({ url, visit, look }: Walk, { id }: Mission): Promise<voi
     await student.waitForTimeout(700)
     await student.keyboard.press(key)
   }
-  await wall.locator('.par-cluster').first().waitFor({ timeout: 180_000 })
+  await projector.locator('.par-cluster').first().waitFor({ timeout: 180_000 })
   await student.getByText(/^par \d/).waitFor()
   await look(`reveal-class-${id}`, student, true)
-  await wall.keyboard.press('Space')
-  await look(`wall-reveal-${id}`, wall, true)
+  await projector.keyboard.press('Space')
+  await look(`wall-reveal-${id}`, projector, true)
   await done(instructor.command({ kind: 'close' }))
-  for (const page of [student, wall]) await page.close()
+  for (const page of [student, projector]) await page.close()
 }

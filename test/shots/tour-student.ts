@@ -77,7 +77,7 @@ export async function studentDown({ student, instructor, look }: Class): Promise
 export async function studentAsked({
   student,
   instructorView,
-  wall,
+  projector,
   instructor,
   own,
   others,
@@ -105,15 +105,15 @@ export async function studentAsked({
   others.forEach((peer, at) =>
     peer.room.send('answer', { seq: 500 + at, question: question?.n ?? 0, option: at, confidence: 95 }),
   )
-  await wall.getByText('3 of 3 have answered').waitFor()
-  await look('wall-question', wall)
+  await projector.getByText('3 of 3 have answered').waitFor()
+  await look('wall-question', projector)
   await instructorView.getByText('3 of 3 have answered').waitFor()
   await look('host-tally', instructorView)
   await instructorView.getByRole('button', { name: 'Show the class' }).click()
   await student.getByRole('list', { name: 'What the class thinks' }).waitFor()
   await look('round-tally', student, true)
-  await wall.getByRole('list', { name: 'What the class thinks' }).waitFor()
-  await look('wall-tally', wall)
+  await projector.getByRole('list', { name: 'What the class thinks' }).waitFor()
+  await look('wall-tally', projector)
   await instructorView.getByRole('button', { name: 'Go on with the round' }).click()
   await student.getByText('Your instructor asks').first().waitFor({ state: 'hidden' })
 }

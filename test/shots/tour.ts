@@ -101,8 +101,8 @@ async function lesson(walk: Walk): Promise<void> {
   await instructorView.reload()
   await instructorView.getByRole('button', { name: 'Brief the class' }).waitFor()
   await look('host-lobby-empty', instructorView)
-  const wallKey = (await instructor.first('hostWelcome')).links?.wall ?? ''
-  const wall = await visit(`/wall#${code}.${wallKey}`)
+  const projectorKey = (await instructor.first('hostWelcome')).links?.projector ?? ''
+  const projector = await visit(`/wall#${code}.${projectorKey}`)
   const student = await visit(`/?code=${code}`)
   await student.getByText('Nobody is here yet.').waitFor()
   await look('join-found', student)
@@ -118,15 +118,15 @@ async function lesson(walk: Walk): Promise<void> {
   await instructorView.getByRole('dialog').waitFor()
   await look('host-session-plans', instructorView)
   await instructorView.keyboard.press('Escape')
-  await wall.getByText('of 5 here').waitFor()
-  await look('wall-lobby', wall)
+  await projector.getByText('of 5 here').waitFor()
+  await look('wall-lobby', projector)
   await done(instructor.command({ kind: 'set-up', scenario: 'election', level: 'L1', clusterSize: 3, minutes: 10 }))
   // Disable stand-in bots: a capture can outlast their delay, and a bot would then answer what the next stop needs.
   await done(instructor.command({ kind: 'stand-in', afterS: 0 }))
   await done(instructor.command({ kind: 'brief' }))
   await student.getByText('Your mission').waitFor()
   await look('briefing', student, true)
-  await look('wall-briefing', wall)
+  await look('wall-briefing', projector)
   await instructorView.getByRole('button', { name: 'Start the round' }).waitFor()
   await look('host-briefing', instructorView)
   const seat = [...(instructor.lobby.clusters[0]?.seats ?? [])].find(({ node }) => node === 'A')
@@ -138,7 +138,7 @@ async function lesson(walk: Walk): Promise<void> {
     others,
     student,
     instructorView,
-    wall,
+    projector,
     own: { id: seat?.student ?? '', node: 'A' },
   }
   await done(instructor.command({ kind: 'start', chaos: false }))
@@ -168,12 +168,12 @@ async function lesson(walk: Walk): Promise<void> {
   await look('debrief-asked', student, true)
   await done(instructor.command({ kind: 'dismiss' }))
   await student.getByText('Talk about it').waitFor()
-  await wall.locator('.true-map').waitFor()
-  await wall.keyboard.press('Space')
-  await look('wall-reveal', wall)
-  await wall.keyboard.press('Space')
-  await wall.getByText('The fog has lifted').waitFor()
-  await look('wall-debrief', wall)
+  await projector.locator('.true-map').waitFor()
+  await projector.keyboard.press('Space')
+  await look('wall-reveal', projector)
+  await projector.keyboard.press('Space')
+  await projector.getByText('The fog has lifted').waitFor()
+  await look('wall-debrief', projector)
   const { recordings } = await instructor.first('recordings')
   const replay = await visit(`/replay/${recordings[0]?.id ?? ''}`)
   await replay.locator('.stage-host canvas').waitFor()
@@ -218,6 +218,6 @@ async function lesson(walk: Walk): Promise<void> {
   await done(instructor.command({ kind: 'close' }))
   await instructorView.getByText('The class is over').waitFor()
   await look('host-closed', instructorView)
-  await wall.getByText('The class is over.').waitFor()
-  await look('wall-closed', wall)
+  await projector.getByText('The class is over.').waitFor()
+  await look('wall-closed', projector)
 }

@@ -109,7 +109,7 @@ export function Verdicts({ endings }: { endings: readonly Ending[] }) {
             </>
           ) : (
             <>
-              <b>{texts.wall.clustersOf(rounds, endings.length)}</b> {verdict}
+              <b>{texts.projector.clustersOf(rounds, endings.length)}</b> {verdict}
             </>
           )}
         </li>

@@ -199,7 +199,7 @@ export function localLink(
       return
     }
     const nextMs = Math.min(sim.nextAtMs() ?? durationMs, plan.nextAtMs() ?? durationMs, durationMs)
-    const waitMs = pace.wallAt(nextMs) - now()
+    const waitMs = pace.wallTimeAt(nextMs) - now()
     if (waitMs < Infinity) timer = setTimeout(pump, Math.min(timerMsMost, Math.max(0, Math.ceil(waitMs))))
   }
 

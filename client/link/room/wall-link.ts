@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { REFUSED } from '#shared/wire/messages.ts'
-import type { WallView } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
 import { isDeleted } from '../api/rounds.ts'
 import { isCode } from '#shared/classroom/class-code.ts'
 import { keepInTab, keptInTab } from '../storage/tab.ts'
@@ -16,7 +16,7 @@ const hiddenMs = 5_000
 const retryMs = 3_000
 const answerMsMax = 8_000
 
-export interface WallKey {
+export interface ProjectorKey {
   code: string
   key: string
 }
@@ -24,10 +24,10 @@ export interface WallKey {
  * `wrong` and `deleted` are final. `tooMany` and `lost` are retried. `gone` means that the class is closed and may yet
  * be deleted.
  */
-type WallState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
+type ProjectorState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
 
 /** Parses `#CODE.KEY`. Returns null for anything else. */
-function readWallHash(hash: string): WallKey | null {
+function readProjectorHash(hash: string): ProjectorKey | null {
   const [code = '', key = ''] = hash.replace(/^#/, '').split('.')
   return isCode(code.toUpperCase()) && key !== '' ? { code: code.toUpperCase(), key } : null
 }
@@ -36,36 +36,36 @@ function readWallHash(hash: string): WallKey | null {
  * Reads the key from the URL and moves it to session storage, because the projector shows the URL to everybody. After a
  * reload, reads it from there.
  */
-export function takeWallKey(): WallKey | null {
-  const asked = readWallHash(location.hash)
+export function takeProjectorKey(): ProjectorKey | null {
+  const asked = readProjectorHash(location.hash)
   if (asked !== null && keepInTab('wall', `${asked.code}.${asked.key}`))
     showAddress(location.pathname + location.search)
-  return asked ?? readWallHash(keptInTab('wall') ?? '')
+  return asked ?? readProjectorHash(keptInTab('wall') ?? '')
 }
 
-export interface WallLink {
-  readonly view: ReadonlySignal<WallView | null>
+export interface ProjectorConnection {
+  readonly view: ReadonlySignal<ProjectorView | null>
   /** When the view arrived, by `performance.now()`. */
   readonly readAtMs: ReadonlySignal<number>
-  readonly state: ReadonlySignal<WallState>
+  readonly state: ReadonlySignal<ProjectorState>
   close(): void
 }
 
-const stateOf = (status: number): WallState => (status === 403 ? 'wrong' : status === 429 ? 'tooMany' : 'lost')
+const stateOf = (status: number): ProjectorState => (status === 403 ? 'wrong' : status === 429 ? 'tooMany' : 'lost')
 
 /**
  * Polls the projector view twice a second, and less often in a hidden tab. Keeps the last view while the server is
  * unreachable.
  */
-export function wallLink({ code, key }: WallKey): WallLink {
-  const view = signal<WallView | null>(null)
-  const state = signal<WallState>('connecting')
+export function connectProjector({ code, key }: ProjectorKey): ProjectorConnection {
+  const view = signal<ProjectorView | null>(null)
+  const state = signal<ProjectorState>('connecting')
   const readAtMs = signal(0)
   let timer: ReturnType<typeof setTimeout> | undefined
   let closed = false
   // The endpoint gives the same response for a closed class and a deleted one.
-  const howGone = async (): Promise<WallState> => ((await isDeleted(code)) ? 'deleted' : 'gone')
-  const ask = async (): Promise<WallState> => {
+  const howGone = async (): Promise<ProjectorState> => ((await isDeleted(code)) ? 'deleted' : 'gone')
+  const ask = async (): Promise<ProjectorState> => {
     try {
       const answer = await fetch(pathTo(`/api/wall/${code}`), {
         headers: { [KEYS_HEADER]: `Bearer ${key}` },
@@ -75,7 +75,7 @@ export function wallLink({ code, key }: WallKey): WallLink {
       if (answer.status === REFUSED.noClass) return await howGone()
       if (!answer.ok) return stateOf(answer.status)
       // The response comes from our own server, so its type is trusted.
-      const next = (await answer.json()) as WallView
+      const next = (await answer.json()) as ProjectorView
       readAtMs.value = performance.now()
       view.value = next
       return 'live'

@@ -8,7 +8,7 @@ import { HighlightPicture, highlightWords } from './highlight.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { Par } from '#shared/report/par.ts'
 import { ParAxis } from './par-axis.tsx'
-import type { WallView } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/shown.ts'
 import type { ResultPart } from '#shared/classroom/session/shown.ts'
 import { clockText } from '#shared/i18n/format.ts'
@@ -33,7 +33,7 @@ export function AfterRound({
   part,
   clusters,
 }: {
-  view: WallView
+  view: ProjectorView
   /** The step selected in the instructor view. The projector's own keys continue from there. */
   part: ResultPart | null
   clusters: (pars: ReadonlyMap<string, Par>, next: ComponentChildren) => JSX.Element
@@ -65,7 +65,7 @@ export function AfterRound({
   const name = NEXT[step] ?? 'toAnswer'
   const next = (
     <button type="button" class="wall-next" onClick={() => go(1)}>
-      {texts.wall[name]} <small>{texts.wall.space}</small>
+      {texts.projector[name]} <small>{texts.projector.space}</small>
     </button>
   )
   if (mission === undefined || recordings?.length === 0) return clusters(pars, null)
@@ -100,7 +100,7 @@ export function AfterRound({
       <header class="wall-head">
         <Mark sizePx={42} />
         <h1>{words?.title ?? texts.lifting}</h1>
-        {highlight !== null && <span>{texts.wall.at(clockText(highlight.map.atMs, 'm:ss'))}</span>}
+        {highlight !== null && <span>{texts.projector.at(clockText(highlight.map.atMs, 'm:ss'))}</span>}
       </header>
       {words?.promise !== undefined && <p class="wall-promise">{words.promise}</p>}
       {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}

@@ -19,7 +19,7 @@ export function highlightWords(
   highlight: Highlight,
   mission: Mission,
 ): { title: string; promise?: string; question: string; answer: string } {
-  const say = texts.wall
+  const say = texts.projector
   switch (highlight.why) {
     case 'breach': {
       const { violation } = highlight

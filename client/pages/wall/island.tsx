@@ -1,7 +1,7 @@
 import { LampGlyph } from '../../components/panels.tsx'
 import { describeViolation } from '../../localized/fact-words.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { WallCluster } from '#shared/wire/messages.ts'
+import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
 import { meets } from '#shared/analysis/figures.ts'
@@ -12,7 +12,7 @@ import { inSeconds } from '#shared/i18n/format.ts'
 import { hasRoom, howManyFit, fontSizePx, rimOf, sizeIn } from './places.ts'
 import type { Place } from './places.ts'
 
-type Outcome = NonNullable<WallCluster['play']>['last'][number]
+type Outcome = NonNullable<ProjectorCluster['play']>['last'][number]
 
 /** Draws a client request as a ticket: filled if answered, hollow if it timed out, torn if the answer was wrong. */
 export function Ticket({ outcome }: { outcome: Outcome }) {
@@ -36,7 +36,7 @@ interface Said {
  * repeated violations.
  */
 export function wrongIn(
-  { broken, metrics }: Pick<WallCluster, 'broken' | 'metrics'>,
+  { broken, metrics }: Pick<ProjectorCluster, 'broken' | 'metrics'>,
   mission: Mission | undefined,
 ): Said[] {
   const violations = broken.map((violation, at) => ({
@@ -64,7 +64,7 @@ export function Wrong({
   place,
   mission,
 }: {
-  cluster: WallCluster
+  cluster: ProjectorCluster
   place: Place
   mission: Mission | undefined
 }) {
@@ -95,7 +95,7 @@ export function Island({
   par,
   mission,
 }: {
-  cluster: WallCluster
+  cluster: ProjectorCluster
   place: Place
   open: boolean
   over: boolean

@@ -1,6 +1,6 @@
 import { NodeGlyph, QrCode, Wordmark, spaced } from '../../components/index.ts'
 import { bare, joinUrl, ownAddress } from '../../link/api/origins.ts'
-import type { WallCluster, WallView } from '#shared/wire/messages.ts'
+import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/wall.ts'
 import { ringOf } from './places.ts'
 import type { Place } from './places.ts'
@@ -10,7 +10,7 @@ import { Sea } from './sea.tsx'
  * The projector view before the first round: the class code, as large as possible, and the occupied seats without
  * names.
  */
-export function WallLobby({ view }: { view: WallView }) {
+export function ProjectorLobby({ view }: { view: ProjectorView }) {
   const [open, address, type] = texts.open(bare(ownAddress()))
   const seats = view.clusters.reduce((sum, { seats: all }) => sum + all.length, 0)
   const [here, ofAll] = texts.here(view.here, seats)
@@ -52,7 +52,7 @@ export function WallLobby({ view }: { view: WallView }) {
 const GLYPH = 102 / 28
 
 /** Draws a cluster's seats in a ring, with empty seats dotted. */
-function Crowd({ name, seats, place }: { name: string; seats: WallCluster['seats']; place: Place }) {
+function Crowd({ name, seats, place }: { name: string; seats: ProjectorCluster['seats']; place: Place }) {
   const { radiusPx, spots, nameY } = ringOf(seats.length, place)
   return (
     <section class="wall-crowd" aria-label={name} style={{ left: `${place.x}px`, top: `${place.y}px` }}>

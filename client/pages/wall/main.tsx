@@ -1,18 +1,24 @@
 import '../../style/index.css'
 import './wall.css'
 import './after-round.css'
-import { takeWallKey, wallLink } from '../../link/room/wall-link.ts'
+import { takeProjectorKey, connectProjector } from '../../link/room/wall-link.ts'
 import { texts } from '../../texts/wall.ts'
-import { Wall, WallNotice } from './wall.tsx'
+import { ProjectorPage, ProjectorNotice } from './wall.tsx'
 import { mount } from '../../components/mount.ts'
 import { followOrigins } from '../../link/api/origins.ts'
 
 // Always use the light theme, which is easier to read on a projector in a bright room.
 document.documentElement.dataset['theme'] = 'light'
 document.title = texts.pageTitle
-const key = takeWallKey()
+const key = takeProjectorKey()
 followOrigins()
-mount(key === null ? <WallNotice title={texts.noKey} note={texts.noKeyNote} /> : <Wall link={wallLink(key)} />)
+mount(
+  key === null ? (
+    <ProjectorNotice title={texts.noKey} note={texts.noKeyNote} />
+  ) : (
+    <ProjectorPage link={connectProjector(key)} />
+  ),
+)
 
 let hiding: ReturnType<typeof setTimeout> | undefined
 addEventListener('pointermove', () => {

@@ -29,12 +29,13 @@ export function ParAxis({ count, results }: { count: number; results: readonly {
   return (
     <section class="par-axis">
       <h2>
-        {texts.wall.against(count)} <span>{results.length === 0 ? texts.wall.parComes : texts.wall.luck}</span>
+        {texts.projector.against(count)}{' '}
+        <span>{results.length === 0 ? texts.projector.parComes : texts.projector.luck}</span>
       </h2>
-      <div role="img" aria-label={`${texts.wall.against(count)}: ${over.map(signed).join(', ')}`}>
+      <div role="img" aria-label={`${texts.projector.against(count)}: ${over.map(signed).join(', ')}`}>
         <i class="par-luck" style={{ left: `${xOf(luck.low)}%`, right: `${100 - xOf(luck.high)}%` }} />
         <span class="par-column par-line" style={{ left: `${xOf(0)}%` }}>
-          <b>{texts.wall.par}</b>
+          <b>{texts.projector.par}</b>
         </span>
         {columns.map(([points = 0, ...more]) => (
           <span class="par-column" style={{ left: `${xOf(points)}%` }}>

@@ -1,19 +1,19 @@
-import type { WallView } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
 import { spaced } from '../../components/class/code-boxes.tsx'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { SlideBox, SlideView } from '../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../components/slides/slide.tsx'
 import { bare, ownAddress } from '../../link/api/origins.ts'
-import type { WallLink } from '../../link/room/wall-link.ts'
+import type { ProjectorConnection } from '../../link/room/wall-link.ts'
 import { texts } from '../../texts/slides.ts'
 
-interface WallSlideProps extends Pick<SlideViewProps, 'slide'> {
-  view: WallView
-  link: WallLink
+interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {
+  view: ProjectorView
+  link: ProjectorConnection
 }
 
 /** Shows a slide at full size, with the class code below it for latecomers. */
-export function WallSlide({ slide, view: { title, code, shown }, link }: WallSlideProps) {
+export function ProjectorSlide({ slide, view: { title, code, shown }, link }: ProjectorSlideProps) {
   useTick(250)
   const forMs = (): number => (shown?.forMs ?? 0) + performance.now() - link.readAtMs.peek()
   return (

@@ -7,13 +7,13 @@ import { Icon } from '../../components/icon.tsx'
 import { allMissions } from '../../localized/all-missions.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
-import type { WallView } from '#shared/wire/messages.ts'
-import type { WallLink } from '../../link/room/wall-link.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
+import type { ProjectorConnection } from '../../link/room/wall-link.ts'
 import { isAsked } from '../../model/cluster/has-clients.ts'
 import { rulesAt } from '#shared/missions/said-at.ts'
 import { Island, Ticket } from './island.tsx'
-import { WallLobby } from './lobby.tsx'
-import { WallSlide } from './shown.tsx'
+import { ProjectorLobby } from './lobby.tsx'
+import { ProjectorSlide } from './shown.tsx'
 import { Sea } from './sea.tsx'
 import { lengthText } from '#shared/i18n/format.ts'
 import { Asking } from './asking.tsx'
@@ -24,7 +24,7 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 const BLANK = { kind: 'blank' } as const
 
 /** Full-screen notice with an optional hint. */
-export function WallNotice({ title, note = null }: { title: string; note?: string | null }) {
+export function ProjectorNotice({ title, note = null }: { title: string; note?: string | null }) {
   return (
     <main class="wall wall-notice">
       <Wordmark sizePx={64} />
@@ -38,13 +38,13 @@ export function WallNotice({ title, note = null }: { title: string; note?: strin
  * Root of the projector view. Shows what the whole room may see, without student names, and follows the class's phase
  * automatically.
  */
-export function Wall({ link }: { link: WallLink }) {
+export function ProjectorPage({ link }: { link: ProjectorConnection }) {
   const view = link.view.value
   const state = link.state.value
-  if (state === 'wrong') return <WallNotice title={texts.wrongKey} note={texts.noKeyNote} />
+  if (state === 'wrong') return <ProjectorNotice title={texts.wrongKey} note={texts.noKeyNote} />
   if (view === null)
     return (
-      <WallNotice
+      <ProjectorNotice
         title={
           state === 'gone' || state === 'deleted'
             ? texts.noClass
@@ -56,8 +56,8 @@ export function Wall({ link }: { link: WallLink }) {
         }
       />
     )
-  if (state === 'deleted') return <WallNotice title={texts.over} note={common.rounds.deleted} />
-  if (view.phase === 'closed' || state === 'gone') return <WallNotice title={texts.over} note={texts.overNote} />
+  if (state === 'deleted') return <ProjectorNotice title={texts.over} note={common.rounds.deleted} />
+  if (view.phase === 'closed' || state === 'gone') return <ProjectorNotice title={texts.over} note={texts.overNote} />
   const slide = view.shown?.isBlanked === true ? BLANK : (view.shown?.slide ?? null)
   return (
     <>
@@ -68,13 +68,13 @@ export function Wall({ link }: { link: WallLink }) {
           card={slide?.kind === 'card' && isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}
         />
       ) : slide?.kind === 'code' ? (
-        <WallLobby view={view} />
+        <ProjectorLobby view={view} />
       ) : slide !== null && slide.kind !== 'result' ? (
-        <WallSlide slide={slide} view={view} link={link} />
+        <ProjectorSlide slide={slide} view={view} link={link} />
       ) : view.readback !== '' ? (
-        <WallNotice title={texts.round(view.round)} note={common.readback[view.readback]} />
+        <ProjectorNotice title={texts.round(view.round)} note={common.readback[view.readback]} />
       ) : view.phase === 'lobby' ? (
-        <WallLobby view={view} />
+        <ProjectorLobby view={view} />
       ) : view.phase === 'briefing' ? (
         <Briefing view={view} />
       ) : view.phase === 'debrief' ? (
@@ -97,7 +97,7 @@ export function Wall({ link }: { link: WallLink }) {
 }
 
 interface HeadProps {
-  view: WallView
+  view: ProjectorView
   /** If false, shows the class title instead, because a slide does not belong to a round. */
   isOfMission?: boolean
   children?: preact.ComponentChildren
@@ -122,7 +122,7 @@ function Head({ view, isOfMission = true, children }: HeadProps) {
 }
 
 /** Shows the mission and its rules during the briefing. */
-function Briefing({ view }: { view: WallView }) {
+function Briefing({ view }: { view: ProjectorView }) {
   const mission = allMissions[view.mission]
   const position = positionOf(mission, view.position)
   return (
@@ -155,7 +155,7 @@ function Briefing({ view }: { view: WallView }) {
 }
 
 /** Returns the round's elapsed time, extrapolated since the last update from the server. */
-function useElapsed(view: WallView, link: WallLink): number {
+function useElapsed(view: ProjectorView, link: ProjectorConnection): number {
   const [, turn] = useState(0)
   useEffect(() => {
     const timer = setInterval(() => turn(n => n + 1), 250)
@@ -175,8 +175,8 @@ function Islands({
   pars,
   next,
 }: {
-  view: WallView
-  link: WallLink
+  view: ProjectorView
+  link: ProjectorConnection
   pars?: ReadonlyMap<string, Par>
   next?: preact.ComponentChildren
 }) {

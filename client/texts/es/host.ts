@@ -90,7 +90,7 @@ export const texts: Words<typeof english> = {
     help: 'Ayuda',
     position: { label: 'Empezar en', beginning: 'El principio' },
     positions: 'Posiciones iniciales',
-    onWall: 'Proyectar una tarjeta:',
+    onProjector: 'Proyectar una tarjeta:',
     helpLevel: 'Nivel de ayuda',
     nodes: 'Nodos',
     speed: (times, seconds) => `El tiempo va a ${times}x: un minuto simulado dura ${seconds} s.`,

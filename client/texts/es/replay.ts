@@ -70,7 +70,7 @@ export const texts: Words<typeof english> = {
     student: 'tal como la veía su estudiante. Aquí no se puede pulsar nada.',
     bot: 'tal como la habría visto un estudiante: entonces jugaba un bot.',
   },
-  wall: {
+  projector: {
     label: 'Teclas',
     button: 'Proyector',
     space: 'Espacio',

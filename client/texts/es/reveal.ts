@@ -93,7 +93,7 @@ export const texts: Words<typeof english> = {
     wrong: (answer, right) => `Dijiste «${answer}». Lo correcto era «${right}».`,
     open: 'La ronda acabó antes de que se decidiera.',
   },
-  wall: {
+  projector: {
     at: time => `en ${time}`,
     clustersOf: (some, all) => `${some} de ${all} grupos:`,
     broke: 'Se rompió una garantía',

@@ -85,7 +85,7 @@ export const texts: Words<typeof english> = {
     home: ['Preguntan lo que queda abierto.', '¿Qué harás de otra forma en tus programas?'],
   },
   guide: {
-    wall: 'En el muro',
+    projector: 'En el muro',
     students: 'Estudiantes',
     say: 'Di',
     afterCard: 'Tras la tarjeta',
@@ -134,7 +134,7 @@ export const texts: Words<typeof english> = {
     oneScreen: 'Una pantalla',
     oneScreenWords: 'Si el proyector es una segunda pantalla, abre el muro allí. Con una sola pantalla, pulsa W.',
     notesAgain: 'Volver a los apuntes',
-    openWall: 'Abrir el muro',
+    openProjector: 'Abrir el muro',
     here: count => `${count} aquí`,
     openReplay: cluster => `Abrir la repetición de ${cluster}`,
     openLab: 'Abrir el laboratorio',

@@ -50,8 +50,8 @@ export class ArrivalDelays {
   }
 
   /** Returns the earliest wall time at which the simulation may reach `atMs`. */
-  wallAt(atMs: SimMs, pace: Pace): number {
-    let wallMs = pace.wallAt(atMs)
+  projectorAt(atMs: SimMs, pace: Pace): number {
+    let wallMs = pace.wallTimeAt(atMs)
     for (const delay of this.#delays) {
       if (delay.atMs > atMs) break
       wallMs = Math.max(wallMs, dueWallMs(delay, pace))
@@ -66,5 +66,5 @@ export class ArrivalDelays {
 }
 
 function dueWallMs({ atMs, lateWallMs }: Delay, pace: Pace): number {
-  return pace.wallAt(atMs) + lateWallMs
+  return pace.wallTimeAt(atMs) + lateWallMs
 }

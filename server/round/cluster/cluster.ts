@@ -313,7 +313,7 @@ export class Cluster {
     if (this.pace.running) {
       for (const { atMs, arrivals } of this.#unshown) {
         this.#delays.add(
-          wallMs - this.pace.wallAt(atMs),
+          wallMs - this.pace.wallTimeAt(atMs),
           arrivals.map(arrival => atMs + arrival).filter(arrivalMs => arrivalMs > this.nowMs),
         )
       }
@@ -339,7 +339,7 @@ export class Cluster {
     )
     const next = own <= Math.min(this.durableMs, first?.input.atMs ?? Infinity) ? own : Infinity
     const soonest = first?.durable === true ? Math.min(next, first.input.atMs) : next
-    return soonest === Infinity ? Infinity : this.#delays.wallAt(soonest, this.pace)
+    return soonest === Infinity ? Infinity : this.#delays.projectorAt(soonest, this.pace)
   }
 
   /**

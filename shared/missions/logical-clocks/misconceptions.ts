@@ -9,15 +9,15 @@ const withClock =
   (clock: (self: Self, told: Stamp | null) => number) =>
   (self: Self, told: Stamp | null): Stamp =>
     [clock(self, told), ...nextStamp(self, told).slice(1)] as unknown as Stamp
-const byWall = withClock(self => Math.max(0, self.clockMs))
+const byProjector = withClock(self => Math.max(0, self.clockMs))
 const ownOnly = withClock(self => self.disk.stamp[0] + 1)
 
 export const misconceptions: { readonly [id: string]: Misconception<LogicalClocks> } = {
   'wall-clock': {
     idea: english.ideas['wall-clock'],
     replaces: {
-      stamp: stampRule('Stamp with the time on your clock.', byWall),
-      apply: applyRule('Apply it at the time on your clock.', byWall),
+      stamp: stampRule('Stamp with the time on your clock.', byProjector),
+      apply: applyRule('Apply it at the time on your clock.', byProjector),
     },
     breaks: ['clock-condition'],
     heldBy: 'all',

@@ -6,10 +6,10 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 const election = scenarios['election'] as Mission
 
 test('the demo elects a leader, loops, and shows the same scene on a late-joining projector', () => {
-  const [instructorView, wall] = [demoScenes(election), demoScenes(election)]
+  const [instructorView, projector] = [demoScenes(election), demoScenes(election)]
   const leadersAt = (forMs: number): number => instructorView(forMs).nodes.filter(({ pennant }) => pennant).length
   const leaders = Array.from({ length: 50 }, (_, second) => leadersAt(second * 1_000))
   expect([leaders[0], Math.max(...leaders)]).toEqual([0, 1])
-  expect(wall(50_000).nodes).toEqual(instructorView(50_000).nodes)
+  expect(projector(50_000).nodes).toEqual(instructorView(50_000).nodes)
   expect(leadersAt(180_000)).toBe(0)
 })

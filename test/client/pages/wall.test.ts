@@ -4,13 +4,13 @@ import { Island, Wrong, wrongIn } from '#client/pages/wall/island.tsx'
 import { Scores } from '#client/pages/play/round/scores.tsx'
 import type { NamedSeat } from '#shared/report/names.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { WallCluster } from '#shared/wire/messages.ts'
+import type { ProjectorCluster } from '#shared/wire/messages.ts'
 
 const place = { x: 300, y: 200, width: 600, height: 400 }
 const seats = [{ node: 'A', here: true, bot: false }]
 const told = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
 /** Renders a cluster's card after the round, as JSON. */
-const said = (its: Partial<WallCluster>): string => {
+const said = (its: Partial<ProjectorCluster>): string => {
   const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, metrics: null, broken: [], ...its }
   const given = { cluster, place, mission: undefined }
   return JSON.stringify([Island({ ...given, open: true, over: true }), Wrong(given)])

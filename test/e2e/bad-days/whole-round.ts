@@ -62,7 +62,7 @@ export async function wholeRound(
   await sees('.what-if', /\d break, \d+ hold/)
   await browser.goto(`${url}/report/${id}`)
   await sees('main table')
-  await browser.goto(`${url}/wall#${code}.${(await instructor.first('hostWelcome')).links?.wall}`)
+  await browser.goto(`${url}/wall#${code}.${(await instructor.first('hostWelcome')).links?.projector}`)
   await sees('.true-map, .par-cluster')
   await startRound(instructor, 3)
   await browser.goto(`${url}/host#${code}.${secret}`)

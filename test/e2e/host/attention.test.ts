@@ -65,7 +65,7 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
     await told.waitFor({ state: 'detached' })
     await done(instructor.command({ kind: 'end' }))
     await page.getByText('Your cluster is near par.').waitFor()
-    await page.goto(`${own.served.url}/wall#${opened.code}.${(await instructor.first('hostWelcome')).links?.wall}`)
+    await page.goto(`${own.served.url}/wall#${opened.code}.${(await instructor.first('hostWelcome')).links?.projector}`)
     await page.locator('.par-cluster').first().waitFor()
     await page.getByRole('button', { name: 'The answer' }).click()
     await page.keyboard.press('ArrowRight')

@@ -190,11 +190,11 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     await student.getByRole('button', { name: 'Join the class' }).click()
     await done(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L3', clusterSize: 3 }))
     const page = await own.visit(`/host?renderer=canvas#${code}.${secret}`)
-    const [wall] = await Promise.all([
+    const [projector] = await Promise.all([
       page.context().waitForEvent('page'),
       page.getByRole('link', { name: 'Open the wall' }).click(),
     ])
-    await wall.getByText('of 3 here').waitFor()
+    await projector.getByText('of 3 here').waitFor()
     await page.getByRole('button', { name: 'Session', exact: true }).click()
     await page.getByRole('button', { name: 'Start: The game, 50 minutes' }).click()
     const strip = page.getByRole('region', { name: 'Session' })
@@ -225,7 +225,7 @@ describe.skipIf(needs('chromium'))("the instructor view's inspection tools", () 
     expect(await barriers(page)).toEqual([])
     expect(await barriers(student)).toEqual([])
     await page.getByRole('button', { name: 'Show the class' }).click()
-    await wall.getByText('Never by some').waitFor()
+    await projector.getByText('Never by some').waitFor()
     await student.getByText('your answer').waitFor()
     await page.getByRole('button', { name: 'Take it off' }).click()
     await student.getByRole('heading', { name: 'Talk about it' }).waitFor()

@@ -12,7 +12,7 @@ describe.skipIf(needs('chromium'))('the projector view', () => {
     const { links } = await instructor.first('hostWelcome')
     await startRound(instructor, 3)
     await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
-    const page = await at.visit(`/wall#${opened.code}.${links?.wall}`)
+    const page = await at.visit(`/wall#${opened.code}.${links?.projector}`)
     const count = page.getByText('0 of 2 have answered')
     const bar = page.getByText('The server does not answer.')
     await count.waitFor()

@@ -93,7 +93,7 @@ describe('an instructor', () => {
     const opened = await openClass(at)
     const [student] = await startIdleRound(at, opened)
     const { links } = await opened.instructor.first('hostWelcome')
-    const projector = await at.visit(`/wall#${opened.code}.${links?.wall}`)
+    const projector = await at.visit(`/wall#${opened.code}.${links?.projector}`)
     await done(opened.instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'nobody'] }))
     await projector.getByText('0 of 3 have answered').waitFor()
     const { question } = await student!.first('question', ({ question }) => question !== null)

@@ -54,7 +54,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     const { code, secret } = await openAt(url)
     const instructorView = await at.visit(`/host?renderer=canvas#${code}.${secret}`)
     await instructorView.getByRole('button', { name: 'The lesson, 60 minutes' }).click()
-    const wall = await at.visit(
+    const projector = await at.visit(
       (await instructorView.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
     )
     const students = [await at.visit(`/?code=${code}`), await at.visit(`/?code=${code}`)] as const
@@ -63,7 +63,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
 
     async function shoot(
       name: string,
-      pages: { [who: string]: Page } = { instructorView, wall, student: ada },
+      pages: { [who: string]: Page } = { instructorView, projector, student: ada },
     ): Promise<void> {
       if (SHOTS === undefined) return
       mkdirSync(SHOTS, { recursive: true })
@@ -85,7 +85,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
       for (const id of ids) {
         const skip = instructorView.getByRole('button', { name: 'Skip the vote' })
         await ((await skip.isVisible()) ? skip.click() : instructorView.keyboard.press('Space'))
-        await onScreens(`[data-card="${id}"]`, [instructorView, wall, ...students])
+        await onScreens(`[data-card="${id}"]`, [instructorView, projector, ...students])
         await standsAt(step)
         await shoot(id)
       }
@@ -120,13 +120,13 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     }
 
     await ada.getByRole('button', { name: 'Join the class' }).click()
-    await wall.getByText('1 of 5 here').waitFor()
+    await projector.getByText('1 of 5 here').waitFor()
     await shoot('code')
     await instructorView.keyboard.press('Space')
     // Ben joins late: the code is below the card in the projector view, and he then sees the card too.
-    await wall.locator('.wall-slide > p', { hasText: code.slice(0, 3) }).waitFor()
+    await projector.locator('.wall-slide > p', { hasText: code.slice(0, 3) }).waitFor()
     await ben.getByRole('button', { name: 'Join the class' }).click()
-    await onScreens('[data-card="definition"]', [instructorView, wall, ...students])
+    await onScreens('[data-card="definition"]', [instructorView, projector, ...students])
     await shoot('definition')
 
     await cards('Concepts 1', 'illusions')
@@ -139,19 +139,19 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await instructorView.getByText('2 of 2 have answered').waitFor()
     await next('Show the votes')
     await next('Show the answer')
-    await wall.getByText('The value can come late').waitFor()
+    await projector.getByText('The value can come late').waitFor()
     await shoot('vote')
     await next('Take the question off')
     await instructorView.locator('.session-next', { hasText: 'What silence tells' }).waitFor()
     await cards('Concepts 1', 'silence', 'replication-sharding', 'quorum')
 
     await instructorView.getByRole('button', { name: 'Skip the vote' }).click()
-    await Promise.all([wall, ...students].map(page => page.getByText('Your mission').waitFor()))
+    await Promise.all([projector, ...students].map(page => page.getByText('Your mission').waitFor()))
     expect(await instructorView.locator('.runbook-list time').allTextContents()).toEqual(['0:00', '0:55'])
     await shoot('rules')
     await next('Start the round')
     await instructorView.getByRole('button', { name: /^\+1 min/ }).click()
-    await wall.locator('.wall-timer', { hasText: /^(5:00|4:[345]\d)$/ }).waitFor()
+    await projector.locator('.wall-timer', { hasText: /^(5:00|4:[345]\d)$/ }).waitFor()
     await instructorView.getByRole('radio', { name: '4x' }).click()
     await instructorView.getByText('1 fault active').waitFor()
     await instructorView.getByText('The round ends by itself. Then: The worst moment.').waitFor()
@@ -159,24 +159,24 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await instructorView.locator('.stage-head', { hasText: /01:[45]\d/ }).waitFor()
     await instructorView.getByRole('button', { name: 'End', exact: true }).click()
     await instructorView.getByRole('button', { name: 'Really end' }).click()
-    await wall.getByRole('button', { name: /^The answer/ }).waitFor()
+    await projector.getByRole('button', { name: /^The answer/ }).waitFor()
     await standsAt('Debrief')
     const [, asked, answer = ''] = await instructorView
       .locator('dl.session-moment')
       .waitFor()
       .then(() => instructorView.locator('.session-moment dd').allTextContents())
-    await wall.locator('.wall-foot b', { hasText: asked ?? '' }).waitFor()
+    await projector.locator('.wall-foot b', { hasText: asked ?? '' }).waitFor()
     await shoot('moment')
     await next('The answer')
-    await wall.getByRole('button', { name: /^Each cluster/ }).waitFor()
-    expect(await wall.locator('.wall-foot b').textContent()).toBe(answer)
+    await projector.getByRole('button', { name: /^Each cluster/ }).waitFor()
+    expect(await projector.locator('.wall-foot b').textContent()).toBe(answer)
     await shoot('answer')
     await next(sheetTitle('partition-table', 'en'))
-    await wall.getByText('0 handed in').waitFor()
+    await projector.getByText('0 handed in').waitFor()
     await handIn('partition-table', 'Open the sheet')
-    await Promise.all([wall, instructorView].map(page => page.getByText('2 handed in').waitFor()))
+    await Promise.all([projector, instructorView].map(page => page.getByText('2 handed in').waitFor()))
     await shoot('sheet')
-    for (const page of [instructorView, wall, ada]) expect(await barriers(page)).toEqual([])
+    for (const page of [instructorView, projector, ada]) expect(await barriers(page)).toEqual([])
 
     // Ada still has her sheet open when the class moves on.
     const behind = await openSheet(ada, 'Open the sheet')
@@ -196,18 +196,18 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await cards('Concepts 2', 'vectors', 'failures', 'slow-or-dead')
     await cards('Discuss', 'cap', 'degrade')
     await next('A blank wall')
-    await onScreens('.slide-blank', [instructorView, wall])
+    await onScreens('.slide-blank', [instructorView, projector])
     await shoot('pairs')
     await next('The five sentences')
-    await Promise.all([wall, ada].map(page => page.getByText(/^The slowest answers decide/).waitFor()))
+    await Promise.all([projector, ada].map(page => page.getByText(/^The slowest answers decide/).waitFor()))
     await shoot('sentences')
     await next(sheetTitle('reflection', 'en'))
     await handIn('reflection', 'Open the sheet')
     await next('The terms')
-    await expect.poll(() => wall.locator('.slide-terms dt').count()).toBe(6)
+    await expect.poll(() => projector.locator('.slide-terms dt').count()).toBe(6)
     await shoot('terms')
     await next('What is for home')
-    await wall.getByText(sheetTitle('time-budget', 'en')).waitFor()
+    await projector.getByText(sheetTitle('time-budget', 'en')).waitFor()
     await shoot('home')
     for (const sheet of ['time-budget', 'explain'] as const) await handIn(sheet, sheetTitle(sheet, 'en'))
 

@@ -24,12 +24,12 @@ export async function session({ url, look, visit }: Walk): Promise<void> {
   await go(2, 0)
   await instructorView.getByRole('button', { name: 'Next Start the round' }).waitFor()
   await look('session-briefing', instructorView)
-  const wall = await visit(
+  const projector = await visit(
     (await instructorView.getByRole('link', { name: 'Open the wall' }).last().getAttribute('href')) ?? '',
   )
-  await wall.getByText('Your mission').waitFor()
-  await look('session-wall-rules', wall)
-  await wall.close()
+  await projector.getByText('Your mission').waitFor()
+  await look('session-wall-rules', projector)
+  await projector.close()
   await instructorView.keyboard.press('Space')
   await instructorView.getByRole('button', { name: /^\+1 min/ }).waitFor()
   await look('session-round', instructorView)

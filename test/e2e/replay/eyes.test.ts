@@ -11,7 +11,7 @@ import { firstOf } from '../../draws.ts'
 describe.skipIf(needs('chromium'))("a node's screen", () => {
   const at = site('eyes')
   const small = { width: 1024, height: 600 }
-  const wall = { width: 1920, height: 1080 }
+  const projector = { width: 1920, height: 1080 }
 
   /** Returns the text of a student's screen, by selector. */
   const read = async (page: Page, within = ''): Promise<Record<string, string[]>> =>
@@ -81,7 +81,7 @@ describe.skipIf(needs('chromium'))("a node's screen", () => {
       await replay.keyboard.press('Tab')
       expect(await replay.evaluate(() => document.activeElement?.closest('.eyes-screen') ?? null)).toBeNull()
     }
-    for (const size of firstOf([small, wall, laptop, low], 2)) {
+    for (const size of firstOf([small, projector, laptop, low], 2)) {
       await fitsAt(replay, [size])
       const screen = await replay.locator('.eyes-screen').boundingBox()
       const place = await replay.locator('.eyes-place').boundingBox()

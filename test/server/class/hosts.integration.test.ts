@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { WallView } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
 import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 
@@ -12,13 +12,13 @@ afterAll(async () => {
   await served.stop()
 })
 
-const wallAt = async (
+const fetchProjectorView = async (
   code: string,
   key: string,
-): Promise<{ status: number; body: WallView & { error?: string }; text: string }> => {
+): Promise<{ status: number; body: ProjectorView & { error?: string }; text: string }> => {
   const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${key}` } })
   const text = await answer.text()
-  return { status: answer.status, body: JSON.parse(text) as WallView, text }
+  return { status: answer.status, body: JSON.parse(text) as ProjectorView, text }
 }
 
 describe('several instructor pages', () => {
@@ -72,10 +72,10 @@ describe('several instructor pages', () => {
     await done(co.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     expect(await co.command({ kind: 'close' })).toEqual({ ok: false, reason: 'Only the host can end the class.' })
-    await expect(joinAt(served.url, opened.code, { role: 'host', secret: links.wall })).rejects.toMatchObject({
+    await expect(joinAt(served.url, opened.code, { role: 'host', secret: links.projector })).rejects.toMatchObject({
       code: 403,
     })
-    expect(new Set([opened.secret, links.co, links.wall]).size).toBe(3)
+    expect(new Set([opened.secret, links.co, links.projector]).size).toBe(3)
     await done(instructor.command({ kind: 'close' }))
   })
 
@@ -98,8 +98,8 @@ describe('several instructor pages', () => {
 describe('the projector view', () => {
   test('never shows names, and hides safety and violations until the round ends', async () => {
     const { opened, instructor } = await classOf(served.url, 2)
-    const key = (await instructor.first('hostWelcome')).links?.wall ?? ''
-    const lobby = await wallAt(opened.code, key)
+    const key = (await instructor.first('hostWelcome')).links?.projector ?? ''
+    const lobby = await fetchProjectorView(opened.code, key)
     expect(lobby).toMatchObject({ status: 200, body: { phase: 'lobby', here: 2, live: false, question: null } })
     expect(lobby.body.clusters[0]?.seats.map(({ here, bot }) => [here, bot])).toEqual([
       [true, false],
@@ -125,18 +125,18 @@ describe('the projector view', () => {
       () => factsOf(instructor, 0).filter(fact => fact.kind === 'expired' || fact.kind === 'replied').length > 2,
       60_000,
     )
-    const live = await wallAt(opened.code, key)
+    const live = await fetchProjectorView(opened.code, key)
     expect(live.body.clusters[0]).toMatchObject({ score: null, broken: [] })
     expect(live.body.clusters[0]?.play?.last.length).toBeGreaterThan(2)
     expect(live.body.clusters[0]?.play?.last).not.toContain('wrong')
     expect(live.text).not.toMatch(/Student|secret|token|seed/)
     await done(instructor.command({ kind: 'scores', live: true }))
-    expect((await wallAt(opened.code, key)).body.clusters[0]?.score).toMatchObject({
+    expect((await fetchProjectorView(opened.code, key)).body.clusters[0]?.score).toMatchObject({
       safety: expect.any(Number) as number,
     })
     await done(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
-    const after = await wallAt(opened.code, key)
+    const after = await fetchProjectorView(opened.code, key)
     expect(after.body.clusters[0]?.score).not.toBeNull()
     expect(after.text).not.toMatch(/Student/)
   })
@@ -144,14 +144,14 @@ describe('the projector view', () => {
   test('accepts both instructor keys and refuses wrong keys', async () => {
     const { opened, instructor } = await classOf(served.url, 1)
     const { links } = await instructor.first('hostWelcome')
-    expect((await wallAt(opened.code, opened.secret)).status).toBe(200)
-    expect((await wallAt(opened.code, links?.co ?? '')).status).toBe(200)
-    expect(await wallAt(opened.code, 'guess')).toMatchObject({
+    expect((await fetchProjectorView(opened.code, opened.secret)).status).toBe(200)
+    expect((await fetchProjectorView(opened.code, links?.co ?? '')).status).toBe(200)
+    expect(await fetchProjectorView(opened.code, 'guess')).toMatchObject({
       status: 403,
       body: { error: expect.stringContaining('not the key') as string },
     })
-    expect((await wallAt(opened.code, '')).status).toBe(403)
-    expect((await wallAt('AAAAAA', links?.wall ?? '')).status).toBe(404)
-    expect((await wallAt('..%2F..', 'x')).status).toBe(404)
+    expect((await fetchProjectorView(opened.code, '')).status).toBe(403)
+    expect((await fetchProjectorView('AAAAAA', links?.projector ?? '')).status).toBe(404)
+    expect((await fetchProjectorView('..%2F..', 'x')).status).toBe(404)
   })
 })

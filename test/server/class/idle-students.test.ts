@@ -178,7 +178,7 @@ describe('idle students', () => {
       const five = await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
       if (way === 'leave') for (const one of five) one.leave()
       await pass(302)
-      const { earned = 0, sum } = session.scores.wall(0).score ?? {}
+      const { earned = 0, sum } = session.scores.projectorView(0).score ?? {}
       const forfeited = sum?.forfeited ?? 0
       expect(earned + forfeited).toBe(facts().filter(({ kind }) => kind === 'replied').length)
       expect(forfeited).toBeGreaterThan(2 * earned)

@@ -15,7 +15,7 @@ export interface Played {
   recordings: string[]
   tokens: string[]
   co: string
-  wall: string
+  projector: string
 }
 
 /** Plays a round in clusters of three, calls `during` while it runs, and ends it. */
@@ -40,7 +40,7 @@ export async function playedClass(
     recordings: recordings.map(({ id }) => id),
     tokens,
     co: links?.co ?? '',
-    wall: links?.wall ?? '',
+    projector: links?.projector ?? '',
   }
 }
 

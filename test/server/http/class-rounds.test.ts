@@ -90,7 +90,7 @@ describe('the rounds of a class', () => {
     const { code } = one.opened
     for (const keys of [
       [],
-      [one.wall],
+      [one.projector],
       [hashOf(one.opened.secret)],
       [`${other.opened.code}.${other.opened.secret}`],
       [other.tokens[0]!],

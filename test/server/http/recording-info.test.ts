@@ -88,7 +88,7 @@ describe('recording metadata', () => {
   test("shows no names for a missing key, the projector key, a hash or another class's keys", async () => {
     const noKeys = [
       [],
-      [one.wall],
+      [one.projector],
       [hashOf(one.opened.secret)],
       [hashOf(one.tokens[0]!)],
       [one.tokens[0]!.split('.')[0]!],
@@ -141,7 +141,7 @@ describe('recording metadata', () => {
       one.opened.code,
       one.opened.secret,
       one.co,
-      one.wall,
+      one.projector,
       hashOf(one.opened.secret),
       hashOf(one.co),
       one.recordings[1]!,

@@ -197,7 +197,7 @@ describe('deleting a class', () => {
       [],
       [one.tokens[0]!],
       [one.co],
-      [one.wall],
+      [one.projector],
       [hashOf(secret)],
       [other.opened.secret],
       [`${other.opened.code}.${secret}`],

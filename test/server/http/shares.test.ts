@@ -82,7 +82,7 @@ describe('a share link', () => {
       one.opened.code,
       one.opened.secret,
       one.co,
-      one.wall,
+      one.projector,
       hashOf(one.opened.secret),
       hashOf(one.co),
       ...one.tokens,
@@ -104,7 +104,7 @@ describe('a share link', () => {
     const strangers = [
       '',
       one.tokens[0]!,
-      one.wall,
+      one.projector,
       other.opened.secret,
       other.tokens[0]!,
       `${other.opened.code}.${other.opened.secret}`,

@@ -52,7 +52,7 @@ test("logs a class's events with seats, but no key, token, recording id or name"
   for (const hidden of [
     secret,
     links?.co ?? '?',
-    links?.wall ?? '?',
+    links?.projector ?? '?',
     token,
     token.split('.')[1] ?? '?',
     recordings[0]?.id ?? '?',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readyPlans } from '#shared/lesson/sessions/ready.ts'
-import type { WallView } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, until } from '../harness/classroom.ts'
 import { ask } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -26,7 +26,7 @@ test('the current slide and session progress survive a restart, and students nev
   const second = await serve({ store })
   const helper = await joinAt(second.url, code, { role: 'host', secret: co })
   expect((await helper.first('session')).running).toEqual(running)
-  expect((await ask<WallView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.shown).toMatchObject({
+  expect((await ask<ProjectorView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.shown).toMatchObject({
     slide: { kind: 'sheet', sheet: 'partition-table', minutes: 5 },
     handedIn: 0,
   })

@@ -52,7 +52,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
       (await fetch(`${other.url}/api/${path}`, { headers })).status
     expect(await statusOf(`classes/${code}`)).toBe(200)
     for (const header of ['authorization', KEYS_HEADER])
-      expect(await statusOf(`wall/${code}`, { [header]: `Bearer ${keysOf(secret).wall}` })).toBe(200)
+      expect(await statusOf(`wall/${code}`, { [header]: `Bearer ${keysOf(secret).projector}` })).toBe(200)
     expect(await statusOf(`wall/${code}`)).toBe(REFUSED.badSecret)
     const student = await joinAt(other.url, code, { role: 'student', name: 'Ana' })
     expect(student.all('welcome')).toHaveLength(1)

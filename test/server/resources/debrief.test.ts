@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import type { WallView } from '#shared/wire/messages.ts'
+import type { ProjectorView } from '#shared/wire/messages.ts'
 import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -38,9 +38,9 @@ test("restores a debrief's results after a restart, even if the next mission is 
     () => instructorView.lobby.phase === 'debrief' && instructorView.lobby.readback !== 'reading',
   )
   const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${secret}` } })
-  const wall = (await answer.json()) as WallView
-  expect(wall.clusters[0]?.broken.map(({ claim: invariant }) => invariant)).toContain('quorum-to-lead')
-  expect([wall.mission, (await instructorView.first('cockpit')).mission]).toEqual(['election', 'election'])
+  const projector = (await answer.json()) as ProjectorView
+  expect(projector.clusters[0]?.broken.map(({ claim: invariant }) => invariant)).toContain('quorum-to-lead')
+  expect([projector.mission, (await instructorView.first('cockpit')).mission]).toEqual(['election', 'election'])
   expect(factsOf(instructorView, 0)).toEqual(factsOf(instructor, 0))
   expect(await back.first('score')).toEqual(score)
   expect(await textOf('identity')).toBe(text)

@@ -5,7 +5,7 @@ import { diskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import type { Tenant } from '#server/class/resources/memory-budget.ts'
 import { DESERTED_MS, LINGER_MS } from '#server/class/resources/residency.ts'
-import { wallOf } from '#server/http/wall.ts'
+import { buildProjectorView } from '#server/http/wall.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { RECORDS_READ } from '#server/store/limits.ts'
@@ -81,15 +81,19 @@ test('keeps a round through a one-minute outage, unloads an unwatched one and re
 test('unloads a finished round, retains its scores, and reloads it for an instructor', async () => {
   const { session, ana, pass, end } = await playing()
   await end()
-  const wall = wallOf(session).clusters
+  const projector = buildProjectorView(session).clusters
   const facts = factsIn(session)
   const clustersInHeap = queryObjects(Cluster, { format: 'count' })
   pass(LINGER_MS)
   expect(queryObjects(Cluster, { format: 'count' })).toBeLessThan(clustersInHeap)
   ana.leave()
   await ana.comeBack()
-  expect([wallOf(session).clusters, session.round, session.residency.reading]).toEqual([wall, null, null])
-  expect(ana.heard.score).toEqual([wall[0]!.score, wall[0]!.score])
+  expect([buildProjectorView(session).clusters, session.round, session.residency.reading]).toEqual([
+    projector,
+    null,
+    null,
+  ])
+  expect(ana.heard.score).toEqual([projector[0]!.score, projector[0]!.score])
   const instructorView = await Visitor.instructor(session)
   await session.residency.reading
   expect([factsIn(session), instructorView.heard.cockpit?.length]).toEqual([facts, 1])
@@ -117,7 +121,7 @@ test.each(['waits', 'is ended'])(
     session.residency.evict()
     memory.add(other)
     pass(1)
-    expect(wallOf(session)).toMatchObject({ readback: 'no-room', paused: true })
+    expect(buildProjectorView(session)).toMatchObject({ readback: 'no-room', paused: true })
     expect(await instructor.command({ kind: 'resume' })).toMatch(/no memory/)
     if (how === 'is ended') await instructor.command({ kind: 'end' })
     memory.delete(other)
@@ -136,12 +140,16 @@ test('reads no log at startup, loads a round in batches and retries after a stor
   const again = await restart()
   expect(read).not.toHaveBeenCalled()
   read.mockRejectedValueOnce(refusals.overloaded())
-  expect(wallOf(again).readback).toBe('reading')
+  expect(buildProjectorView(again).readback).toBe('reading')
   await again.residency.reading
-  expect(wallOf(again).readback).toBe('reading')
+  expect(buildProjectorView(again).readback).toBe('reading')
   pass(1_000)
   await again.residency.reading
-  expect([wallOf(again).readback, factsIn(again), again.log.lastSeq]).toEqual(['', facts, session.log.lastSeq])
+  expect([buildProjectorView(again).readback, factsIn(again), again.log.lastSeq]).toEqual([
+    '',
+    facts,
+    session.log.lastSeq,
+  ])
   expect(read.mock.calls.filter(([, filter]) => filter?.limit !== RECORDS_READ)).toEqual([])
 })
 
@@ -151,9 +159,9 @@ test('reports a debrief of another version as unreadable', async () => {
   const [stored] = await session.store.listRecordings(session.id)
   vi.spyOn(session.store, 'listRecordings').mockResolvedValue([{ ...stored!, header: { simVersion: 0 } }])
   const again = await restart()
-  wallOf(again)
+  buildProjectorView(again)
   await again.residency.reading
-  expect(wallOf(again).readback).toBe('unreadable')
+  expect(buildProjectorView(again).readback).toBe('unreadable')
 })
 
 test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {

@@ -33,20 +33,20 @@ describe('the simulation clock', () => {
         ),
         steps => {
           const pace = new Pace(0, 1)
-          let wall = 1_000
-          let before = pace.at(wall)
+          let wallMs = 1_000
+          let before = pace.at(wallMs)
           for (const [ms, what] of steps) {
             const speed = pace.running ? pace.speed : 0
-            wall += ms
-            expect(pace.at(wall)).toBeCloseTo(before + ms * speed, 6)
-            if (what === 'run') pace.run(wall)
-            else if (typeof what === 'number') pace.change(what, wall)
-            else pace.pause(wall)
-            expect(pace.at(wall)).toBeCloseTo(before + ms * speed, 6)
-            before = pace.at(wall)
-            const due = pace.wallAt(before + 100)
+            wallMs += ms
+            expect(pace.at(wallMs)).toBeCloseTo(before + ms * speed, 6)
+            if (what === 'run') pace.run(wallMs)
+            else if (typeof what === 'number') pace.change(what, wallMs)
+            else pace.pause(wallMs)
+            expect(pace.at(wallMs)).toBeCloseTo(before + ms * speed, 6)
+            before = pace.at(wallMs)
+            const due = pace.wallTimeAt(before + 100)
             expect(due === Infinity).toBe(!pace.running)
-            expect(pace.at(Math.min(due, wall + 1e6))).toBeCloseTo(pace.running ? before + 100 : before, 6)
+            expect(pace.at(Math.min(due, wallMs + 1e6))).toBeCloseTo(pace.running ? before + 100 : before, 6)
           }
         },
       ),

@@ -10,7 +10,7 @@ import { texts } from '../../../texts/cockpit.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { picked } from '../lesson/ask/picked.ts'
-import { WallCards } from '../lesson/wall-cards.tsx'
+import { ProjectorCards } from '../lesson/wall-cards.tsx'
 import { InstructorBar } from './lobby.tsx'
 import { followFacts } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
@@ -56,7 +56,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
           <h1>{words.round(lobby.round, session.mission()?.title ?? '')}</h1>
           {played !== null && position !== undefined
             ? ids.length > 0 && <OfPosition mission={played} position={position} ids={ids} />
-            : mission !== null && ids.length > 0 && <OnTheWall lobby={lobby} mission={mission} ids={ids} />}
+            : mission !== null && ids.length > 0 && <LazyProjectorCaption lobby={lobby} mission={mission} ids={ids} />}
           {seen === null ? (
             <p role="status">{common.readback[lobby.readback || 'reading']}</p>
           ) : (
@@ -109,7 +109,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
               )
             })}
           </ol>
-          <WallCards session={session} missionId={(played ?? mission)?.id ?? lobby.missionId} />
+          <ProjectorCards session={session} missionId={(played ?? mission)?.id ?? lobby.missionId} />
         </section>
         <section class="next" aria-label={instructorTexts.setup.title}>
           <h2>{instructorTexts.setup.title}</h2>
@@ -133,10 +133,17 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
  * Describes the moment that a session plan is showing on the projector. Loaded on demand because it needs the
  * simulation.
  */
-function OnTheWall({ lobby: { shown }, ...props }: { lobby: LobbyView; mission: Mission; ids: readonly string[] }) {
+function LazyProjectorCaption({
+  lobby: { shown },
+  ...props
+}: {
+  lobby: LobbyView
+  mission: Mission
+  ids: readonly string[]
+}) {
   const part = shown?.slide.kind === 'result' && shown.slide.part !== 'clusters' ? shown.slide.part : null
   const parts = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
-  return parts && part && <parts.WallWords {...props} part={part} />
+  return parts && part && <parts.ProjectorCaption {...props} part={part} />
 }
 
 /** Shows the mission's counterfactual for the whole class. Loaded on demand because it needs the simulation. */

@@ -12,7 +12,7 @@ const othersMost = 2
 /** Shows the join address, class code and QR code, large enough to project. */
 export function JoinPanel({ session }: { session: Session }) {
   const { code } = session
-  const wallKey = session.links.value?.wall
+  const projectorKey = session.links.value?.projector
   const [first = ownAddress(), ...others] = origins.value
   const [open, address, type] = texts.join.open(bare(first))
   const preflight = `${bare(first)}/preflight`
@@ -26,10 +26,10 @@ export function JoinPanel({ session }: { session: Session }) {
         {spaced(code)}
       </p>
       <QrCode text={joinUrl(code)} sizePx={216} label={texts.join.camera} />
-      {wallKey !== undefined && (
-        <a class="button button-plain" href={pathTo(`/wall#${code}.${wallKey}`)} target="_blank" rel="noreferrer">
+      {projectorKey !== undefined && (
+        <a class="button button-plain" href={pathTo(`/wall#${code}.${projectorKey}`)} target="_blank" rel="noreferrer">
           <Icon name="expand" />
-          <span>{directTexts.share.openWall}</span>
+          <span>{directTexts.share.openProjector}</span>
         </a>
       )}
       {others.length > 0 && (

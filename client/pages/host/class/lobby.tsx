@@ -3,7 +3,7 @@ import { MarksLink } from '../../../components/class/marks-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { JoinPanel } from './join-panel.tsx'
 import { Roster } from './roster.tsx'
-import { WallCards } from '../lesson/wall-cards.tsx'
+import { ProjectorCards } from '../lesson/wall-cards.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
 import type { Session } from '../state/session.ts'
 import { SessionKey } from '../session/strip.tsx'
@@ -110,7 +110,7 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
         <JoinPanel session={session} />
         <Roster session={session} lobby={lobby}>
           {lobby.phase === 'briefing' && <RunbookList session={session} />}
-          <WallCards session={session} missionId={lobby.missionId} />
+          <ProjectorCards session={session} missionId={lobby.missionId} />
         </Roster>
         {lobby.phase === 'briefing' ? (
           <Briefing session={session} lobby={lobby} />

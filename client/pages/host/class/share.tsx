@@ -30,9 +30,14 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
         <p class="quiet">{words.onlyInstructor}</p>
       ) : (
         <>
-          <CopyLink label={words.wall} url={`${origin}/wall#${code}.${keys.wall}`}>
-            <a class="button button-plain" href={pathTo(`/wall#${code}.${keys.wall}`)} target="_blank" rel="noreferrer">
-              <span>{words.openWall}</span>
+          <CopyLink label={words.projector} url={`${origin}/wall#${code}.${keys.projector}`}>
+            <a
+              class="button button-plain"
+              href={pathTo(`/wall#${code}.${keys.projector}`)}
+              target="_blank"
+              rel="noreferrer"
+            >
+              <span>{words.openProjector}</span>
             </a>
           </CopyLink>
           <CopyLink label={words.co} url={`${origin}/host#${code}.${keys.co}`} />

@@ -4,12 +4,12 @@ import { cardName } from '../session/names.ts'
 import type { Session } from '../state/session.ts'
 
 /** Lists a mission's concept cards. Clicking one shows it on the projector. */
-export function WallCards({ session, missionId: mission }: { session: Session; missionId: string }) {
+export function ProjectorCards({ session, missionId: mission }: { session: Session; missionId: string }) {
   const cards = cardsOfMission(mission)
   if (cards.length === 0) return null
   return (
     <p class="card-links">
-      <span>{texts.setup.onWall}</span>
+      <span>{texts.setup.onProjector}</span>
       {cards.map(card => (
         <button
           type="button"

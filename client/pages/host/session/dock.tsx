@@ -75,7 +75,7 @@ export function Guide({ session, running }: Led) {
   return (
     <dl class="session-guide">
       <div class="session-wall">
-        <dt>{texts.guide.wall}</dt>
+        <dt>{texts.guide.projector}</dt>
         <dd>
           {cueName(plan, cue)} <OtherPages session={session} running={running} />
         </dd>

@@ -15,8 +15,11 @@ export function SessionFrame({ session, lobby, children }: InRound & { children:
   const { shown } = lobby
   const isLed = session.running.value !== null || shown !== undefined
   const slides = useLoaded(() => (isLed ? import('./presenter.tsx') : undefined), [isLed])
-  const wall = useLoaded(() => (isOneScreen.value ? import('./one-screen.tsx') : undefined), [isOneScreen.value])
-  if (isOneScreen.value) return wall && <wall.OneScreen session={session} lobby={lobby} />
+  const oneScreenModule = useLoaded(
+    () => (isOneScreen.value ? import('./one-screen.tsx') : undefined),
+    [isOneScreen.value],
+  )
+  if (isOneScreen.value) return oneScreenModule && <oneScreenModule.OneScreen session={session} lobby={lobby} />
   if (lobby.phase === 'round') return <>{children}</>
   const presenter =
     slides === null || shown === undefined || shown.slide.kind === 'result' ? null : (

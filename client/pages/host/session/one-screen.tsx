@@ -1,8 +1,8 @@
 import { useEffect, useMemo } from 'preact/hooks'
 import { Button } from '../../../components/index.ts'
-import { wallLink } from '../../../link/room/wall-link.ts'
+import { connectProjector } from '../../../link/room/wall-link.ts'
 import { texts } from '../../../texts/session.ts'
-import { Wall } from '../../wall/wall.tsx'
+import { ProjectorPage } from '../../wall/wall.tsx'
 import type { InRound } from '../state/session.ts'
 import { useCardQuestion } from './card-question.ts'
 import { nextMove, switchScreen } from './lead.ts'
@@ -15,7 +15,7 @@ import '../../wall/after-round.css'
  * the projector.
  */
 export function OneScreen({ session, lobby }: InRound) {
-  const link = useMemo(() => wallLink({ code: session.code, key: session.secret }), [session])
+  const link = useMemo(() => connectProjector({ code: session.code, key: session.secret }), [session])
   const running = session.running.value
   const next = nextMove({ session, lobby })
   const ask = useCardQuestion({ session, lobby })
@@ -23,7 +23,7 @@ export function OneScreen({ session, lobby }: InRound) {
   return (
     <div class="one-screen" data-theme="light">
       <div>
-        <Wall link={link} />
+        <ProjectorPage link={link} />
       </div>
       <footer>
         <Button kind="quiet" onClick={switchScreen}>

@@ -7,7 +7,7 @@ import { Button, Wordmark, spaced } from '../../../components/index.ts'
 import { SlideBox, SlideView } from '../../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../../components/slides/slide.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
-import { wallLink } from '../../../link/room/wall-link.ts'
+import { connectProjector } from '../../../link/room/wall-link.ts'
 import { texts } from '../../../texts/session.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { VoteState } from '../lesson/ask/vote-state.tsx'
@@ -107,7 +107,7 @@ function PresenterBar({ session, lobby }: InRound) {
 
 /** Returns the number of submitted worksheets, read from a projector connection. Null until it is known. */
 function useHandedIn({ code, secret }: Session, isWanted: boolean): number | null {
-  const link = useMemo(() => (isWanted ? wallLink({ code, key: secret }) : null), [isWanted])
+  const link = useMemo(() => (isWanted ? connectProjector({ code, key: secret }) : null), [isWanted])
   useEffect(() => () => link?.close(), [link])
   return link?.view.value?.shown?.handedIn ?? null
 }
@@ -140,13 +140,13 @@ function Vote({ session }: { session: Session }) {
 
 /** Explains how to put the slides on the projector. */
 function Screens({ session }: { session: Session }) {
-  const key = session.links.value?.wall
+  const key = session.links.value?.projector
   return (
     <p>
       {words.oneScreenWords}{' '}
       {key !== undefined && (
         <a class="link" href={pathTo(`/wall#${session.code}.${key}`)} target="_blank" rel="noreferrer">
-          {words.openWall}
+          {words.openProjector}
         </a>
       )}
     </p>

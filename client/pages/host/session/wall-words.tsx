@@ -8,7 +8,7 @@ import { texts as reveal } from '../../../texts/reveal.ts'
 import { texts } from '../../../texts/session.ts'
 import { highlightWords } from '../../wall/highlight.tsx'
 
-interface WallWordsProps {
+interface ProjectorCaptionProps {
   mission: Mission
   /** Recording ids of the round, in cluster order. */
   ids: readonly string[]
@@ -16,7 +16,7 @@ interface WallWordsProps {
 }
 
 /** Shows the instructor the moment and question that are on the projector after a round, with the answer. */
-export function WallWords({ mission, ids, part }: WallWordsProps) {
+export function ProjectorCaption({ mission, ids, part }: ProjectorCaptionProps) {
   const recordings = useRecordings(ids)
   const highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])
   if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{reveal.lifting}</p>
@@ -25,7 +25,7 @@ export function WallWords({ mission, ids, part }: WallWordsProps) {
     <dl class="session-moment">
       <dt>{texts.presenter.now}</dt>
       <dd>
-        {title}, {reveal.wall.at(clockText(highlight.map.atMs, 'm:ss'))}. {promise}
+        {title}, {reveal.projector.at(clockText(highlight.map.atMs, 'm:ss'))}. {promise}
       </dd>
       <dt>{texts.moment.asks}</dt>
       <dd>

@@ -43,7 +43,7 @@ export function Course({
             />
           )}
         </svg>
-        <small style={{ top: `${yOf(0)}%` }}>{texts.wall.par}</small>
+        <small style={{ top: `${yOf(0)}%` }}>{texts.projector.par}</small>
         {moments.map(({ atMs }, at) => (
           <b
             class="moment-number"

@@ -31,7 +31,7 @@ export function Below({ page, states, name }: { page: Page; states: Cursor; name
         onClose={() => branches.setBranch(null)}
       />
     )
-  if (page.view === 'eyes' || (page.wall && below === 'facts')) return null
+  if (page.view === 'eyes' || (page.isProjector && below === 'facts')) return null
   return (
     <div class="replay-tabs-below">
       <div class="replay-tabs">

@@ -15,7 +15,7 @@ export interface ReplayKeys {
   mark(): void
   moment(by: 1 | -1): void
   view(): void
-  wall(): void
+  toggleProjector(): void
   parting(): void
   node(seat: number): void
   escape(): void
@@ -147,7 +147,7 @@ export function useReplayKeys(keys: ReplayKeys): void {
           break
         case 'p':
         case 'P':
-          latest.current.wall()
+          latest.current.toggleProjector()
           break
         case 'n':
         case 'N':

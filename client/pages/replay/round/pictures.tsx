@@ -32,7 +32,7 @@ export function TruthSeen({ page, seen }: { page: Page; seen: Seen }) {
 
 /** The main area: two histories side by side, or the selected view of the round. */
 export function Pictures({ page, seen }: { page: Page; seen: Seen }) {
-  const { round, cursor, theme, view, wall } = page
+  const { round, cursor, theme, view, isProjector } = page
   const { branch } = page.branches
   const { looker } = seen
   if (branch !== null)
@@ -62,7 +62,7 @@ export function Pictures({ page, seen }: { page: Page; seen: Seen }) {
           playing={cursor.playing}
           horizon={seen.horizon}
           way={seen.news?.way ?? NO_WAY}
-          hasSwitch={!wall}
+          hasSwitch={!isProjector}
           theme={theme}
           onSeek={cursor.seek}
           onFact={cursor.goTo}

@@ -16,7 +16,7 @@ import type { SheetName } from './sheets.tsx'
 import { RoundTop } from './top.tsx'
 import { usePage } from './use-page.ts'
 import { useSeen } from './use-seen.ts'
-import { WallCaption } from './wall.tsx'
+import { ProjectorCaption } from './wall.tsx'
 
 /** The page of a replayed round. Everything on it derives from the round and one cursor. */
 export function RoundPage({
@@ -39,12 +39,12 @@ export function RoundPage({
   const [sheet, setSheet] = useState<SheetName | null>(null)
   // The panels get their own state cursor. The stage's runs ahead, and sharing it would force constant rewinds.
   const wordsCursor = useMemo(() => cursorOf(round.replayed), [round])
-  const { cursor, branches, picked, view, wall } = page
+  const { cursor, branches, picked, view, isProjector } = page
   const { nowMs, index, seek, goTo } = cursor
   const { branch } = branches
   const warned = warnings(round.replayed)
   return (
-    <div class={`replay ${branch === null && view === 'eyes' ? 'is-eyes' : ''} ${wall ? 'is-wall' : ''}`}>
+    <div class={`replay ${branch === null && view === 'eyes' ? 'is-eyes' : ''} ${isProjector ? 'is-wall' : ''}`}>
       <RoundTop page={page} id={id} onSheet={setSheet} onFile={onFile} />
       <Scrub
         round={round}
@@ -72,8 +72,8 @@ export function RoundPage({
       <main class="replay-main">
         <Pictures page={page} seen={seen} />
         <Below page={page} states={wordsCursor} name={name} />
-        {wall && (
-          <WallCaption
+        {isProjector && (
+          <ProjectorCaption
             round={round}
             index={index}
             below={branch !== null ? 'beside' : view === 'eyes' ? 'facts' : page.below}

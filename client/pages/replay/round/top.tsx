@@ -62,7 +62,7 @@ export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
           <Tool words={texts.tools.compare} onClick={() => onSheet('compare')} />
           <Tool words={texts.links.button} onClick={() => onSheet('share')} />
           <Tool words={texts.save.button} onClick={() => onSheet('save')} />
-          <Tool words={texts.wall.button} onClick={page.toggleWall} />
+          <Tool words={texts.projector.button} onClick={page.toggleProjector} />
           <FilePick words={texts.open.other} kind="button replay-tool" onFile={onFile} />
         </>
       }

@@ -9,7 +9,7 @@ import { useCursor } from './use-cursor.ts'
 import { useMoments } from './use-moments.ts'
 import { VIEWS } from './views.tsx'
 import type { View } from './views.tsx'
-import { useWall } from './wall.tsx'
+import { useProjectorMode } from './wall.tsx'
 
 /** The state of a round's page, and the commands available by pointer or keyboard. */
 export type Page = ReturnType<typeof usePage>
@@ -24,7 +24,7 @@ export function usePage(round: Round) {
   const chosen = walk === null ? null : (violations[walk] ?? null)
   const [below, setBelow] = useState<'facts' | 'whatIf'>('facts')
   const [view, setView] = useState<View>(location.hash === '#above' ? 'stage' : 'diagram')
-  const [wall, toggleWall] = useWall()
+  const [isProjector, toggleProjector] = useProjectorMode()
   // A recording from another version cannot be continued faithfully.
   const canFork = !replayed.fromCache && replayed.version === 'same'
   const branches = useBranches(round, cursor, picked, canFork && below === 'whatIf')
@@ -88,7 +88,7 @@ export function usePage(round: Round) {
       const next = chosen === null ? null : witnessBeside(chosen, index, by)
       if (next !== null) goTo(next)
     },
-    wall: toggleWall,
+    toggleProjector: toggleProjector,
     node: seat => setPicked(header.nodes[seat] ?? null),
     view: () => setView(now => VIEWS[(VIEWS.indexOf(now) + 1) % VIEWS.length] ?? now),
     mark: () => moments.toggle(Math.round(nowMs)),
@@ -133,9 +133,9 @@ export function usePage(round: Round) {
     setBelow,
     view,
     setView,
-    wall,
-    toggleWall,
-    theme: wall ? ('light' as const) : ('dark' as const),
+    isProjector,
+    toggleProjector,
+    theme: isProjector ? ('light' as const) : ('dark' as const),
     /** Where the open comparison diverges from the round. */
     parts,
     toParting,

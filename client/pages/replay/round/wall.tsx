@@ -6,7 +6,7 @@ import { texts as all } from '../../../texts/replay.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { showAddress } from '../../../link/page/history-entry.ts'
 
-const texts = all.wall
+const texts = all.projector
 /** The query parameter that enables projector mode. */
 const ASKED = 'wall'
 
@@ -46,21 +46,21 @@ const KEYS = {
 /**
  * Returns whether projector mode (light, large, keyboard only) is on, and a toggle. The mode is mirrored in the URL.
  */
-export function useWall(): [boolean, () => void] {
-  const [wall, setWall] = useState(() => new URLSearchParams(location.search).has(ASKED))
+export function useProjectorMode(): [boolean, () => void] {
+  const [isProjector, setIsProjector] = useState(() => new URLSearchParams(location.search).has(ASKED))
   // Set the theme before painting, because canvases read their colours then.
   useLayoutEffect(() => {
-    document.documentElement.dataset['theme'] = wall ? 'light' : 'dark'
+    document.documentElement.dataset['theme'] = isProjector ? 'light' : 'dark'
     const address = new URL(location.href)
-    if (wall) address.searchParams.set(ASKED, '')
+    if (isProjector) address.searchParams.set(ASKED, '')
     else address.searchParams.delete(ASKED)
     showAddress(address)
-  }, [wall])
-  return [wall, () => setWall(now => !now)]
+  }, [isProjector])
+  return [isProjector, () => setIsProjector(now => !now)]
 }
 
 /** The projector's footer: the current fact, unless a panel already shows it, and the available shortcuts. */
-export function WallCaption({ round, index, below }: { round: Round; index: FactNo; below: keyof typeof KEYS }) {
+export function ProjectorCaption({ round, index, below }: { round: Round; index: FactNo; below: keyof typeof KEYS }) {
   const fact = round.replayed.facts[index]
   const nodes = Math.min(9, round.replayed.recording.header.nodes.length)
   const keys: KeyList = KEYS[below]

@@ -14,7 +14,7 @@ export const otherRoom: Attack = {
     const { opened, instructor, students } = await classOf(url, 2)
     await startRound(ownInstructor, 3)
     await startRound(instructor, 3)
-    const keys = [own.secret, (await ownInstructor.first('hostWelcome')).links?.wall ?? '']
+    const keys = [own.secret, (await ownInstructor.first('hostWelcome')).links?.projector ?? '']
     for (const key of keys)
       foiled(
         (await ask(url, `/api/wall/${opened.code}`, { keys: [key] })).status === 403,

@@ -41,7 +41,7 @@ export const secrets: Attack = {
     const keys = {
       "the host's secret": secret,
       "the co-instructor's key": links?.co ?? '',
-      "the wall's key": links?.wall ?? '',
+      "the wall's key": links?.projector ?? '',
       "another student's token": token,
     }
     const files = readdirSync(victim.folder, { recursive: true, withFileTypes: true }).filter(entry => entry.isFile())

@@ -59,7 +59,7 @@ export const pages: Attack = {
       const open: [string, Page][] = [
         ['/play', student],
         ['/host', await visit(`/host#${code}.${secret}`)],
-        ['/wall', await visit(`/wall#${code}.${links?.wall}`)],
+        ['/wall', await visit(`/wall#${code}.${links?.projector}`)],
       ]
       await startRound(instructor, 3)
       await done(instructor.command({ kind: 'message', student: null, text: TEXT }))

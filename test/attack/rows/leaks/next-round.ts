@@ -17,7 +17,7 @@ export const nextRound: Attack = {
         opened: { code },
         students: [eve],
       } = await classOf(url, 1)
-      const wallKey = (await instructor.first('hostWelcome')).links?.wall ?? ''
+      const projectorKey = (await instructor.first('hostWelcome')).links?.projector ?? ''
       const seeds: number[] = []
       const times = new Set<string>()
       for (let round = 1; round <= ROUNDS; round++) {
@@ -25,7 +25,10 @@ export const nextRound: Attack = {
         const { seed, plans } = (await instructor.first('cockpit', told => told.round === round)).clusters[0]!
         seeds.push(seed)
         times.add(plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)).join())
-        const asked = [await ask(url, `/api/classes/${code}`), await ask(url, `/api/wall/${code}`, { keys: [wallKey] })]
+        const asked = [
+          await ask(url, `/api/classes/${code}`),
+          await ask(url, `/api/wall/${code}`, { keys: [projectorKey] }),
+        ]
         const known = JSON.stringify([eve!.heard, eve!.lobby, asked])
         await done(instructor.command({ kind: 'end' }))
         const { id } = (await instructor.first('recordings', told => told.round === round)).recordings[0]!

@@ -50,8 +50,9 @@ test.each(['lobby', 'round'])(
     const { opened, instructor, students } = await classOf(served.url, 2)
     const [ann, bob] = students as [TestPage, TestPage]
     if (phase === 'round') await startRound(instructor, 3)
-    const wall = async () => (await ask(served.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
-    const heard = async (page: TestPage) => textOf(framesOf(page.room.sessionId)) + (await wall())
+    const projectorText = async () =>
+      (await ask(served.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
+    const heard = async (page: TestPage) => textOf(framesOf(page.room.sessionId)) + (await projectorText())
     await done(
       instructor.command({
         kind: 'ask',
@@ -86,7 +87,7 @@ test.each(['lobby', 'round'])(
     expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)/)
     await done(instructorAgain.command({ kind: 'close-question', shows: 'answer' }))
     await until('the answer', () => textOf(framesOf(annAgain.room.sessionId)).includes('Secret two'))
-    expect(await wall()).toContain('"right":{"option":1,"why":"Secret two"}')
+    expect(await projectorText()).toContain('"right":{"option":1,"why":"Secret two"}')
     if (phase !== 'round') return
 
     await done(instructorAgain.command({ kind: 'end' }))
