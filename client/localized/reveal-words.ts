@@ -3,7 +3,7 @@ import { describeViolation } from './fact-words.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { PeerSight, Sight } from '#shared/reveal/sight.ts'
-import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { clockText, secondsText } from '#shared/i18n/format.ts'
 import { isClosed } from '#shared/reveal/truth.ts'
@@ -29,7 +29,7 @@ export function headlineOf({ error, peers }: Sight): readonly string[] {
 }
 
 /** Returns the snapshot's time and one fact about the round. */
-export function captionOf({ atMs, cut, error }: Sight, { endMs, post }: Reveal): string {
+export function captionOf({ atMs, cut, error }: Sight, { endMs, post }: Debrief): string {
   const say = texts.sight
   if (error?.kind === 'mission' && error.scene !== undefined)
     return say.scene(clockText(atMs, 'm:ss'), error.scene.caption)

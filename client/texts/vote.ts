@@ -26,7 +26,7 @@ export const english = {
   stop: 'End the vote',
   again: 'Talk, then vote again',
   more: 'More choices',
-  reveal: 'Show the answer',
+  debrief: 'Show the answer',
   unmarked: 'Mark the right answer first.',
   key: 'Ask',
   keyAsked: 'Vote',

@@ -127,12 +127,12 @@ function watchLeft(
  * Detects a wrong action that was tempting for a long time. `result` returns the first such moment, unless the student
  * took the action later.
  */
-function watchRestraint({ hindsight }: Mission, seat: number) {
+function watchRestraint({ debrief }: Mission, seat: number) {
   let sinceMs: SimMs | null = null
   let resisted: Decided | null = null
   return {
     atAlarm(atMs: SimMs, sim: Simulation): void {
-      const tempting = hindsight?.temptation?.(sim.self(seat), truthOf(sim)) ?? null
+      const tempting = debrief?.temptation?.(sim.self(seat), truthOf(sim)) ?? null
       sinceMs = tempting === null ? null : (sinceMs ?? atMs)
       if (tempting !== null && sinceMs !== null && atMs - sinceMs >= TEMPTS_MS)
         resisted ??= {
@@ -192,7 +192,7 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
     if (fact.kind === 'timer' && level !== 'L3') restraint.atAlarm(fact.atMs, sim)
     // At L3 the rules act with the student's parameters.
     if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
-      const review = mission.hindsight?.review(self, fact.action, truthOf(sim)) ?? null
+      const review = mission.debrief?.review(self, fact.action, truthOf(sim)) ?? null
       if (review !== null)
         decided.set(fact.n, {
           kind: 'decision',

@@ -21,7 +21,7 @@ import { watchSettled } from './settled-bets.ts'
 import { watchSight } from './sight.ts'
 
 /** One student's debrief. Its text is in the language of the mission that produced it. */
-export interface Reveal {
+export interface Debrief {
   node: NodeId
   endMs: SimMs
   last: Sight
@@ -38,7 +38,7 @@ export interface Reveal {
 }
 
 /** Builds a seat's debrief by replaying a finished round incrementally. The recording must be from this version. */
-export function* revealSteps(mission: Mission, recording: Recording, seat: number): Generator<void, Reveal, void> {
+export function* debriefSteps(mission: Mission, recording: Recording, seat: number): Generator<void, Debrief, void> {
   const { header } = recording
   const endMs = endOf(recording)
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)

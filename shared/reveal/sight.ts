@@ -57,7 +57,7 @@ function errorOf(
     truth,
     node => node.state === 'crashed' && mission.view(self).peers[node.self.id]?.belief === 'alive',
   )
-  const own = mission.hindsight?.surprise(self, truth, violations) ?? null
+  const own = mission.debrief?.surprise(self, truth, violations) ?? null
   const all: Blindness[] = own === null || own.weight < ERROR_WEIGHT ? [] : [{ kind: 'mission', ...own }]
   if (hidden.length > 1 && hidden.length === living.length) all.push({ kind: 'alone', nodes: hidden, weight: 95 })
   else if (hidden.length > 0) all.push({ kind: 'hidden', nodes: hidden, weight: 50 })
@@ -77,8 +77,7 @@ function peersOf(mission: Mission, self: Self, truth: Truth, error: Blindness | 
   return truth.nodes.flatMap(({ self: peer, state }) => {
     const believed = peers[peer.id]
     if (believed === undefined) return []
-    const held =
-      sceneOf(error)?.peers[peer.id] ?? (state === 'crashed' ? undefined : mission.hindsight?.peer(self, peer))
+    const held = sceneOf(error)?.peers[peer.id] ?? (state === 'crashed' ? undefined : mission.debrief?.peer(self, peer))
     return [
       {
         id: peer.id,

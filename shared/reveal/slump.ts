@@ -1,6 +1,6 @@
 import { COURSE_STEPS } from '../analysis/earned.ts'
 import type { Moment } from './moments.ts'
-import type { Reveal } from './reveal.ts'
+import type { Debrief } from './reveal.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** The search window is a fifth of the round. A loss below `POINTS_MIN` is attributed to random client arrivals. */
@@ -13,7 +13,7 @@ const POINTS_LEAST = 4
  * reported as separate moments.
  */
 export function slumps(
-  { earned, endMs, moments, unserved, node }: Reveal,
+  { earned, endMs, moments, unserved, node }: Debrief,
   par: { low: number; course: readonly number[] },
 ): Moment[] {
   if (earned.right >= par.low) return []

@@ -6,7 +6,7 @@ import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { isDoubtful } from '#shared/reveal/moments.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 import { sit } from '../shared/reveal/students.ts'
 import { liftingTimes } from './page/lifting.ts'
@@ -23,12 +23,12 @@ function told(mission: Mission, seed: number, slips: number) {
   const seat = seed % 5
   const { recording } = sit(mission, { seed, seats: [seat], slips })
   const beganMs = performance.now()
-  const reveal = runThrough(revealSteps(mission, recording, seat))
+  const debrief = runThrough(debriefSteps(mission, recording, seat))
   const ms = performance.now() - beganMs
-  const sight = reveal.worst ?? reveal.last
-  const moments = chiefMoments(reveal.moments)
+  const sight = debrief.worst ?? debrief.last
+  const moments = chiefMoments(debrief.moments)
   const text = [
-    `${headlineOf(sight).join(' ')} ${captionOf(sight, reveal)}`,
+    `${headlineOf(sight).join(' ')} ${captionOf(sight, debrief)}`,
     ...moments.map(one => `  ${clockText(one.atMs, 'm:ss')} ${momentWords(one, mission).join(' ')}`),
   ].join('\n')
   return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }

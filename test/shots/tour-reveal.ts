@@ -11,7 +11,7 @@ import { takeUp } from '../e2e/student/played-so-far.ts'
 const SLIPS: { readonly [mission: string]: string } = { election: '5577', heartbeat: '22' }
 
 /** Tours, for each mission, a bet, a paused node and the debrief on the student page and the projector. */
-export async function reveal(walk: Walk): Promise<void> {
+export async function tourDebriefs(walk: Walk): Promise<void> {
   for (const mission of Object.values(scenarios)) {
     if (['bet', 'reveal'].some(stop => walk.wants(`${stop}-${mission.id}`))) await inPractice(walk, mission)
     if (['asleep', 'reveal-class', 'wall-reveal'].some(stop => walk.wants(`${stop}-${mission.id}`)))

@@ -17,7 +17,7 @@ import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
 import { term } from '../e2e/marks/tour-term.ts'
 import { session } from '../e2e/lesson/tour-session.ts'
 import { newContext } from '../e2e/laptops.ts'
-import { reveal } from './tour-reveal.ts'
+import { tourDebriefs } from './tour-reveal.ts'
 import { positions } from './lesson/tour-positions.ts'
 
 /** A tour through every page and state, driven as a user would. The caller decides what to do at each stop. */
@@ -38,7 +38,7 @@ const PARTS = {
   solo,
   lesson,
   others,
-  reveal,
+  reveal: tourDebriefs,
   missions,
   positions,
   course,

@@ -21,7 +21,7 @@ import { usePars } from '../../components/hooks/use-pars.ts'
 import { useCardLinks } from '../../components/cards/use-card-links.ts'
 import { AgainstPar } from './against-par.tsx'
 import type { SoloChoice } from '../../solo/solo-game.ts'
-import { revealParts } from './reveal/load.ts'
+import { getDebriefModule } from './reveal/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 const questionsShown = 3
@@ -39,7 +39,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const work = useOwnWork(game)
   const quality = game.student.quality.value
   const score = game.student.score.value
-  const parts = revealParts()
+  const parts = getDebriefModule()
   const cards = useCardLinks()
   const isAsking = game.student.question.value !== null
   // A page loaded after the round has no seat view, so it takes its node from the class state.
@@ -63,7 +63,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
       </Top>
       <main class="after-round">
         {isRevealed && (
-          <parts.ClassReveal
+          <parts.ClassDebrief
             id={recording?.id ?? null}
             node={node}
             par={par}

@@ -16,7 +16,7 @@ import { QuestionAfter } from './round/question.tsx'
 import { Round } from './round/round.tsx'
 import { Alone, Seatless } from './seatless.tsx'
 import { LostBanner, Top } from './round/top.tsx'
-import { useRevealReady } from './reveal/load.ts'
+import { usePreloadDebrief } from './reveal/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { wayToPlay } from '../../link/storage/seats.ts'
 
@@ -104,7 +104,7 @@ function InPhase({ game }: { game: Game }) {
   useEffect(() => {
     if (plays && !briefed.current) game.student.say(texts.cameLate, 'info')
   }, [plays])
-  useRevealReady(plays ? seat.mission : null)
+  usePreloadDebrief(plays ? seat.mission : null)
   if (game.link.state.value === 'refused') return <Refused game={game} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />
   if ((lobby.phase === 'lobby' || lobby.phase === 'briefing') && game.student.question.value !== null)

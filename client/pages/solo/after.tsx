@@ -16,7 +16,7 @@ import { Decisions } from '../play/decisions.tsx'
 import { Scores } from '../play/round/scores.tsx'
 import { AgainstPar } from '../play/against-par.tsx'
 import { parStepsOf } from '#shared/report/par.ts'
-import { FogLifts, StillFog, useReveal } from '../play/reveal/fog-lifts.tsx'
+import { FogLifts, StillFog, useDebrief } from '../play/reveal/fog-lifts.tsx'
 import { Hunt } from './hunt.tsx'
 import { MissionMetrics } from '../play/round/policy.tsx'
 import { Notice } from '../../components/slips.tsx'
@@ -44,10 +44,10 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
   const quality = useMemo(() => solo.quality(), [solo])
   const seat = solo.game.student.seat.value
   const [hasFailed, setFailed] = useState(false)
-  const reveal = useReveal(mission, recording, solo.seat, () => setFailed(true))
+  const debrief = useDebrief(mission, recording, solo.seat, () => setFailed(true))
   const metrics = solo.game.student.metrics.value
   // Computed on the main thread, because a worker's script would need the network.
-  const par = useSteps(() => (reveal === null ? null : parStepsOf(mission, recording)), [reveal])
+  const par = useSteps(() => (debrief === null ? null : parStepsOf(mission, recording)), [debrief])
   const [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
   const [said, setSaid] = useState<string | null>(null)
   const watch = async (hash: string): Promise<void> => {
@@ -72,19 +72,19 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
       <main class="after-round">
         {hidden !== null && !isGuessed ? (
           <Hunt solo={solo} hidden={hidden} onDone={() => setGuessed(true)} />
-        ) : reveal === null && !hasFailed ? (
+        ) : debrief === null && !hasFailed ? (
           <StillFog />
         ) : (
           <>
-            {reveal !== null && (
+            {debrief !== null && (
               <FogLifts
                 mission={mission}
                 recording={recording}
-                reveal={reveal}
+                debrief={debrief}
                 par={par}
                 metrics={metrics}
                 before={solo.choice.before}
-                onAgain={() => onAgain({ ...solo.choice, before: reveal.earned.total })}
+                onAgain={() => onAgain({ ...solo.choice, before: debrief.earned.total })}
                 onReplay={hash => {
                   void watch(hash)
                 }}

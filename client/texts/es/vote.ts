@@ -25,7 +25,7 @@ export const texts: Words<typeof english> = {
   stop: 'Cerrar la votación',
   again: 'Hablar y votar otra vez',
   more: 'Más opciones',
-  reveal: 'Mostrar la respuesta',
+  debrief: 'Mostrar la respuesta',
   unmarked: 'Marca antes la respuesta correcta.',
   key: 'Preguntar',
   keyAsked: 'Votación',

@@ -15,7 +15,7 @@ import { levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
 import { diaryIn } from './shown/diary.ts'
 import { drawingIn } from './shown/drawing.ts'
-import { hindsightIn } from './shown/hindsight.ts'
+import { debriefIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
 import { arrive, state, timeOf, timings } from './state.ts'
 import { allows, waitsUntilMs } from './steps.ts'
@@ -93,9 +93,9 @@ export function capIn(words: CapWords): Mission<Cap> {
       [WRONG_COSTS]: price(WRONG_COSTS, WRONG_COSTS_MAX),
     },
     behind: { unit: words.behind, of: ({ lists }) => Object.values(countsOf(lists)).reduce((a, b) => a + b, 0) },
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     drawing: drawingIn(words.screen.drawing),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),

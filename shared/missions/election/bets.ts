@@ -1,4 +1,4 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Bet } from '../../sim/model/shown/screen.ts'
 import type { Election } from './types.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
@@ -8,7 +8,7 @@ import { mustWait } from './state.ts'
 import { nameAt, yesIf } from '../from-above.ts'
 
 /** What a student may bet on while nothing waits. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<Election> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<Election> } => ({
   follows: {
     isAboutPeer: true,
     values: self => (knowsLeader(self) ? [NODE_IDS.indexOf(self.memory.leader?.id ?? '')] : null),

@@ -1,4 +1,4 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
 import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { majority, otherVote } from '../voting/ballots.ts'
@@ -7,7 +7,7 @@ import { messageOf } from '../usual/in-hand.ts'
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const { disk, memory } = self
     if (action === null) {

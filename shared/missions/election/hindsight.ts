@@ -1,6 +1,6 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Election, Self } from './types.ts'
-import type { Hindsight, Review, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Review, Truth } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { majority, otherVote } from '../voting/ballots.ts'
 import { holdsLease, leaseEndsAtMs, mustWait, timeoutOf } from './state.ts'
@@ -23,14 +23,14 @@ export const governs = (truth: Truth<Election>, leader: Self | undefined): boole
   )
 
 /** `leaderOf` in a sentence. */
-export function whoLed(was: HindsightWords['was'], truth: Truth<Election>, but?: NodeId): string {
+export function whoLed(was: DebriefWords['was'], truth: Truth<Election>, but?: NodeId): string {
   const leader = leaderOf(truth, but)
   if (leader === undefined) return but === undefined ? was.nobody : was.nobodyElse
   return governs(truth, leader) ? was.led(leader.id, leader.disk.term) : was.ledInVain(leader.id)
 }
 
 function reviewVote(
-  { did, was }: Pick<HindsightWords, 'did' | 'was'>,
+  { did, was }: Pick<DebriefWords, 'did' | 'was'>,
   self: Self,
   { kind, letter: n }: Extract<Action, { kind: 'grant' | 'deny' }>,
   truth: Truth<Election>,
@@ -56,7 +56,7 @@ function reviewVote(
 }
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Election> => ({
+export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Election> => ({
   review(self, action, truth) {
     const { id, disk, memory, clockMs } = self
     const rival = leaderOf(truth, id)

@@ -16,7 +16,7 @@ import { english } from './words/en.ts'
 import type { ElectionWords } from './words/en.ts'
 import { betsIn } from './bets.ts'
 import { diaryIn } from './diary.ts'
-import { hindsightIn } from './hindsight.ts'
+import { debriefIn } from './hindsight.ts'
 
 /**
  * Who leads? Leader election with terms, votes on disk and leases (after Raft, Ongaro and Ousterhout, 2014).
@@ -92,9 +92,9 @@ export function electionIn(words: ElectionWords): Mission<Election> {
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.term },
     ...wordedIn(base, words),
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

@@ -12,7 +12,7 @@ import { levels, rules } from './rules.ts'
 import { bankDrawing } from './shown/bank-drawing.ts'
 import { betsIn } from './shown/bets.ts'
 import { diaryIn } from './shown/diary.ts'
-import { hindsightIn } from './shown/hindsight.ts'
+import { debriefIn } from './shown/hindsight.ts'
 import { tillDrawing } from './shown/till-drawing.ts'
 import { tellingIn } from './shown/view.ts'
 import { dueMs, hear, isBank, state, timings, unanswered } from './state.ts'
@@ -79,9 +79,9 @@ export function exactlyOnceIn(words: OnceWords): Mission<ExactlyOnce> {
     lesson: words.lesson,
     actions: { ...tillActionsIn(words.keys), ...bankActionsIn(words.keys) },
     refusals: words.refusals,
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: factsIn(words.facts),
     drawing: (self, canvas, request) =>
       isBank(self) ? bankDrawing(self, canvas, words.bank) : tillDrawing(self, canvas, request, words.till),

@@ -1,4 +1,4 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Bet } from '../../sim/model/shown/screen.ts'
 import type { Heartbeat } from './types.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
@@ -7,7 +7,7 @@ import { nameAt, nodesWhere, yesIf } from '../from-above.ts'
 import { silentMs, timing } from './state.ts'
 
 /** What a student may bet on while nothing waits. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<Heartbeat> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<Heartbeat> } => ({
   silence: {
     isAboutPeer: true,
     values(self) {

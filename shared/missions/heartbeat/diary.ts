@@ -1,4 +1,4 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
 import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { clears, silentMs, suspects, timing } from './state.ts'
@@ -6,7 +6,7 @@ import { secondsText } from '../../i18n/format.ts'
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const time = (peer: string): string => secondsText(silentMs(self, peer), 'whole')
     if (action?.kind === 'suspect')

@@ -1,6 +1,6 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Heartbeat } from './types.ts'
-import type { Hindsight, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Truth } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { nodesWhere } from '../from-above.ts'
 import { secondsText } from '../../i18n/format.ts'
@@ -21,7 +21,7 @@ export const suspecting = (truth: Truth<Heartbeat>, node: NodeId): NodeId[] =>
   nodesWhere(truth, ({ self, state }) => state !== 'crashed' && suspects(self, node))
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<Heartbeat> => ({
+export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Heartbeat> => ({
   review(self, action, truth) {
     if (action.kind === 'suspect' && !suspects(self, action.peer)) {
       const { peer } = action

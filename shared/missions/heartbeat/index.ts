@@ -16,7 +16,7 @@ import type { ClockMs } from '../../sim/model/types.ts'
 import { usualPace } from '../usual/pace.ts'
 import { betsIn } from './bets.ts'
 import { diaryIn } from './diary.ts'
-import { hindsightIn } from './hindsight.ts'
+import { debriefIn } from './hindsight.ts'
 
 /**
  * Dead, slow or cut off? A failure detector of heartbeats and timeouts (after Chandra and Toueg, 1996).
@@ -70,9 +70,9 @@ export function heartbeatIn(words: HeartbeatWords): Mission<Heartbeat> {
     actions: actionsIn(words.keys),
     refusals: {},
     alarmNames: words.alarms,
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

@@ -5,13 +5,13 @@ import { closedForMs } from './desk.ts'
 import { runningOf } from './hindsight.ts'
 import { debtsOf } from './pages.ts'
 import type { LatencyBudget } from './types.ts'
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 
 /** A line of so many is called long. */
 const LONG_LINE = 3
 
 /** What a student may bet on while nothing waits. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<LatencyBudget> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<LatencyBudget> } => ({
   closed: {
     isAboutPeer: true,
     // The peer that has owed a part for longest, or else the one that has been silent for longest.

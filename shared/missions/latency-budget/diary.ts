@@ -5,14 +5,14 @@ import { lateOf, missingOf, requestOf, waitedMs } from './pages.ts'
 import { isOverdue } from './rules.ts'
 import { PARTS } from './types.ts'
 import type { Action, Request, Self } from './types.ts'
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 
 /** Good rules have acted on what was due so long ago, even at a slow node. */
 const NOTICED_MS = 6_000
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const waited = (request: Request): string => secondsText(waitedMs(self, request), 'whole')
     const { length } = self.memory.line

@@ -1,12 +1,12 @@
 import { secondsText } from '../../i18n/format.ts'
-import type { Hindsight, Surprise, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Surprise, Truth } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { closedForMs, isFull, placesOf } from './desk.ts'
 import { beganAtMs, debtsOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf, waitedMs } from './pages.ts'
 import { BUDGET_MS, UNTUNED, hasSliders } from './timings.ts'
 import { PARTS } from './types.ts'
 import type { LatencyBudget, Part, Request, Self } from './types.ts'
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 
 type Cluster = Truth<LatencyBudget>
 
@@ -24,7 +24,7 @@ export const runningOf = ({ nodes }: Cluster): Self[] =>
 const wholeSeconds = (ms: number): string => secondsText(ms, 'whole')
 
 /** What a node believed and did, beside what was the case. */
-export function hindsightIn({ did, was, believed }: HindsightWords): Hindsight<LatencyBudget> {
+export function debriefIn({ did, was, believed }: DebriefWords): DebriefSpec<LatencyBudget> {
   /** Why a peer had not sent a part. `isStuck`: to wait for it would have taken long. */
   function whyLate(truth: Cluster, self: Self, { n }: Request, part: Part, id: NodeId) {
     const peer = runningOf(truth).find(one => one.id === id)

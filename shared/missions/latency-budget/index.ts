@@ -9,7 +9,7 @@ import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
 import { diaryIn } from './diary.ts'
 import { metrics } from './figures/index.ts'
-import { hindsightIn } from './hindsight.ts'
+import { debriefIn } from './hindsight.ts'
 import { misconceptions } from './misconceptions.ts'
 import { arrive, state } from './pages.ts'
 import { alarms, allows, levels, rules } from './rules.ts'
@@ -80,9 +80,9 @@ export function latencyBudgetIn(words: LatencyWords): Mission<LatencyBudget> {
     lesson: words.lesson,
     actions: actionsIn(words.keys),
     refusals: words.refusals,
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: fact => (fact.kind === 'chosen' ? words.facts.follows(fact.node, fact.by) : tellFact(fact)),
     drawing: drawingIn(words.page),
     chart: chartIn(words.histogram),

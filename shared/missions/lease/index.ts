@@ -13,7 +13,7 @@ import { actionsIn, levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
 import { diaryIn } from './shown/diary.ts'
 import { fileDrawing } from './shown/file-drawing.ts'
-import { hindsightIn } from './shown/hindsight.ts'
+import { debriefIn } from './shown/hindsight.ts'
 import { lockDrawing } from './shown/lock-drawing.ts'
 import { tellingIn } from './shown/view.ts'
 import { workerDrawing } from './shown/worker-drawing.ts'
@@ -85,9 +85,9 @@ export function leaseIn(words: LeaseWords): Mission<Lease> {
     lesson: words.lesson,
     actions: actionsIn(words.keys),
     refusals: words.refusals,
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: factsIn(words.facts),
     drawing: (self, canvas) => DRAWINGS[roleOf(self)](self, canvas, words.drawn),
     ...tellingIn(words.screen),

@@ -1,4 +1,4 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Bet } from '../../sim/model/shown/screen.ts'
 import type { LogicalClocks, Self } from './types.ts'
 import type { NodeId } from '../../sim/model/types.ts'
@@ -10,7 +10,7 @@ const has = ({ disk }: Self, maker: NodeId, nth = 0): boolean =>
   disk.log.some(one => one.node === maker && one.nth === nth)
 
 /** What a student may bet on while nothing waits. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<LogicalClocks> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<LogicalClocks> } => ({
   held: {
     isAboutPeer: true,
     values(self) {

@@ -1,4 +1,4 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
 import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { inOrderOf } from './hindsight.ts'
@@ -9,7 +9,7 @@ import { stampText } from '../../sim/model/fields.ts'
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     if (action?.kind === 'apply') {
       const { body: message } = messageOf(self, action.letter)

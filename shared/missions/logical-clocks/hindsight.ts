@@ -1,6 +1,6 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Entry, LogicalClocks, Relation, Stamp } from './types.ts'
-import type { Hindsight, Review, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Review, Truth } from '../../sim/model/shown/screen.ts'
 import { applied, broughtBy, entryOf, isReady, nextStamp, pairOf } from './state.ts'
 import { isSame } from '../../sim/engine/disk.ts'
 import { rightAnswer } from './actions.ts'
@@ -16,7 +16,7 @@ export const inOrderOf = ([one, other]: [Entry, Entry], relation: Relation): [En
   relation === 'after' ? [other, one] : [one, other]
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<LogicalClocks> => ({
+export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<LogicalClocks> => ({
   review(self, action, truth) {
     /** What is said of a stamp that was miscounted by hand; null for a right one. */
     const miscounted = (stamp: readonly number[], told: Stamp | null): Omit<Review, 'did'> | null => {

@@ -18,7 +18,7 @@ import { isByHand } from '../by-hand.ts'
 import { usualPace } from '../usual/pace.ts'
 import { betsIn } from './bets.ts'
 import { diaryIn } from './diary.ts'
-import { hindsightIn } from './hindsight.ts'
+import { debriefIn } from './hindsight.ts'
 
 /**
  * Whose event came first? Lamport clocks (1978), and vector clocks (Fidge, 1988; Mattern, 1989), over an order book
@@ -86,9 +86,9 @@ export function logicalClocksIn(words: ClockWords): Mission<LogicalClocks> {
     refusals: words.refusals,
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.log.length },
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

@@ -15,7 +15,7 @@ import { betsIn } from './shown/bets.ts'
 import { diaryIn } from './shown/diary.ts'
 import { drawingIn } from './shown/drawing.ts'
 import { tellFactIn } from './shown/facts.ts'
-import { hindsightIn } from './shown/hindsight.ts'
+import { debriefIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
 import { hear, openBallots, state, timings } from './state.ts'
 import type { Message, Paxos } from './types.ts'
@@ -72,9 +72,9 @@ export function paxosIn(words: PaxosWords): Mission<Paxos> {
     actions: { ...acceptorActionsIn(words.keys), ...proposerActionsIn(words) },
     positions: { 'two-gates': twoGatesIn(words.positions), 'late-letter': lateMessageIn(words.positions) },
     refusals: words.refusals,
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: tellFactIn(words.facts),
     drawing: drawingIn(words),
     ...tellingIn(words.screen),

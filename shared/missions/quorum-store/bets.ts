@@ -1,4 +1,4 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Bet } from '../../sim/model/shown/screen.ts'
 import type { QuorumStore, Self } from './types.ts'
 import { counterOf } from './hindsight.ts'
@@ -14,7 +14,7 @@ const ownCopy = (self: Self): [epoch: number, version: number] => [
 ]
 
 /** What a student may bet on while nothing waits. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<QuorumStore> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<QuorumStore> } => ({
   reach: {
     values(self) {
       const [first] = under(self)

@@ -1,11 +1,11 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
 import type { DiaryLine } from '../../sim/model/shown/screen.ts'
 import { knownHolders, newest, next, under } from './state.ts'
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     if (action === null) return null
     if (action.kind === 'ack') return { text: diary.ack(action.durable), isClue: !action.durable }

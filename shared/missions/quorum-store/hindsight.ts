@@ -1,5 +1,5 @@
-import type { HindsightWords } from './words/hindsight-en.ts'
-import type { Hindsight, Review, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefWords } from './words/hindsight-en.ts'
+import type { DebriefSpec, Review, Truth } from '../../sim/model/shown/screen.ts'
 import type { QuorumStore, Self, Version } from './types.ts'
 import { answered, copyOf, isNewer, knownHolders, newest, underOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'
@@ -14,7 +14,7 @@ const newestAt = ({ nodes }: Truth<QuorumStore>, own: Self, key: string): Self =
   nodes.reduce((best, { self }) => (isNewer(copyOf(self, key).version, copyOf(best, key).version) ? self : best), own)
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = ({ did, was, believed }: HindsightWords): Hindsight<QuorumStore> => ({
+export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<QuorumStore> => ({
   review(self, action, truth) {
     if (action.kind === 'set-quorum') {
       const fitted = action.read + action.write > truth.nodes.length

@@ -30,7 +30,7 @@ import { isByHand } from '../by-hand.ts'
 import { usualPace } from '../usual/pace.ts'
 import { betsIn } from './bets.ts'
 import { diaryIn } from './diary.ts'
-import { hindsightIn } from './hindsight.ts'
+import { debriefIn } from './hindsight.ts'
 
 /**
  * How many copies are enough? Registers on replicas with read and write quorums (Gifford, 1979; Attiya, Bar-Noy and
@@ -109,9 +109,9 @@ export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
     },
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: versionsOf },
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

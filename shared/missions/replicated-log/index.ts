@@ -19,7 +19,7 @@ import { levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
 import { diaryIn } from './shown/diary.ts'
 import { drawing } from './shown/drawing.ts'
-import { hindsightIn } from './shown/hindsight.ts'
+import { debriefIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
 import { alarms, arrive, state, timings } from './state.ts'
 import type { ReplicatedLog } from './types.ts'
@@ -95,9 +95,9 @@ export function replicatedLogIn(words: LogWords): Mission<ReplicatedLog> {
     refusals: words.refusals,
     alarmNames: words.alarms,
     behind: { unit: words.behind, of: disk => disk.log.length },
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
-    diary: diaryIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
+    diary: diaryIn(words.debrief),
     tellFact: factsIn(words.facts),
     drawing: (self, canvas, _request, message) => drawing(self, canvas, message, words.picture),
     ...tellingIn(words.screen),

@@ -14,7 +14,7 @@ import { alarms, levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
 import { diaryIn } from './shown/diary.ts'
 import { drawingIn } from './shown/drawing.ts'
-import { hindsightIn } from './shown/hindsight.ts'
+import { debriefIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
 import { arrive, state, timings } from './state.ts'
 import type { Sharding } from './types.ts'
@@ -61,13 +61,13 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
     chaos,
     chaosLimits,
     allows,
-    bets: betsIn(words.hindsight),
-    hindsight: hindsightIn(words.hindsight),
+    bets: betsIn(words.debrief),
+    debrief: debriefIn(words.debrief),
     counterfactual: {
       ...words.copying,
       load: async () => (await import('./copying.ts')).withCopies(mission),
     },
-    diary: diaryIn(words.hindsight),
+    diary: diaryIn(words.debrief),
     drawing: drawingIn(words.drawing),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),

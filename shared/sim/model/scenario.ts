@@ -3,7 +3,17 @@
 // a node can do and rules say when to do it, so students and bots use the same actions. See
 // docs/contributors/writing-a-mission.md.
 
-import type { Badge, Bet, DiaryLine, Hindsight, Lesson, StudentView, Timed, Told, ToldRequest } from './shown/screen.ts'
+import type {
+  Badge,
+  Bet,
+  DiaryLine,
+  DebriefSpec,
+  Lesson,
+  StudentView,
+  Timed,
+  Told,
+  ToldRequest,
+} from './shown/screen.ts'
 import type { MissionStep } from './plan.ts'
 import type { Position } from './shown/position.ts'
 import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
@@ -392,7 +402,7 @@ export interface Mission<S extends Shape = Shape> {
   metrics: { readonly [id: string]: Metric }
   /** Prediction questions for idle periods, the most instructive first. At any time, at least one must apply. */
   bets?: { readonly [id: string]: Bet<S> }
-  hindsight?: Hindsight<S>
+  debrief?: DebriefSpec<S>
   counterfactual?: Counterfactual<Mission>
   /**
    * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read

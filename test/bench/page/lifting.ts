@@ -13,7 +13,7 @@ const SLOWDOWN = 4
 const LOADED_MS = 17_000
 
 /** Measures, on a throttled CPU, the time from `end` until the debrief is drawn and until the bots' score appears. */
-async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ revealMs: number; parMs: number }> {
+async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ debriefMs: number; parMs: number }> {
   await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: SLOWDOWN })
   const seen = (selector: string): Promise<number> =>
     page.evaluate(
@@ -27,12 +27,12 @@ async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ r
         }),
       selector,
     )
-  const reveal = seen('.lifted')
+  const debrief = seen('.lifted')
   const par = seen('.course-own')
   await page.waitForTimeout(500)
   const endedMs = Date.now()
   await end()
-  const times = { revealMs: (await reveal) - endedMs, parMs: (await par) - endedMs }
+  const times = { debriefMs: (await debrief) - endedMs, parMs: (await par) - endedMs }
   await page.close()
   return times
 }
@@ -49,8 +49,8 @@ export async function liftingTimes(missions: readonly Mission[]): Promise<string
     await page.goto(served.url + path)
     return page
   }
-  const note = (what: string, { revealMs, parMs }: { revealMs: number; parMs: number }): unknown =>
-    lines.push(`${what}, ${SLOWDOWN} times slower: the reveal after ${revealMs} ms, par after ${parMs} ms`)
+  const note = (what: string, { debriefMs, parMs }: { debriefMs: number; parMs: number }): unknown =>
+    lines.push(`${what}, ${SLOWDOWN} times slower: the reveal after ${debriefMs} ms, par after ${parMs} ms`)
   try {
     const classes = await Promise.all(
       missions.map(async ({ id }) => {

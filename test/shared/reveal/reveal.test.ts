@@ -5,7 +5,7 @@ import type { Input, PlacedBet } from '#shared/sim/model/inputs.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { dealt, undealtOf } from '#client/solo/solo-game.ts'
@@ -18,7 +18,7 @@ import { isDoubtful } from '#shared/reveal/moments.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { playableIn, replay } from '#shared/recording/replay.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { watchDiaries } from '#shared/reveal/diaries.ts'
@@ -35,8 +35,8 @@ const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recordin
     ...inputs,
     { kind: 'end', atMs: endMs },
   ])
-const revealed = (...round: Parameters<typeof recorded>): Reveal =>
-  runThrough(revealSteps(round[0], recorded(...round), 0))
+const revealed = (...round: Parameters<typeof recorded>): Debrief =>
+  runThrough(debriefSteps(round[0], recorded(...round), 0))
 const fault = (atMs: number, type: string, params: Json): Input => ({
   kind: 'fault',
   atMs,
@@ -135,10 +135,10 @@ describe('debrief', () => {
   })
 
   test('finds where a cluster fell behind, unless it is within the reference range', () => {
-    const reveal = revealed(election, 300_000)
-    const course = reveal.earned.course.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
-    expect(slumps(reveal, { low: Infinity, course })).toMatchObject([{ atMs: 120_000, untilMs: 180_000, points: 12 }])
-    expect(slumps(reveal, { low: 0, course })).toEqual([])
+    const debrief = revealed(election, 300_000)
+    const course = debrief.earned.course.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
+    expect(slumps(debrief, { low: Infinity, course })).toMatchObject([{ atMs: 120_000, untilMs: 180_000, points: 12 }])
+    expect(slumps(debrief, { low: 0, course })).toEqual([])
   })
 
   test('highlights a violation, else a leaderless period, else the greatest belief error', () => {
@@ -165,7 +165,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   })
 
   test.each(firstOf([1, 4], 1))('seed %i: a student who plays correctly gets three key moments and no blame', seed => {
-    const { moments } = runThrough(revealSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
+    const { moments } = runThrough(debriefSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
     expect(chiefMoments(moments)).toHaveLength(3)
     expect(moments.filter(isDoubtful)).toEqual([])
   })
@@ -173,7 +173,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   test("moment costs add up to the cluster's penalty, and a costly mistake is a key moment", async () => {
     const { recording } = sit(mission, { seed: 4, seats: [4], slips: thresholds.mistakePercent(id) })
     const spanish = await missions[id]!.es()
-    const { moments, earned, bets } = runThrough(revealSteps(spanish, recording, 4))
+    const { moments, earned, bets } = runThrough(debriefSteps(spanish, recording, 4))
     expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)
     expect(chiefMoments(moments).some(isDoubtful)).toBe(true)
     expect(chiefMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
@@ -217,7 +217,7 @@ test('generates no round if no misconception could show in it', () => {
 test('debriefs a round whose watermark is beyond its end', () => {
   const exact = recorded(election, 61_234)
   const ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
-  expect(runThrough(revealSteps(election, ahead, 0))).toEqual(runThrough(revealSteps(election, exact, 0)))
+  expect(runThrough(debriefSteps(election, ahead, 0))).toEqual(runThrough(debriefSteps(election, exact, 0)))
 })
 
 test('prefers the partition that the student experienced to a later one under a stand-in', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { inputsOf } from '#shared/recording/format.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { sit } from './students.ts'
 
@@ -40,7 +40,7 @@ test("a follower suspects only the leader, and a leader's timer never shows an e
 test('the debrief uses on-screen button labels, including those of choices', () => {
   const clocks = scenarios['logical-clocks']!
   const keys = [1, 2, 3].flatMap(seed =>
-    runThrough(revealSteps(clocks, sit(clocks, { seed, seats: [0], slips: 'idle' }).recording, 0)).moments.flatMap(
+    runThrough(debriefSteps(clocks, sit(clocks, { seed, seats: [0], slips: 'idle' }).recording, 0)).moments.flatMap(
       moment => (moment.kind === 'passed' ? moment.key : []),
     ),
   )

@@ -4,7 +4,7 @@ import { highlightSteps } from '#shared/reveal/highlight.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
-import { texts as reveal } from '../../../texts/reveal.ts'
+import { texts as debrief } from '../../../texts/reveal.ts'
 import { texts } from '../../../texts/session.ts'
 import { highlightWords } from '../../wall/highlight.tsx'
 
@@ -19,13 +19,13 @@ interface ProjectorCaptionProps {
 export function ProjectorCaption({ mission, ids, part }: ProjectorCaptionProps) {
   const recordings = useRecordings(ids)
   const highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])
-  if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{reveal.lifting}</p>
+  if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{debrief.lifting}</p>
   const { title, promise, question, answer } = highlightWords(highlight, mission)
   return (
     <dl class="session-moment">
       <dt>{texts.presenter.now}</dt>
       <dd>
-        {title}, {reveal.projector.at(clockText(highlight.map.atMs, 'm:ss'))}. {promise}
+        {title}, {debrief.projector.at(clockText(highlight.map.atMs, 'm:ss'))}. {promise}
       </dd>
       <dt>{texts.moment.asks}</dt>
       <dd>

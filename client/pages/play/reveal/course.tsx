@@ -3,7 +3,7 @@ import { texts } from '../../../texts/reveal.ts'
 import { COURSE_STEPS } from '#shared/analysis/earned.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
 import type { Par } from '#shared/report/par.ts'
-import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Debrief } from '#shared/reveal/reveal.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
 /** Minimum range of the y axis, in points, so that a single client request appears as a small step. */
@@ -13,11 +13,11 @@ const APART_LEAST = 2.4
 
 /** Plots the cluster's score relative to par over time, with the numbered moments on the curve. */
 export function Course({
-  reveal: { earned, endMs, faults },
+  debrief: { earned, endMs, faults },
   par,
   moments,
 }: {
-  reveal: Reveal
+  debrief: Debrief
   par: Par | null
   moments: readonly Moment[]
 }) {

@@ -1,7 +1,7 @@
 import { texts } from '../../../texts/reveal.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { MomentList } from './moment-list.tsx'
-import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { isDoubtful } from '#shared/reveal/moments.ts'
@@ -10,11 +10,11 @@ const DOUBTFUL_SHOWN = 12
 
 /** Lists the outcome of each bet and the doubtful decisions with their reasons. */
 export function Details({
-  reveal: { bets, moments },
+  debrief: { bets, moments },
   mission,
   onReplay,
 }: {
-  reveal: Reveal
+  debrief: Debrief
   mission: Mission
   onReplay: (hash: string) => void
 }) {

@@ -12,7 +12,7 @@ import { justBefore, MomentList } from './moment-list.tsx'
 import type { Par } from '#shared/report/par.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { Result } from './result.tsx'
-import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Debrief } from '#shared/reveal/reveal.ts'
 import { STEADY_MS } from '../../../model/student/selection.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -21,7 +21,7 @@ import { clockText } from '#shared/i18n/format.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
 import { futuresOf } from '#shared/fork/futures.ts'
 import { originOf } from '#shared/fork/run.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { isDoubtful } from '#shared/reveal/moments.ts'
 import { slumps } from '#shared/reveal/slump.ts'
@@ -35,7 +35,7 @@ import { OwnClosing } from '../../../components/position/closing.tsx'
  */
 const LIFTING_MS = 2_400
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
-const REVEAL_SLICE_MS = 250
+const DEBRIEF_SLICE_MS = 250
 
 /** Counts the futures forked at `atMs` that violate an invariant, in the same way as the replay's "what if". */
 function* brokenFutures(mission: Mission, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
@@ -49,17 +49,17 @@ function* brokenFutures(mission: Mission, recording: Recording, atMs: SimMs): Ge
 }
 
 /** Computes a seat's debrief in time slices. Returns null until it is done. */
-export const useReveal = (
+export const useDebrief = (
   mission: Mission | null,
   recording: Recording | null,
   seat: number,
   onFailed: () => void,
-): Reveal | null =>
+): Debrief | null =>
   useSteps(
-    () => (mission === null || recording === null ? null : revealSteps(mission, recording, seat)),
+    () => (mission === null || recording === null ? null : debriefSteps(mission, recording, seat)),
     [mission, recording, seat],
     {
-      sliceMs: REVEAL_SLICE_MS,
+      sliceMs: DEBRIEF_SLICE_MS,
       onFailed,
     },
   )
@@ -74,7 +74,7 @@ export const StillFog = () => (
 interface Props {
   mission: Mission
   recording: Recording
-  reveal: Reveal
+  debrief: Debrief
   par: Par | null
   metrics: MetricsUpdate['values'] | null
   /** Score of the previous attempt on the same network. */
@@ -85,7 +85,7 @@ interface Props {
 }
 
 /** Summarises a round: the student's beliefs against the true state, the key moments, the score and the next steps. */
-export function FogLifts({ mission, recording, reveal, par, metrics, before, onAgain, onReplay }: Props) {
+export function FogLifts({ mission, recording, debrief, par, metrics, before, onAgain, onReplay }: Props) {
   const [isLifting, setLifting] = useState(true)
   const below = useRef<HTMLDivElement>(null)
   const shownMs = useMemo(() => performance.now(), [])
@@ -93,8 +93,8 @@ export function FogLifts({ mission, recording, reveal, par, metrics, before, onA
     const timer = setTimeout(() => setLifting(false), LIFTING_MS)
     return () => clearTimeout(timer)
   }, [])
-  const own = useMemo(() => chiefMoments(reveal.moments), [reveal])
-  const moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(reveal, par)])), [own, par])
+  const own = useMemo(() => chiefMoments(debrief.moments), [debrief])
+  const moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(debrief, par)])), [own, par])
   const recordings = useMemo(() => [recording], [recording])
   const position = positionOf(mission, recording.header.settings.position)
   const say = texts.keys
@@ -102,10 +102,10 @@ export function FogLifts({ mission, recording, reveal, par, metrics, before, onA
   const forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0)
   // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
   const isCounted = par !== null && doubtful !== undefined
-  const broken = useSteps(() => (isCounted ? brokenFutures(mission, recording, forkMs) : null), [reveal, isCounted])
-  const settled = reveal.bets.flatMap(({ outcome }) => outcome ?? [])
+  const broken = useSteps(() => (isCounted ? brokenFutures(mission, recording, forkMs) : null), [debrief, isCounted])
+  const settled = debrief.bets.flatMap(({ outcome }) => outcome ?? [])
   const ways = [
-    { label: say.again, note: say.beat(reveal.earned.total), go: onAgain },
+    { label: say.again, note: say.beat(debrief.earned.total), go: onAgain },
     { label: say.above, note: say.whole, go: () => onReplay('#above') },
     {
       label: say.whatIf(clockText(forkMs, 'm:ss')),
@@ -131,12 +131,12 @@ export function FogLifts({ mission, recording, reveal, par, metrics, before, onA
     <>
       <section class={isLifting ? 'reveal is-lifting' : 'reveal'} aria-label={texts.lifting}>
         {position === undefined ? (
-          <LiftedMap reveal={reveal} />
+          <LiftedMap debrief={debrief} />
         ) : (
-          <OwnClosing mission={mission} position={position} recordings={recordings} own={reveal.node} />
+          <OwnClosing mission={mission} position={position} recordings={recordings} own={debrief.node} />
         )}
         <div class="reveal-story">
-          <Course reveal={reveal} par={par} moments={moments} />
+          <Course debrief={debrief} par={par} moments={moments} />
           <h3 class="sr-only">{texts.moment.title}</h3>
           {moments.length === 0 ? (
             <p>{texts.moment.none}</p>
@@ -157,10 +157,10 @@ export function FogLifts({ mission, recording, reveal, par, metrics, before, onA
             ))}
           </div>
         </div>
-        <Result mission={mission} reveal={reveal} par={par} before={before} metrics={metrics} />
+        <Result mission={mission} debrief={debrief} par={par} before={before} metrics={metrics} />
       </section>
       <div class="reveal-details" ref={below} tabIndex={-1}>
-        <Details reveal={reveal} mission={mission} onReplay={onReplay} />
+        <Details debrief={debrief} mission={mission} onReplay={onReplay} />
       </div>
     </>
   )

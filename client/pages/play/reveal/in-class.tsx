@@ -4,7 +4,7 @@ import { texts } from '../../../texts/reveal.ts'
 import { Playing } from '../../solo/playing.tsx'
 import { Button } from '../../../components/controls.tsx'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
-import { FogLifts, StillFog, useReveal } from './fog-lifts.tsx'
+import { FogLifts, StillFog, useDebrief } from './fog-lifts.tsx'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Par } from '#shared/report/par.ts'
@@ -17,7 +17,7 @@ import { headerOf, settingsFor } from '#shared/recording/header.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { playableIn } from '#shared/recording/replay.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
@@ -30,7 +30,7 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 /**
  * Shows a seat's debrief from the recording `id`. Calls `onDone('failed')` if the recording cannot be replayed here.
  */
-export function ClassReveal({
+export function ClassDebrief({
   id,
   node,
   par,
@@ -49,33 +49,33 @@ export function ClassReveal({
   const recording = recordings?.[0] ?? null
   const seat = NODE_IDS.indexOf(node)
   const mission = recording === null ? null : missionNow(recording.header.scenario)
-  const reveal = useReveal(mission, recording, seat, () => onDone('failed'))
+  const debrief = useDebrief(mission, recording, seat, () => onDone('failed'))
   useEffect(() => {
-    if (reveal !== null) onDone('shown')
+    if (debrief !== null) onDone('shown')
     else if (id !== null && recordings?.length === 0) onDone('failed')
-  }, [reveal, recordings])
-  if (recording === null || mission === null || reveal === null) return <StillFog />
+  }, [debrief, recordings])
+  if (recording === null || mission === null || debrief === null) return <StillFog />
   const { seed, settings } = recording.header
   // Reuse a start position's own fault plan: its steps wait for node behaviour, so their times differ between attempts.
-  const steps = positionOf(mission, settings.position)?.chaos ?? reveal.faults
+  const steps = positionOf(mission, settings.position)?.chaos ?? debrief.faults
   const again = (): void =>
     onAgain({
       mission: mission,
       seed,
       level: settings.level,
       nodes: settings.nodes,
-      minutes: reveal.endMs / 60_000,
+      minutes: debrief.endMs / 60_000,
       chaos: true,
       hidden: false,
       position: settings.position,
-      before: reveal.earned.total,
-      again: { seat, settings: { ...settings, durationMs: Math.max(1_000, reveal.endMs) }, steps },
+      before: debrief.earned.total,
+      again: { seat, settings: { ...settings, durationMs: Math.max(1_000, debrief.endMs) }, steps },
     })
   return (
     <FogLifts
       mission={mission}
       recording={recording}
-      reveal={reveal}
+      debrief={debrief}
       par={par}
       metrics={metrics}
       onAgain={again}
@@ -118,5 +118,5 @@ export async function warmUp(mission: Mission, signal: AbortSignal): Promise<voi
       entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
     }),
   )
-  if (recording !== null) await inSlices(revealSteps(mission, recording, 0), signal, () => undefined)
+  if (recording !== null) await inSlices(debriefSteps(mission, recording, 0), signal, () => undefined)
 }

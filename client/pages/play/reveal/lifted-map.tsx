@@ -4,7 +4,7 @@ import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { NodeAt, TrueMapPicture } from '../../../components/stage/true-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Sight } from '#shared/reveal/sight.ts'
 import { captionOf, headlineOf, peerWords } from '../../../localized/reveal-words.ts'
 import { clockText } from '#shared/i18n/format.ts'
@@ -36,8 +36,8 @@ function spotsOf({ nodes }: Sight, own: NodeId, width: number, height: number): 
 }
 
 /** Shows the student's beliefs beside the true state, either when they differed most or at the end of the round. */
-export function LiftedMap({ reveal }: { reveal: Reveal }) {
-  const { last, worst, node } = reveal
+export function LiftedMap({ debrief }: { debrief: Debrief }) {
+  const { last, worst, node } = debrief
   const [isEnd, setEnd] = useState(false)
   const sight = isEnd ? last : (worst ?? last)
   const place = useRef<HTMLDivElement>(null)
@@ -50,7 +50,7 @@ export function LiftedMap({ reveal }: { reveal: Reveal }) {
         {believed} <em>{was}</em>
       </h2>
       <p class="lifted-caption">
-        {captionOf(sight, reveal)}
+        {captionOf(sight, debrief)}
         {worst !== null && worst !== last && (
           <Button kind="quiet" onClick={() => setEnd(!isEnd)}>
             {isEnd ? texts.sight.showAt(clockText(worst.atMs, 'm:ss')) : texts.sight.showEnd}

@@ -14,7 +14,7 @@ async function load(): Promise<void> {
 }
 
 /** Returns the debrief module, or null while it loads. A component that calls this re-renders when it arrives. */
-export function revealParts(): typeof InClass | null {
+export function getDebriefModule(): typeof InClass | null {
   // On failure, the page already reports the lost connection, and the debrief renders without its summary.
   if (loaded.value === null) load().catch(() => undefined)
   return loaded.value
@@ -24,7 +24,7 @@ export function revealParts(): typeof InClass | null {
  * Preloads and warms up the debrief during a round; pass null otherwise. A random delay lets the stage load first and
  * spreads the students' requests.
  */
-export function useRevealReady(mission: Mission | null): void {
+export function usePreloadDebrief(mission: Mission | null): void {
   const parts = loaded.value
   useEffect(() => {
     if (mission === null) return

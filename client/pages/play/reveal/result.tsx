@@ -5,7 +5,7 @@ import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { meets } from '#shared/analysis/figures.ts'
-import type { Reveal } from '#shared/reveal/reveal.ts'
+import type { Debrief } from '#shared/reveal/reveal.ts'
 
 /**
  * Shows the score beside par, its breakdown and the previous attempt's score. `metrics` is null if the mission's
@@ -13,7 +13,7 @@ import type { Reveal } from '#shared/reveal/reveal.ts'
  */
 export function Result({
   mission,
-  reveal: {
+  debrief: {
     node,
     moments,
     earned: { total, right, wrong, wrongCosts, degraded = 0, forfeited },
@@ -23,7 +23,7 @@ export function Result({
   metrics,
 }: {
   mission: Mission
-  reveal: Reveal
+  debrief: Debrief
   par: Par | null
   before: number | undefined
   metrics: MetricsUpdate['values'] | null

@@ -4,14 +4,14 @@ import { inReach, nameAt, yesIf } from '../../from-above.ts'
 import { balanceOf, partOf } from '../account.ts'
 import { isSilent } from '../state.ts'
 import type { Cap } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { postsLacked, trueBalance, trueLists } from './truth.ts'
 
 /** The place of the answer among less, the same and more. */
 const compared = (real: number, believed: number): number => Math.sign(real - believed) + 1
 
 /** What a student may bet on while nothing waits. A bet carries no number below zero. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<Cap> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<Cap> } => ({
   part: {
     values(self) {
       const peer = self.peers.find(one => isSilent(self, one) && partOf(self.disk.lists, one) >= 0)

@@ -4,11 +4,11 @@ import { heldCount } from '../chat.ts'
 import { timeOf, unanswered } from '../state.ts'
 import { lackOf } from '../steps.ts'
 import type { Action, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     if (action === null)
       return self.clockMs - self.memory.toldAtMs > 3 * timeOf(self, 'newsMs')

@@ -1,11 +1,11 @@
-import type { Hindsight, Review, Surprise, Truth } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Review, Surprise, Truth } from '../../../sim/model/shown/screen.ts'
 import { inReach } from '../../from-above.ts'
 import { balanceOf, ownPart, partOf } from '../account.ts'
 import { heldCount } from '../chat.ts'
 import { unanswered } from '../state.ts'
 import { lackOf, stepOf } from '../steps.ts'
 import type { Action, Cap, Request, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { postsLacked, trueBalance, trueLists } from './truth.ts'
 
 function reviewFor(
@@ -13,7 +13,7 @@ function reviewFor(
   request: Request,
   action: Action,
   truth: Truth<Cap>,
-  { did, was }: HindsightWords,
+  { did, was }: DebriefWords,
 ): Review | null {
   const { operation } = request
   const real = trueBalance(truth)
@@ -77,7 +77,7 @@ function reviewFor(
 }
 
 /** The ways in which a node's picture goes wrong here, the worst first. */
-function surpriseOf(self: Self, truth: Truth<Cap>, { believed, was }: HindsightWords): Surprise | null {
+function surpriseOf(self: Self, truth: Truth<Cap>, { believed, was }: DebriefWords): Surprise | null {
   const real = trueBalance(truth)
   const known = balanceOf(self.disk.lists)
   const lacked = postsLacked(truth, self)
@@ -95,7 +95,7 @@ function surpriseOf(self: Self, truth: Truth<Cap>, { believed, was }: HindsightW
 }
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = (words: HindsightWords): Hindsight<Cap> => ({
+export const debriefIn = (words: DebriefWords): DebriefSpec<Cap> => ({
   review(self, action, truth) {
     const { did, was } = words
     if (action.kind === 'lend-and-keep')

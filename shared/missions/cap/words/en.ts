@@ -8,7 +8,7 @@ import type { InvariantId } from '../claims/index.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { debrief } from './hindsight-en.ts'
 import { lesson } from './lesson-en.ts'
 
 /** Everything that somebody who plays this mission reads, in English. */
@@ -180,7 +180,7 @@ export const english = {
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     unpaid: 'Withdrawals not paid',
     marked: 'Balances marked',

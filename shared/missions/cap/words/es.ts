@@ -2,7 +2,7 @@ import { and } from '../../../i18n/format.ts'
 import { spanish as invariants } from './claims-es.ts'
 import type { CapWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 
 const screen: CapWords['screen'] = {
@@ -161,7 +161,7 @@ export const spanish: CapWords = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   metrics: {
     unpaid: 'Retiradas sin pagar',
     marked: 'Saldos marcados',

@@ -7,7 +7,7 @@ import type { InvariantId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'
 import type { Election } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { debrief } from './hindsight-en.ts'
 import { ofNeeded } from '../../../i18n/format.ts'
 
 /**
@@ -227,7 +227,7 @@ export const english = {
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     leaderless: 'Without a leader',
     recovery: 'From repair to leader',

@@ -1,7 +1,7 @@
 import { spanish as invariants } from './claims-es.ts'
 import type { ElectionWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 import { ofNeeded } from '../../../i18n/format.ts'
 
 export const spanish: ElectionWords = {
@@ -209,7 +209,7 @@ export const spanish: ElectionWords = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   metrics: {
     leaderless: 'Sin líder',
     recovery: 'De la reparación al líder',

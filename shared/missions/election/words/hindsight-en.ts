@@ -1,7 +1,7 @@
 import type { Words } from '../../../i18n/catalogue.ts'
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     follows: (leader: string): string => `You follow ${leader}. Who leads a majority in 30 s?`,
@@ -61,4 +61,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

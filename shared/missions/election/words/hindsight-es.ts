@@ -1,6 +1,6 @@
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     noYes: ['No', 'Sí'],
     follows: leader => `Sigues a ${leader}. ¿Quién manda sobre una mayoría dentro de 30 s?`,

@@ -2,7 +2,7 @@ import { yesIf } from '../../from-above.ts'
 import type { Bet } from '../../../sim/model/shown/screen.ts'
 import { isBank, purchaseOf, unanswered } from '../state.ts'
 import type { ExactlyOnce } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { fateOf, lineOf, unheard } from './truth.ts'
 import type { Fate } from './truth.ts'
 
@@ -13,7 +13,7 @@ const purchaseIn = ([client = 0, number = 0]: readonly number[]): string => purc
 const placeOf = (count: number): number => (count === 0 ? 0 : count <= 2 ? 1 : 2)
 
 /** What a student may bet on while nothing waits: two questions for a till, two for the bank. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<ExactlyOnce> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<ExactlyOnce> } => ({
   story: {
     values(self) {
       const operation = unanswered(self)[0]?.request.operation

@@ -3,9 +3,9 @@ import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { purchaseOf, twinOf, waiting } from '../state.ts'
 import type { Action, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 
-function noteOf(self: Self, action: Action, say: HindsightWords['diary']): string | null {
+function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string | null {
   const [atDesk] = self.memory.line
   if (action.kind === 'take' || action.kind === 'busy')
     return waiting(self) === 0 ? null : say[action.kind](waiting(self))
@@ -27,7 +27,7 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const text = action === null ? null : noteOf(self, action, diary)
     return action === null || text === null ? null : { text, isClue: !isSound(self, action) }

@@ -1,10 +1,10 @@
 import { surprising } from '../../from-above.ts'
 import { secondsText } from '../../../i18n/format.ts'
-import type { Hindsight, Review, Surprise } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Review, Surprise } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { PLACES, hasKey, isBank, purchaseOf, twinOf, unanswered, waiting } from '../state.ts'
 import type { Action, BankAction, ExactlyOnce, Self, TillAction } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { bookingsOf, doubles, fateOf, lineOf, unheard } from './truth.ts'
 import type { Cluster } from './truth.ts'
 
@@ -17,7 +17,7 @@ function reviewTill(
   self: Self,
   action: Extract<TillAction, { request: number }>,
   truth: Cluster,
-  { did, was }: HindsightWords,
+  { did, was }: DebriefWords,
 ): Review | null {
   const request = self.requests.find(({ n }) => n === action.request)
   const tries = self.memory.tries[action.request]
@@ -41,7 +41,7 @@ function reviewBank(
   self: Self,
   action: Extract<BankAction, { kind: 'book' | 'repeat' }>,
   truth: Cluster,
-  { did, was }: HindsightWords,
+  { did, was }: DebriefWords,
 ): Review | null {
   const [charge] = self.memory.line
   if (charge === undefined) return null
@@ -54,7 +54,7 @@ function reviewBank(
   }
 }
 
-function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
+function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): Review | null {
   const { did, was } = words
   const messages = was.messages(lineOf(truth).length)
   switch (action.kind) {
@@ -84,7 +84,7 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
 }
 
 /** The gravest first. */
-function tillSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {
+function tillSurprise(self: Self, truth: Cluster, say: DebriefWords['headlines']): Surprise | null {
   const twice = doubles(truth)
     .flat()
     .findLast(({ till, key, purchase }) => till === self.id && key !== purchase)
@@ -108,7 +108,7 @@ function tillSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines
 }
 
 /** The gravest first. */
-function bankSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {
+function bankSurprise(self: Self, truth: Cluster, say: DebriefWords['headlines']): Surprise | null {
   const twice = doubles(truth)
   const sameKey = twice.flatMap(all => all.filter((one, at) => hasKey(all.slice(0, at), one.key))).at(-1)
   if (sameKey !== undefined) return surprising(100, say.bookedTwice(sameKey.key))
@@ -121,7 +121,7 @@ function bankSurprise(self: Self, truth: Cluster, say: HindsightWords['headlines
 }
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = (words: HindsightWords): Hindsight<ExactlyOnce> => ({
+export const debriefIn = (words: DebriefWords): DebriefSpec<ExactlyOnce> => ({
   review: (self, action, truth) => review(self, action, truth, words),
   surprise: (self, truth) => (isBank(self) ? bankSurprise : tillSurprise)(self, truth, words.headlines),
   peer(self, peer) {

@@ -1,7 +1,7 @@
 import type { OnceWords } from './en.ts'
 import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 
 const freePlaces = (places: number): string => (places === 1 ? 'Queda un sitio' : `Quedan ${places} sitios`)
@@ -138,7 +138,7 @@ export const spanish: OnceWords = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   metrics: {
     charges: 'Intentos por pago',
     'pay-time': 'Duración de un pago',

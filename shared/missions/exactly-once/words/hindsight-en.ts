@@ -4,7 +4,7 @@ const looked = (key: string, twin: string | null): string =>
   twin === null ? `${key} is at my desk.` : `${key} is at my desk, and ${twin} is in my book.`
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     story: (purchase: string): string => `You have no “booked” for ${purchase}. Where is it now?`,
     fates: { nowhere: 'Not at the bank', inLine: 'In its line', booked: 'In its book' },
@@ -75,4 +75,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

@@ -1,9 +1,9 @@
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 
 const looked = (key: string, twin: string | null): string =>
   twin === null ? `${key} está en mi mesa.` : `${key} está en mi mesa, y ${twin} en mi libro.`
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     story: purchase => `No tienes un «anotado» de ${purchase}. ¿Dónde está ahora?`,
     fates: { nowhere: 'Fuera del banco', inLine: 'En su cola', booked: 'En su libro' },

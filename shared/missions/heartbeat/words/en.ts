@@ -6,7 +6,7 @@ import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { debrief } from './hindsight-en.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -163,7 +163,7 @@ export const english = {
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     detection: 'Until a crash is noticed',
     mistakes: 'False alarms a minute',

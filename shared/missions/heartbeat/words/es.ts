@@ -2,7 +2,7 @@ import { and } from '../../../i18n/format.ts'
 import { spanish as invariants } from './claims-es.ts'
 import type { HeartbeatWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 
 export const spanish: HeartbeatWords = {
   title: '¿Muerto, lento o aislado?',
@@ -147,7 +147,7 @@ export const spanish: HeartbeatWords = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   metrics: {
     detection: 'Hasta notar una caída',
     mistakes: 'Falsas alarmas por minuto',

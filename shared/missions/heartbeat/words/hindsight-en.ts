@@ -2,7 +2,7 @@ import type { Words } from '../../../i18n/catalogue.ts'
 import { and } from '../../../i18n/format.ts'
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     silence: (peer: string, seconds: number): string =>
@@ -41,4 +41,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

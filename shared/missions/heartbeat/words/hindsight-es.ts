@@ -1,7 +1,7 @@
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 import { and } from '../../../i18n/format.ts'
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     noYes: ['No', 'Sí'],
     silence: (peer, seconds) => `${peer} lleva ${seconds} s callado. ¿Muerto, lento o aislado?`,

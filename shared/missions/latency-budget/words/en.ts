@@ -8,7 +8,7 @@ import type { InvariantId } from '../claims/index.ts'
 import type { Part, Refusal } from '../types.ts'
 import { facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { debrief } from './hindsight-en.ts'
 import { lesson } from './lesson-en.ts'
 import { theParts } from './parts-en.ts'
 
@@ -145,7 +145,7 @@ export const english = {
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     p99: 'p99 as set now (L3)',
     'in-budget': 'Whole in 30 s',

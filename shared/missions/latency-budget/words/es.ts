@@ -2,7 +2,7 @@ import { and } from '../../../i18n/format.ts'
 import type { Part } from '../types.ts'
 import type { LatencyWords } from './en.ts'
 import { facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 import { NAMES, theParts } from './parts-es.ts'
 
@@ -138,7 +138,7 @@ export const spanish: LatencyWords = {
     },
   },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     p99: 'p99 actual (L3)',
     'in-budget': 'Enteras en 30 s',

@@ -3,7 +3,7 @@ import type { Part } from '../types.ts'
 import { theParts } from './parts-en.ts'
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     closed: (peer: string): string => `Is the desk of ${peer} closed now?`,
@@ -58,4 +58,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

@@ -1,7 +1,7 @@
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 import { theParts } from './parts-es.ts'
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     noYes: ['No', 'Sí'],
     closed: peer => `¿Está cerrada ahora la ventanilla de ${peer}?`,

@@ -3,11 +3,11 @@ import type { Bet } from '../../../sim/model/shown/screen.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import { running } from '../state.ts'
 import type { Lease } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { believersIn, holderIn, keeperOf } from './truth.ts'
 
 /** What a student may bet on while nothing waits: two questions at least for each role. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<Lease> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<Lease> } => ({
   awake: {
     values(self) {
       const grant = running(self)

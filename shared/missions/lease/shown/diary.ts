@@ -3,14 +3,14 @@ import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { endOf, leftMs, messageOf, running } from '../state.ts'
 import type { Action, Self, Start } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 
 /** From when a worker counts, as it notes with an ask or a write: it has the lock too seldom to be found by less. */
 function startIn({ memory: { held, ended } }: Self, { kind }: Action): Start | null {
   return kind === 'ask' || kind === 'write' ? ((held ?? ended)?.start ?? null) : null
 }
 
-function noteOf(self: Self, action: Action, say: HindsightWords['diary']): string | null {
+function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string | null {
   const start = startIn(self, action)
   const counted = start === null ? '' : ` ${say.counts[start]}`
   switch (action.kind) {
@@ -47,7 +47,7 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const text = action === null ? null : noteOf(self, action, diary)
     if (action === null || text === null) return null

@@ -1,9 +1,9 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { Hindsight, Review } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Review } from '../../../sim/model/shown/screen.ts'
 import { enoughMsOf, isSound } from '../allows.ts'
 import { leftMs, messageOf, roleOf, running, stageOf } from '../state.ts'
 import type { Action, Lease, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { surpriseOf } from './surprises.ts'
 import { believersIn, holderIn, keeperOf } from './truth.ts'
 import type { Cluster } from './truth.ts'
@@ -13,7 +13,7 @@ function reviewWorker(
   self: Self,
   kind: 'write' | 'ask' | 'release',
   truth: Cluster,
-  words: HindsightWords,
+  words: DebriefWords,
 ): Review | null {
   const { held } = self.memory
   const { did, was } = words
@@ -31,7 +31,7 @@ function reviewWorker(
   }
 }
 
-function reviewLock(self: Self, action: Action, truth: Cluster, { did, was }: HindsightWords): Review {
+function reviewLock(self: Self, action: Action, truth: Cluster, { did, was }: DebriefWords): Review {
   const { grant } = self.disk
   const believer = believersIn(truth).find(one => one.self.id === grant?.node)
   const hasRunOut = grant?.backMs === null && running(self) === null
@@ -44,7 +44,7 @@ function reviewLock(self: Self, action: Action, truth: Cluster, { did, was }: Hi
   }
 }
 
-function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
+function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): Review | null {
   const { did, was } = words
   const fitted = isSound(self, action)
   const holder = was.holder(holderIn(truth))
@@ -94,7 +94,7 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
 }
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = (words: HindsightWords): Hindsight<Lease> => ({
+export const debriefIn = (words: DebriefWords): DebriefSpec<Lease> => ({
   review: (self, action, truth) => review(self, action, truth, words),
   surprise: (self, truth) => surpriseOf(self, truth, words),
   peer(self, peer) {

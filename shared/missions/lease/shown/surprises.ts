@@ -3,7 +3,7 @@ import { secondsText } from '../../../i18n/format.ts'
 import type { Surprise } from '../../../sim/model/shown/screen.ts'
 import { roleOf, running } from '../state.ts'
 import type { Self, Visit } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { believersIn, holderIn, keeperOf } from './truth.ts'
 import type { Cluster } from './truth.ts'
 
@@ -16,7 +16,7 @@ const staged = (weight: number, headline: readonly string[], caption: string): S
 const isStopped = ({ count, token, fence, isServed }: Visit): boolean => count !== null && !isServed && token < fence
 
 /** What a write under an old token would have done to the file. */
-const harmOf = ({ disk }: Self, token: number, { captions }: HindsightWords): string =>
+const harmOf = ({ disk }: Self, token: number, { captions }: DebriefWords): string =>
   disk.writtenUnder > token ? captions.wouldErase(disk.count) : captions.wouldBeErased(disk.fence)
 
 /** A crashed node has no memory. */
@@ -30,7 +30,7 @@ function slowWriteOf({ id, memory: { late } }: Self, truth: Cluster): Visit | un
   return visits.findLast(one => one.from === id && isStopped(one) && one.token !== late?.token && !wasCut(one.token))
 }
 
-function workerSurprise(self: Self, truth: Cluster, words: HindsightWords): Surprise | null {
+function workerSurprise(self: Self, truth: Cluster, words: DebriefWords): Surprise | null {
   const { headlines: say, captions } = words
   const { held, late, ended } = self.memory
   const holder = holderIn(truth)
@@ -51,7 +51,7 @@ function workerSurprise(self: Self, truth: Cluster, words: HindsightWords): Surp
     : surprising(70, say.overtaken(ended.token, ended.refusedBy))
 }
 
-function lockSurprise(self: Self, truth: Cluster, { headlines: say }: HindsightWords): Surprise | null {
+function lockSurprise(self: Self, truth: Cluster, { headlines: say }: DebriefWords): Surprise | null {
   const early = self.memory.granted.findLast(({ cut }) => cut !== null)
   const holder = running(self)?.node
   const believers = believersIn(truth)
@@ -62,7 +62,7 @@ function lockSurprise(self: Self, truth: Cluster, { headlines: say }: HindsightW
   return holder !== undefined && believers[0]?.state === 'paused' ? surprising(65, say.asleep(holder)) : null
 }
 
-function fileSurprise(self: Self, _truth: Cluster, words: HindsightWords): Surprise | null {
+function fileSurprise(self: Self, _truth: Cluster, words: DebriefWords): Surprise | null {
   const { headlines: say, captions } = words
   const { visits } = self.memory
   const letIn = visits.findLast(({ count, token, fence, isServed }) => count !== null && isServed && token < fence)
@@ -83,5 +83,5 @@ function fileSurprise(self: Self, _truth: Cluster, words: HindsightWords): Surpr
 const SURPRISES = { worker: workerSurprise, lock: lockSurprise, file: fileSurprise }
 
 /** Where a node's picture was wrong, or what it did: the gravest that holds now; null for none. */
-export const surpriseOf = (self: Self, truth: Cluster, words: HindsightWords): Surprise | null =>
+export const surpriseOf = (self: Self, truth: Cluster, words: DebriefWords): Surprise | null =>
   SURPRISES[roleOf(self)](self, truth, words)

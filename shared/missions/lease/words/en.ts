@@ -6,7 +6,7 @@ import { english as invariants } from './claims-en.ts'
 import type { InvariantsWords } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { debrief } from './hindsight-en.ts'
 import { lesson } from './lesson-en.ts'
 
 /** Everything that somebody who plays this mission reads, in English. Another language has files of the same shape. */
@@ -216,7 +216,7 @@ export const english = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   metrics: {
     'add-time': 'Time to add',
     unused: 'Leases without a write',

@@ -1,7 +1,7 @@
 import type { LeaseWords } from './en.ts'
 import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 
 const screen: LeaseWords['screen'] = {
@@ -201,7 +201,7 @@ export const spanish: LeaseWords = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   metrics: {
     'add-time': 'Tiempo por suma',
     unused: 'Permisos sin escritura',

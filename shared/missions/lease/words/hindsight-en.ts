@@ -1,7 +1,7 @@
 import type { Words } from '../../../i18n/catalogue.ts'
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     awake: (node: string): string => `${node} has the lock. Is it awake now?`,
     newer: (token: number): string => `Has the lock given out a token above ${token}?`,
@@ -108,4 +108,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

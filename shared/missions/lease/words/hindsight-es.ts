@@ -1,6 +1,6 @@
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     awake: node => `${node} tiene el cerrojo. ¿Está despierto ahora?`,
     newer: token => `¿Ha dado el cerrojo un número mayor que ${token}?`,

@@ -7,7 +7,7 @@ import type { InvariantId } from '../claims/index.ts'
 import type { Refusal, Relation } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { debrief } from './hindsight-en.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -193,7 +193,7 @@ export const english = {
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     spreading: 'Until it is everywhere',
     settled: 'Until all books agree',

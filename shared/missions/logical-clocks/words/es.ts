@@ -1,7 +1,7 @@
 import type { ClockWords } from './en.ts'
 import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts, verbs } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 
 export const spanish: ClockWords = {
   title: '¿Qué suceso fue antes?',
@@ -177,7 +177,7 @@ export const spanish: ClockWords = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   metrics: {
     spreading: 'Hasta estar en todos',
     settled: 'Hasta coincidir los libros',

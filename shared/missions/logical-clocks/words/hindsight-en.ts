@@ -3,7 +3,7 @@ import type { Words } from '../../../i18n/catalogue.ts'
 const operations = (count: number): string => `${count} ${count === 1 ? 'operation' : 'operations'}`
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     held: (node: string): string => `You hold back an operation of ${node}. Will it be in your book in 10 s?`,
@@ -45,4 +45,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

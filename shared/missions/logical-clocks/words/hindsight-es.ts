@@ -1,8 +1,8 @@
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 
 const operations = (count: number): string => `${count} ${count === 1 ? 'operación' : 'operaciones'}`
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     noYes: ['No', 'Sí'],
     held: node => `Retienes una operación de ${node}. ¿Estará en tu libro dentro de 10 s?`,

@@ -2,11 +2,11 @@ import { nodesWhere, yesIf } from '../../from-above.ts'
 import type { Bet } from '../../../sim/model/shown/screen.ts'
 import { majorityOf } from '../state.ts'
 import type { Paxos } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { highestPromise, holders } from './truth.ts'
 
 /** What a student may bet on while nothing waits: what other disks hold of the latest flight, and who proposes. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<Paxos> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<Paxos> } => ({
   accepted: {
     values: ({ disk: { slots } }) => (slots.length === 0 ? null : slots.slice(-1).map(({ flight }) => flight)),
     question: ([flight = 0]) => bets.accepted(flight),

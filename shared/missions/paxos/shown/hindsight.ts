@@ -1,15 +1,15 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { Hindsight, Review } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Review } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { notesOf, slotOf } from '../state.ts'
 import type { Action, Paxos, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { deedOf } from './deed.ts'
 import { surpriseOf } from './surprise.ts'
 import { highestPromise, holders, surelyChosen } from './truth.ts'
 import type { Cluster } from './truth.ts'
 
-function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
+function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): Review | null {
   const { was } = words
   const fitted = isSound(self, action)
   if (action.kind === 'set-rest') {
@@ -56,7 +56,7 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
 }
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = (words: HindsightWords): Hindsight<Paxos> => ({
+export const debriefIn = (words: DebriefWords): DebriefSpec<Paxos> => ({
   review: (self, action, truth) => review(self, action, truth, words),
   surprise: (self, truth, violations = []) => surpriseOf(self, truth, violations, words),
   peer(self, peer) {

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { highestOf, isAllowedBy } from '../proposals.ts'
 import { knownChosen, majorityOf, notesOf, slotOf } from '../state.ts'
 import type { Gate, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { surelyChosen } from './truth.ts'
 import type { Cluster } from './truth.ts'
 
@@ -15,7 +15,7 @@ type Scene = NonNullable<Surprise['scene']>
 type Violation = FactOf<'breached'>
 
 /** The gravest wrong key for a flight that the node's notes tell of. */
-function slipAt(self: Self, flight: number, say: HindsightWords['headlines']): Surprise | null {
+function slipAt(self: Self, flight: number, say: DebriefWords['headlines']): Surprise | null {
   const { ballot, broken, guessed } = notesOf(self, flight)
   const reports = Object.values(ballot?.reports ?? {})
   const highest = highestOf(reports)
@@ -29,7 +29,7 @@ function slipAt(self: Self, flight: number, say: HindsightWords['headlines']): S
 }
 
 /** What the disks hold of a flight. Another gate than the node's own stands out. */
-function disksOf(self: Self, flight: number, { nodes }: Cluster, { scene, was }: HindsightWords): Scene {
+function disksOf(self: Self, flight: number, { nodes }: Cluster, { scene, was }: DebriefWords): Scene {
   const own = slotOf(self.disk, flight).accepted?.gate
   const peers = nodes.map(({ self: { id, disk } }) => {
     const slot = slotOf(disk, flight)
@@ -39,7 +39,7 @@ function disksOf(self: Self, flight: number, { nodes }: Cluster, { scene, was }:
 }
 
 /** The two majorities of a breach of `agreement`. No disk shows them: the second has written over the first. */
-function majoritiesOf({ peers }: Self, { values }: Violation, { scene }: HindsightWords): Scene {
+function majoritiesOf({ peers }: Self, { values }: Violation, { scene }: DebriefWords): Scene {
   const choice = (which: 'first' | 'second') => ({
     gate: values[which] as Gate,
     number: values[`${which}Number`] as number,
@@ -58,7 +58,7 @@ export function surpriseOf(
   self: Self,
   truth: Cluster,
   violations: readonly Violation[],
-  words: HindsightWords,
+  words: DebriefWords,
 ): Surprise | null {
   const slips = Object.keys(self.memory.notes)
     .map(Number)

@@ -5,7 +5,7 @@ import { spanish as invariants } from './claims-es.ts'
 import type { PaxosWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
 import { gates, proposal } from './gates-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 
 function letter(from: string, message: Message): string {
@@ -165,7 +165,7 @@ export const spanish: PaxosWords = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   positions,
   metrics: { 'in-time': 'Respuestas a tiempo', tries: 'Intentos por cliente', recovery: 'Tiempo de recuperación' },
 }

@@ -48,7 +48,7 @@ function note(deed: Deed): string {
 }
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     accepted: (flight: number): string => `How many nodes have accepted a gate for flight ${flight} by now?`,
     howMany: ['None', 'A minority', 'A majority'],
@@ -94,4 +94,4 @@ export const hindsight = {
   diary: { note, inMemory: 'I keep it in memory.' },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

@@ -1,7 +1,7 @@
 import { and, secondsText } from '../../../i18n/format.ts'
 import type { Deed } from '../types.ts'
 import { gates, proposal } from './gates-es.ts'
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 
 /** Some nodes and their verb, which takes an n where they are several. */
 const who = (nodes: readonly string[], verb: string): string =>
@@ -46,7 +46,7 @@ function note(deed: Deed): string {
   }
 }
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     accepted: flight => `¿Cuántos nodos han aceptado ya una puerta para el vuelo ${flight}?`,
     howMany: ['Ninguno', 'Una minoría', 'Una mayoría'],

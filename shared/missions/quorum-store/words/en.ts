@@ -8,7 +8,7 @@ import { TRADE } from '../trade.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { debrief } from './hindsight-en.ts'
 import { ofNeeded } from '../../../i18n/format.ts'
 
 /**
@@ -215,7 +215,7 @@ export const english = {
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     'read-time': 'A read takes',
     'write-time': 'A write takes',

@@ -2,7 +2,7 @@ import { TRADE } from '../trade.ts'
 import type { QuorumWords } from './en.ts'
 import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 import { ofNeeded } from '../../../i18n/format.ts'
 
 export const spanish: QuorumWords = {
@@ -189,7 +189,7 @@ export const spanish: QuorumWords = {
   },
   invariants,
   facts,
-  hindsight,
+  debrief,
   metrics: {
     'read-time': 'Una lectura tarda',
     'write-time': 'Una escritura tarda',

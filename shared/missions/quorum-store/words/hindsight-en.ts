@@ -1,7 +1,7 @@
 import type { Words } from '../../../i18n/catalogue.ts'
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     reach: (needed: number): string => `You need ${needed} copies. Can you reach so many, with your own?`,
@@ -48,4 +48,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

@@ -3,7 +3,7 @@ import { yesIf } from '../../from-above.ts'
 import { majority } from '../../voting/ballots.ts'
 import { lastOf } from '../log.ts'
 import type { ReplicatedLog, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { copiesIn, has, leaderIn } from './truth.ts'
 
 /** How far ahead the bet on an entry's fate looks, in ms. */
@@ -14,7 +14,7 @@ const openEnd = ({ disk: { log }, memory }: Self): number[] | null =>
   log.length > memory.commit ? [log.length, lastOf(log).term] : null
 
 /** What a student may bet on while nothing waits. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<ReplicatedLog> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<ReplicatedLog> } => ({
   copies: {
     values: openEnd,
     question: ([index = 0]) => bets.copies(index),

@@ -4,10 +4,10 @@ import { isSound } from '../allows.ts'
 import { endOf, keptBy, lastOf } from '../log.ts'
 import { answerFor, copiesOf } from '../state.ts'
 import type { Action, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { spotIn } from './truth.ts'
 
-function noteOf(self: Self, action: Action, say: HindsightWords['diary']): string | null {
+function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string | null {
   const { log } = self.disk
   switch (action.kind) {
     case 'grant':
@@ -44,7 +44,7 @@ function noteOf(self: Self, action: Action, say: HindsightWords['diary']): strin
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const text = action === null ? null : noteOf(self, action, diary)
     return action === null || text === null ? null : { text, isClue: !isSound(self, action) }

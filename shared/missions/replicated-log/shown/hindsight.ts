@@ -1,6 +1,6 @@
 import { secondsText } from '../../../i18n/format.ts'
 import { isSame } from '../../../sim/engine/disk.ts'
-import type { Hindsight, Review, Surprise } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Review, Surprise } from '../../../sim/model/shown/screen.ts'
 import { surprising } from '../../from-above.ts'
 import { messageOf, requestOf } from '../../usual/in-hand.ts'
 import { majority, otherVote } from '../../voting/ballots.ts'
@@ -8,7 +8,7 @@ import { isSound } from '../allows.ts'
 import { conflictIn, endOf, fits, isUpToDate, keptBy, lastOf } from '../log.ts'
 import { copiedUpTo, isLeader, isTempted, mayCommit } from '../state.ts'
 import type { Action, ReplicatedLog, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { awake, committedIn, copiesIn, has, lackedBy, leaderIn, spotIn } from './truth.ts'
 import type { Cluster } from './truth.ts'
 
@@ -17,7 +17,7 @@ type Of<K extends Action['kind']> = Extract<Action, { kind: K }>
 /** A log that lacks so many committed entries is behind by more than the way of a letter. */
 const BEHIND = 3
 
-function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { did, was }: HindsightWords): Review {
+function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { did, was }: DebriefWords): Review {
   const message = messageOf(self, action.letter, 'ask-vote')
   const { from, body } = message
   const committed = committedIn(truth)
@@ -45,7 +45,7 @@ function reviewMessage(
   self: Self,
   action: Of<'take' | 'cut' | 'refuse'>,
   truth: Cluster,
-  { did, was }: HindsightWords,
+  { did, was }: DebriefWords,
 ): Review {
   const { from, body } = messageOf(self, action.letter, 'append')
   const { log } = self.disk
@@ -68,7 +68,7 @@ function reviewMessage(
     : told(was.fitted, 1)
 }
 
-function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did, was }: HindsightWords): Review {
+function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did, was }: DebriefWords): Review {
   const spot = spotIn(self, index)
   const copies = copiesIn(truth, spot)
   const isOld = spot.term < self.disk.term && !mayCommit(self, index)
@@ -83,7 +83,7 @@ function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did
   }
 }
 
-function review(self: Self, action: Action, truth: Cluster, words: HindsightWords): Review | null {
+function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): Review | null {
   const { did, was } = words
   const leader = leaderIn(truth)
   const led = leader === undefined ? was.nobodyLed : was.led(leader.id, leader.disk.term)
@@ -114,7 +114,7 @@ function review(self: Self, action: Action, truth: Cluster, words: HindsightWord
 }
 
 /** The gravest first. */
-function surprise(self: Self, truth: Cluster, say: HindsightWords['headlines']): Surprise | null {
+function surprise(self: Self, truth: Cluster, say: DebriefWords['headlines']): Surprise | null {
   const { disk, memory } = self
   const own = spotIn(self, memory.commit)
   const copies = copiesIn(truth, own)
@@ -138,7 +138,7 @@ function surprise(self: Self, truth: Cluster, say: HindsightWords['headlines']):
 }
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = (words: HindsightWords): Hindsight<ReplicatedLog> => ({
+export const debriefIn = (words: DebriefWords): DebriefSpec<ReplicatedLog> => ({
   review: (self, action, truth) => review(self, action, truth, words),
   temptation(self, truth) {
     if (!isTempted(self)) return null

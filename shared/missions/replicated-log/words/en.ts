@@ -10,7 +10,7 @@ import type { ReplicatedLog, Command, Operation, Reply, Spot } from '../types.ts
 import { english as invariants } from './claims-en.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight } from './hindsight-en.ts'
+import { debrief } from './hindsight-en.ts'
 import { lesson } from './lesson-en.ts'
 import { command, count, end, entries } from './names-en.ts'
 
@@ -172,7 +172,7 @@ export const english = {
   invariants,
   facts,
   positions,
-  hindsight,
+  debrief,
   metrics: {
     'answer-time': 'Time to an answer',
     elections: 'Elections started',

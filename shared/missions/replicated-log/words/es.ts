@@ -3,7 +3,7 @@ import { spanish as positions } from '../positions/words-es.ts'
 import { spanish as invariants } from './claims-es.ts'
 import type { LogWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight } from './hindsight-es.ts'
+import { debrief } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 import { command, count, end, entries } from './names-es.ts'
 
@@ -156,7 +156,7 @@ export const spanish: LogWords = {
   invariants,
   facts,
   positions,
-  hindsight,
+  debrief,
   metrics: {
     'answer-time': 'Tiempo de respuesta',
     elections: 'Elecciones iniciadas',

@@ -6,7 +6,7 @@ const message = (node: string, first: number, last: number): string =>
   `${last < first ? 'a heartbeat' : entries(first, last)} from ${node}`
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     fate: (index: number, seconds: number): string => `Will your entry ${index} still be in your log in ${seconds} s?`,
     copies: (index: number): string => `Does a majority have your entry ${index} now?`,
@@ -86,4 +86,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

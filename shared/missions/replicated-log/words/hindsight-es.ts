@@ -1,10 +1,10 @@
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 import { command, count, end, entries } from './names-es.ts'
 
 const message = (node: string, first: number, last: number): string =>
   `${last < first ? 'un latido' : entries(first, last)} de ${node}`
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     fate: (index, seconds) => `¿Seguirá tu entrada ${index} en tu registro dentro de ${seconds} s?`,
     copies: index => `¿Tiene ahora una mayoría tu entrada ${index}?`,

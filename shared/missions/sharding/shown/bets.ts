@@ -4,11 +4,11 @@ import { nameAt, yesIf } from '../../from-above.ts'
 import { needy } from '../load.ts'
 import { ownerOf, takenOf } from '../state.ts'
 import type { Sharding } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 import { misplaced, nodeNamed, waitingAt } from './hindsight.ts'
 
 /** What a student may bet on while nothing waits. */
-export const betsIn = ({ bets, was }: HindsightWords): { readonly [id: string]: Bet<Sharding> } => ({
+export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Bet<Sharding> } => ({
   arrived: {
     values: ({ disk: { leaving } }) =>
       leaving === null ? null : [NODE_IDS.indexOf(leaving.to), leaving.shard.range, leaving.shard.epoch],

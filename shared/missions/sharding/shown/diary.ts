@@ -4,7 +4,7 @@ import { isMessage } from '../../usual/in-hand.ts'
 import { shouldGive } from '../rules.ts'
 import { isNew, takenOf } from '../state.ts'
 import type { Action, Self } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 
 /** Whether the desk was crowded a moment ago, nothing new was heard since, and still no range was given away. */
 function hasKeptAll(self: Self): boolean {
@@ -19,7 +19,7 @@ function hasKeptAll(self: Self): boolean {
 
 /** What a bot notes of its own play. */
 export const diaryIn =
-  ({ diary }: HindsightWords) =>
+  ({ diary }: DebriefWords) =>
   (self: Self, action: Action | null): DiaryLine | null => {
     const leaves = self.disk.leaving?.shard.range ?? 0
     if (action === null) return hasKeptAll(self) ? { text: diary.keeps(self.disk.held.length), isClue: true } : null

@@ -1,4 +1,4 @@
-import type { Hindsight, Review, Surprise, TrueNode, Truth } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Review, Surprise, TrueNode, Truth } from '../../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { nodesWhere } from '../../from-above.ts'
 import { rangeInHand } from '../actions/giving.ts'
@@ -7,7 +7,7 @@ import { isGoodTaker } from '../allows.ts'
 import { hasOneRange, hotRange, isHotSpot, lineOf, waitingFor } from '../load.ts'
 import { RANGES, heldOf, isNew, ownedBy, ownerOf, servedFrom, takenOf } from '../state.ts'
 import type { Action, Range, Self, Sharding } from '../types.ts'
-import type { HindsightWords } from '../words/hindsight-en.ts'
+import type { DebriefWords } from '../words/hindsight-en.ts'
 
 type Above = Truth<Sharding>
 
@@ -32,7 +32,7 @@ export const misplaced = (self: Self, truth: Above): { range: Range; holder: Nod
     return holders[0] === undefined || holders.includes(ownerOf(self, range)) ? [] : { range, holder: holders[0] }
   })
 
-function review({ did, was }: HindsightWords, self: Self, action: Action, truth: Above): Review | null {
+function review({ did, was }: DebriefWords, self: Self, action: Action, truth: Above): Review | null {
   switch (action.kind) {
     case 'give':
     case 'offer': {
@@ -83,7 +83,7 @@ function review({ did, was }: HindsightWords, self: Self, action: Action, truth:
 }
 
 /** One headline for each way in which a round goes wrong, the worst first. */
-function surprise({ believed, was }: HindsightWords, self: Self, truth: Above): Surprise | null {
+function surprise({ believed, was }: DebriefWords, self: Self, truth: Above): Surprise | null {
   const isKept = (range: Range): boolean =>
     truth.nodes.some(({ self: one }) => heldOf(one, range) !== undefined || one.disk.leaving?.shard.range === range)
   for (const range of RANGES) {
@@ -118,7 +118,7 @@ function surprise({ believed, was }: HindsightWords, self: Self, truth: Above): 
 }
 
 /** What a node believed and did, beside what was the case. */
-export const hindsightIn = (words: HindsightWords): Hindsight<Sharding> => ({
+export const debriefIn = (words: DebriefWords): DebriefSpec<Sharding> => ({
   review: (self, action, truth) => review(words, self, action, truth),
   surprise: (self, truth) => surprise(words, self, truth),
   peer(self, peer) {

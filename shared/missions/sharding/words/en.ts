@@ -9,7 +9,7 @@ import type { InvariantId } from '../claims/index.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
-import { hindsight, rangeCount } from './hindsight-en.ts'
+import { debrief, rangeCount } from './hindsight-en.ts'
 import { lesson } from './lesson-en.ts'
 
 /** Everything that somebody who plays this mission reads, in English. */
@@ -166,7 +166,7 @@ export const english = {
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     p95: 'Wait of the slowest 5% (p95)',
     busiest: 'Busiest desk',

@@ -4,7 +4,7 @@ import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { GRACE_MS } from '../claims/no-lost-range.ts'
 import type { ShardingWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
-import { hindsight, rangeCount } from './hindsight-es.ts'
+import { debrief, rangeCount } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 
 const times = (count: number): string => (count === 1 ? 'una vez' : `${count} veces`)
@@ -167,7 +167,7 @@ export const spanish: ShardingWords = {
     },
   },
   facts,
-  hindsight,
+  debrief,
   metrics: {
     p95: 'Espera del 5% más lento (p95)',
     busiest: 'Ventanilla más ocupada',

@@ -5,7 +5,7 @@ const waited = (count: number): string => (count === 0 ? 'nobody waited' : `${co
 const had = (taken: number): string => (taken === 0 ? 'never had it' : `had epoch ${taken}`)
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
-export const hindsight = {
+export const debrief = {
   bets: {
     noYes: ['No', 'Yes'],
     arrived: (peer: string, range: number): string => `Has ${peer} taken range ${range} over yet?`,
@@ -67,4 +67,4 @@ export const hindsight = {
   },
 }
 
-export type HindsightWords = Words<typeof hindsight>
+export type DebriefWords = Words<typeof debrief>

@@ -1,4 +1,4 @@
-import type { HindsightWords } from './hindsight-en.ts'
+import type { DebriefWords } from './hindsight-en.ts'
 
 export const rangeCount = (count: number): string => (count === 1 ? '1 rango' : `${count} rangos`)
 const waited = (count: number): string =>
@@ -6,7 +6,7 @@ const waited = (count: number): string =>
 const youHad = (taken: number): string => (taken === 0 ? 'Nunca lo tuviste' : `Ya tuviste la época ${taken}`)
 const iHad = (taken: number): string => (taken === 0 ? 'Nunca lo tuve' : `Ya tuve la época ${taken}`)
 
-export const hindsight: HindsightWords = {
+export const debrief: DebriefWords = {
   bets: {
     noYes: ['No', 'Sí'],
     arrived: (peer, range) => `¿Ha asumido ya ${peer} el rango ${range}?`,

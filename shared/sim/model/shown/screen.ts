@@ -229,7 +229,7 @@ export interface Surprise {
 }
 
 /** A mission's contribution to the debrief. `self` is always a running node. */
-export interface Hindsight<S extends Shape = Shape> {
+export interface DebriefSpec<S extends Shape = Shape> {
   /** Reviews an action just before it is performed. Returns null if the action is not worth mentioning. */
   review(self: Self<S>, action: S['action'], truth: Truth<S>): Review | null
   /**

@@ -50,7 +50,7 @@ test('while all may answer, the ticket and the end say “wait”; in a cut neit
     return [
       cap.tellRequest(a.self, request).hold,
       cap.view(a.self).now,
-      cap.hindsight?.review(a.self, { kind: 'say-so-far', request: request.n }, truth)?.was,
+      cap.debrief?.review(a.self, { kind: 'say-so-far', request: request.n }, truth)?.was,
     ]
   }
   a.does({ kind: 'ask-all', request: request.n })

@@ -228,7 +228,7 @@ function headlinesOf(rules: string): string[] {
     sim.runUntil(atMs)
     const truth = truthOf(sim)
     for (const { self } of truth.nodes.filter(({ state }) => state === 'ok'))
-      found.add(`${self.role} ${mission.hindsight?.surprise(self, truth)?.headline[1]}`)
+      found.add(`${self.role} ${mission.debrief?.surprise(self, truth)?.headline[1]}`)
   }
   headlines.set(rules, [...found])
   return [...found]

@@ -3,7 +3,7 @@ import { deskOf } from '#client/model/student/actions.ts'
 import { nowLine } from '#client/model/student/now-line.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { closedForMs } from '#shared/missions/latency-budget/desk.ts'
 import { latencyBudget } from '#shared/missions/latency-budget/index.ts'
@@ -191,7 +191,7 @@ describe('the screen', () => {
     const { self, does, hears } = nodeAt(0)
     const truth = { nodes: [], link: () => 'open' as const }
     const toldAt = (clockMs: number) =>
-      mission.hindsight?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, truth)?.was
+      mission.debrief?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, truth)?.was
     does({ kind: 'ask', request: 1 })
     self.clockMs = 9_000
     for (const part of PARTS) hears(holdersOf(self, 40, part)[0], 'part', part)
@@ -223,7 +223,7 @@ describe('wrong ideas', () => {
     ['both-at-once', /^You asked twice, to be quick\. /],
   ])('a student who plays %s has a headline of their own when the fog lifts', (who, headline) => {
     const { recording } = play(mission, { seed: 2, level: 'L1', who, together: true, minutes: 3 })
-    const error = runThrough(revealSteps(mission, recording, 0)).worst?.error
+    const error = runThrough(debriefSteps(mission, recording, 0)).worst?.error
     expect(error?.kind === 'mission' && error.headline.join(' ')).toMatch(headline)
   })
 })

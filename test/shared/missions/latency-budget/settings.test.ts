@@ -11,7 +11,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 import { parRounds } from '#shared/report/par.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { PAGES_MAX } from '#shared/missions/latency-budget/figures/tail.ts'
 import type { Tail } from '#shared/missions/latency-budget/figures/tail.ts'
@@ -119,7 +119,7 @@ describe('what is judged', () => {
   test('the headline tells what a slider has gained, and only if one was moved', () => {
     const headlineAfter = (more: Input[]): string => {
       const { recording } = play(mission, { seed: 1, level: 'L3', who: 'idle', minutes: 4, more })
-      const error = runThrough(revealSteps(mission, recording, 0)).worst?.error
+      const error = runThrough(debriefSteps(mission, recording, 0)).worst?.error
       return error?.kind === 'mission' ? error.headline.join(' ') : ''
     }
     expect(headlineAfter([])).toMatch(/^You waited \d+ s for /)

@@ -72,7 +72,7 @@ function office(students: readonly string[]) {
     heard: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
     served: () => facts.filter(({ kind }) => kind === 'replied').length,
     broken: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
-    headline: (id: string) => mission.hindsight!.surprise(self(id), truthOf(sim))?.headline.join(' '),
+    headline: (id: string) => mission.debrief!.surprise(self(id), truthOf(sim))?.headline.join(' '),
     wrongAt: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
   }
 }

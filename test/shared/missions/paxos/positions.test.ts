@@ -4,7 +4,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { wrongPlan } from '#shared/chaos/validate-plan.ts'
 import { factWords } from '#shared/describe/facts.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { english } from '#shared/missions/paxos/positions/words-en.ts'
 import { draws, seedsTo } from '../../../draws.ts'
@@ -64,11 +64,11 @@ describe('a second gate', () => {
     .find(({ claim: invariant }) => invariant === 'agreement')!
 
   test('is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
-    const reveal = runThrough(revealSteps(mission, recording, 0))
-    const worst = reveal.worst!
+    const debrief = runThrough(debriefSteps(mission, recording, 0))
+    const worst = debrief.worst!
     expect(worst.atMs).toBe(Math.ceil(violation.atMs / 1_000) * 1_000)
     expect(headlineOf(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])
-    expect(captionOf(worst, reveal)).toContain('C, D and E had chosen west #15. Then A, B and C chose south #21.')
+    expect(captionOf(worst, debrief)).toContain('C, D and E had chosen west #15. Then A, B and C chose south #21.')
     expect(worst.peers.map(({ held }) => held).slice(0, 2)).toEqual([
       'In one majority: south #21.',
       'In both majorities: west #15, then south #21.',

@@ -18,7 +18,7 @@ import { originOf } from '#shared/fork/run.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
-import { revealSteps } from '#shared/reveal/reveal.ts'
+import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { parRounds } from '#shared/report/par.ts'
 
 const positions = mission.positions!
@@ -143,7 +143,7 @@ describe('figure 8', () => {
         position: 'figure-8',
         durationMs: 90_000,
       })
-      return runThrough(revealSteps(mission, recording, 0)).moments
+      return runThrough(debriefSteps(mission, recording, 0)).moments
     }
     const praise = expect.objectContaining({
       verdict: 'good',

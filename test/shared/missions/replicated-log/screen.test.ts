@@ -152,7 +152,7 @@ describe('the reveal', () => {
     nodes: selves.map((self, seat) => ({ self: { ...self, id: 'ABCDE'.charAt(seat) }, state: 'ok' })),
     link: () => 'open',
   })
-  const { review, surprise } = replicatedLog.hindsight!
+  const { review, surprise } = replicatedLog.debrief!
 
   test('names the committed entry that a candidate lacked', () => {
     const a = node([1, 1, 1])

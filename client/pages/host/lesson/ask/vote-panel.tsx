@@ -55,7 +55,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
             refusal={right === null ? texts.unmarked : null}
             onClick={send({ kind: 'close-question', shows: 'answer' })}
           >
-            {texts.reveal}
+            {texts.debrief}
           </Button>
         )}
         {inRound && (
