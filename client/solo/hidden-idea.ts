@@ -12,7 +12,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import { hashText } from '#shared/sim/engine/hash.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { runPlanned } from '#shared/chaos/run-plan.ts'
-import { watchDiaries } from '#shared/reveal/diaries.ts'
+import { watchBotLogs } from '#shared/reveal/diaries.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 
 /**
@@ -51,13 +51,13 @@ export interface Undealt {
 
 /** Counts the clues in the first lap, with the player's seat played by a bot or by an idle student. */
 function cluesIn({ mission, seed, settings, steps }: Undealt, { node, belief }: Hidden, player: PlayedBy): number {
-  const diaries = watchDiaries(mission, 0)
+  const botLogs = watchBotLogs(mission, 0)
   const leaders = watchLeaders(mission)
   const plan = new RunningPlan(steps)
   const untilMs = Math.min(settings.durationMs, LAP_MS)
   const sink = (fact: Fact): void => {
     leaders.take(fact)
-    diaries.take(fact, sim)
+    botLogs.take(fact, sim)
   }
   const sim: Simulation = start({ mission, faults, sink, undigested: true }, seed, {
     ...settings,
@@ -69,7 +69,7 @@ function cluesIn({ mission, seed, settings, steps }: Undealt, { node, belief }: 
     plan.took(input)
   })
   sim.runUntil(untilMs)
-  return diaries.entries.filter(({ isClue }) => isClue).length
+  return botLogs.entries.filter(({ isClue }) => isClue).length
 }
 
 /**

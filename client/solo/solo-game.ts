@@ -18,11 +18,11 @@ import { texts } from '../texts/solo.ts'
 import { localGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
 import type { PlayedSoFar } from '../link/room/local-link.ts'
-import type { DiaryEntry } from '#shared/reveal/diaries.ts'
+import type { BotLogEntry } from '#shared/reveal/diaries.ts'
 import type { Hidden, Undealt } from './hidden-idea.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { hiddenOf } from './hidden-idea.ts'
-import { watchDiaries } from '#shared/reveal/diaries.ts'
+import { watchBotLogs } from '#shared/reveal/diaries.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 /** Solo practice: any mission against bots, one of which may hold a misconception. */
@@ -40,7 +40,7 @@ export interface Solo extends Readonly<LocalGame> {
   readonly choice: SoloChoice
   readonly hidden: Hidden | null
   /** The peers' log entries so far. Empty if there is no hidden misconception. */
-  readonly diaries: readonly DiaryEntry[]
+  readonly botLogs: readonly BotLogEntry[]
   readonly seat: number
   readonly over: ReadonlySignal<boolean>
   score(): Score
@@ -95,7 +95,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
   const hidden = choice.hidden ? hiddenOf(round) : null
   const settings =
     hidden === null ? round.settings : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.belief } }
-  const diaries = watchDiaries(mission, seat)
+  const botLogs = watchBotLogs(mission, seat)
   const watch = watchQuality(mission, () => own.link.sim)
   const score = newScore(ids)
   const earned = watchEarned(mission, { seed, settings })
@@ -113,7 +113,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     },
     fact => {
       watch.take(fact)
-      if (hidden !== null) diaries.take(fact, own.link.sim)
+      if (hidden !== null) botLogs.take(fact, own.link.sim)
       foldScore(score, fact, mission)
       earned.take(fact)
       trials.take(fact)
@@ -125,7 +125,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     ...own,
     choice,
     hidden,
-    diaries: diaries.entries,
+    botLogs: botLogs.entries,
     seat,
     over,
     violations,

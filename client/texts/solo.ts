@@ -38,7 +38,7 @@ export const english = {
   stopped: 'The world stands still. Nothing is lost.',
   // After the round
   over: 'The round is over.',
-  diaries: {
+  botLogs: {
     title: 'From the diaries of your peers',
     empty: 'Nothing yet. One peer will break a rule.',
     clues: 'These lines showed it',

@@ -1,4 +1,4 @@
-import type { DiaryLine } from '../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../sim/model/shown/screen.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Mission } from '../sim/model/scenario.ts'
@@ -10,7 +10,7 @@ import type { Simulation } from '../sim/simulation.ts'
  * all peers' bot logs.
  */
 
-export interface DiaryEntry extends DiaryLine {
+export interface BotLogEntry extends BotLogLine {
   atMs: SimMs
   node: NodeId
 }
@@ -23,11 +23,11 @@ const CLUE_APART_MS = 25_000
  * Collects log lines from all nodes except the player's. Call `onFact` with each fact as it happens; it appends to
  * `entries`.
  */
-export function watchDiaries(
+export function watchBotLogs(
   mission: Mission,
   seat: number,
-): { take(fact: Fact, sim: Simulation): void; entries: readonly DiaryEntry[] } {
-  const entries: DiaryEntry[] = []
+): { take(fact: Fact, sim: Simulation): void; entries: readonly BotLogEntry[] } {
+  const entries: BotLogEntry[] = []
   return {
     entries,
     take(fact, sim) {
@@ -36,7 +36,7 @@ export function watchDiaries(
       const at = sim.ids.indexOf(fact.node)
       // A node that has just started running again has not caught up yet.
       if (fact.atMs === sim.world.nodes[at]?.runsSinceMs) return
-      const line = mission.diary?.(sim.self(at), fact.kind === 'acted' ? fact.action : null) ?? null
+      const line = mission.botLog?.(sim.self(at), fact.kind === 'acted' ? fact.action : null) ?? null
       if (line === null) return
       // Take turns, so that the number of its lines does not give a peer away.
       if (!line.isClue && entries.slice(-(sim.ids.length >> 1)).some(({ node }) => node === fact.node)) return

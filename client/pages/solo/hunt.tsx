@@ -2,14 +2,14 @@ import { useState } from 'preact/hooks'
 import { texts } from '../../texts/solo.ts'
 import { Button, Segmented } from '../../components/controls.tsx'
 import { CLUES_LEAST, ideasOf } from '../../solo/hidden-idea.ts'
-import type { DiaryEntry } from '#shared/reveal/diaries.ts'
+import type { BotLogEntry } from '#shared/reveal/diaries.ts'
 import type { Hidden } from '../../solo/hidden-idea.ts'
 import type { Solo } from '../../solo/solo-game.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
 const LATEST_SHOWN = 3
 
-function Diaries({ entries }: { entries: readonly DiaryEntry[] }) {
+function BotLogList({ entries }: { entries: readonly BotLogEntry[] }) {
   return (
     <ul class="diaries">
       {entries.map(({ atMs, node, text }, at) => (
@@ -22,12 +22,12 @@ function Diaries({ entries }: { entries: readonly DiaryEntry[] }) {
 }
 
 /** Shows the peers' latest bot log entries during the round, newest first. */
-export function LatestDiaries({ entries }: { entries: readonly DiaryEntry[] }) {
+export function LatestBotLogs({ entries }: { entries: readonly BotLogEntry[] }) {
   return (
     <section class="bet">
-      <h3>{texts.diaries.title}</h3>
-      {entries.length === 0 && <p>{texts.diaries.empty}</p>}
-      <Diaries entries={entries.slice(-LATEST_SHOWN).toReversed()} />
+      <h3>{texts.botLogs.title}</h3>
+      {entries.length === 0 && <p>{texts.botLogs.empty}</p>}
+      <BotLogList entries={entries.slice(-LATEST_SHOWN).toReversed()} />
     </section>
   )
 }
@@ -38,8 +38,8 @@ export function Hunt(props: HuntProps) {
     <div class="solo-after">
       <Guess {...props} />
       <section>
-        <h2>{texts.diaries.title}</h2>
-        <Diaries entries={props.solo.diaries} />
+        <h2>{texts.botLogs.title}</h2>
+        <BotLogList entries={props.solo.botLogs} />
       </section>
     </div>
   )
@@ -60,17 +60,17 @@ function Guess({ solo, hidden, onDone }: HuntProps) {
   const [done, setDone] = useState(false)
   const idea = (id: string): string => mission.misconceptions[id]?.idea ?? id
   if (done) {
-    const clues = solo.diaries.filter(({ isClue }) => isClue).slice(0, CLUES_LEAST)
+    const clues = solo.botLogs.filter(({ isClue }) => isClue).slice(0, CLUES_LEAST)
     const verdict = node !== hidden.node ? texts.wrong : belief === hidden.belief ? texts.right : texts.rightPeer
     return (
       <section class="solo-hunt" role="status">
         <h2>{verdict(hidden.node)}</h2>
         <blockquote>{idea(hidden.belief)}</blockquote>
-        {clues.length > 0 && <h3>{texts.diaries.clues}</h3>}
-        <Diaries entries={clues} />
-        {clues.length < CLUES_LEAST && <p>{texts.diaries.tooFew}</p>}
+        {clues.length > 0 && <h3>{texts.botLogs.clues}</h3>}
+        <BotLogList entries={clues} />
+        {clues.length < CLUES_LEAST && <p>{texts.botLogs.tooFew}</p>}
         <Button kind="primary" onClick={onDone}>
-          {texts.diaries.lift}
+          {texts.botLogs.lift}
         </Button>
       </section>
     )

@@ -4,7 +4,7 @@ import { Round } from '../play/round/round.tsx'
 import { After } from './after.tsx'
 import type { AfterProps } from './after.tsx'
 import { Button } from '../../components/controls.tsx'
-import { LatestDiaries } from './hunt.tsx'
+import { LatestBotLogs } from './hunt.tsx'
 import { keepRound } from '../../solo/kept-round.ts'
 import type { Solo } from '../../solo/solo-game.ts'
 import './solo.css'
@@ -41,7 +41,7 @@ export function Playing({ solo, keep = keepRound, isWhole = false, ...after }: P
       game={game}
       lobby={lobby}
       seat={seat}
-      aside={() => (solo.hidden === null ? null : <LatestDiaries entries={solo.diaries} />)}
+      aside={() => (solo.hidden === null ? null : <LatestBotLogs entries={solo.botLogs} />)}
       tools={
         <>
           <Button

@@ -62,7 +62,7 @@ export function SoloPage({ offered }: { offered: Mission }) {
           />
           {shown.isUndealt === true && (
             <div class="play-banner">
-              <Notice kind="error">{texts.diaries.undealt}</Notice>
+              <Notice kind="error">{texts.botLogs.undealt}</Notice>
             </div>
           )}
         </>

@@ -36,7 +36,7 @@ export const texts: Words<typeof english> = {
   knowIt: 'Ya sé quién',
   stopped: 'El mundo está parado. No se pierde nada.',
   over: 'La ronda ha terminado.',
-  diaries: {
+  botLogs: {
     title: 'De los diarios de tus compañeros',
     empty: 'Aún nada. Un compañero romperá una regla.',
     clues: 'Estas líneas lo mostraban',

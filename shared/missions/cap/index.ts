@@ -13,7 +13,7 @@ import { PRICE_MAX, USUAL_PRICES, priceOf } from './prices.ts'
 import type { Prices } from './prices.ts'
 import { levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
-import { diaryIn } from './shown/diary.ts'
+import { botLogIn } from './shown/diary.ts'
 import { drawingIn } from './shown/drawing.ts'
 import { debriefIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
@@ -95,7 +95,7 @@ export function capIn(words: CapWords): Mission<Cap> {
     behind: { unit: words.behind, of: ({ lists }) => Object.values(countsOf(lists)).reduce((a, b) => a + b, 0) },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     drawing: drawingIn(words.screen.drawing),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),

@@ -15,7 +15,7 @@ import type { Action, Election, Self } from './types.ts'
 import { english } from './words/en.ts'
 import type { ElectionWords } from './words/en.ts'
 import { betsIn } from './bets.ts'
-import { diaryIn } from './diary.ts'
+import { botLogIn } from './diary.ts'
 import { debriefIn } from './hindsight.ts'
 
 /**
@@ -94,7 +94,7 @@ export function electionIn(words: ElectionWords): Mission<Election> {
     ...wordedIn(base, words),
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

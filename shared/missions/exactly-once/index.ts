@@ -11,7 +11,7 @@ import { misconceptions } from './misconceptions.ts'
 import { levels, rules } from './rules.ts'
 import { bankDrawing } from './shown/bank-drawing.ts'
 import { betsIn } from './shown/bets.ts'
-import { diaryIn } from './shown/diary.ts'
+import { botLogIn } from './shown/diary.ts'
 import { debriefIn } from './shown/hindsight.ts'
 import { tillDrawing } from './shown/till-drawing.ts'
 import { tellingIn } from './shown/view.ts'
@@ -81,7 +81,7 @@ export function exactlyOnceIn(words: OnceWords): Mission<ExactlyOnce> {
     refusals: words.refusals,
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: factsIn(words.facts),
     drawing: (self, canvas, request) =>
       isBank(self) ? bankDrawing(self, canvas, words.bank) : tillDrawing(self, canvas, request, words.till),

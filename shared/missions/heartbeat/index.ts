@@ -15,7 +15,7 @@ import type { HeartbeatWords } from './words/en.ts'
 import type { ClockMs } from '../../sim/model/types.ts'
 import { usualPace } from '../usual/pace.ts'
 import { betsIn } from './bets.ts'
-import { diaryIn } from './diary.ts'
+import { botLogIn } from './diary.ts'
 import { debriefIn } from './hindsight.ts'
 
 /**
@@ -72,7 +72,7 @@ export function heartbeatIn(words: HeartbeatWords): Mission<Heartbeat> {
     alarmNames: words.alarms,
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

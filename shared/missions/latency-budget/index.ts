@@ -7,7 +7,7 @@ import { actionsIn } from './actions.ts'
 import { betsIn } from './bets.ts'
 import { chaos, chaosLimits } from './chaos.ts'
 import { invariants } from './claims/index.ts'
-import { diaryIn } from './diary.ts'
+import { botLogIn } from './diary.ts'
 import { metrics } from './figures/index.ts'
 import { debriefIn } from './hindsight.ts'
 import { misconceptions } from './misconceptions.ts'
@@ -82,7 +82,7 @@ export function latencyBudgetIn(words: LatencyWords): Mission<LatencyBudget> {
     refusals: words.refusals,
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: fact => (fact.kind === 'chosen' ? words.facts.follows(fact.node, fact.by) : tellFact(fact)),
     drawing: drawingIn(words.page),
     chart: chartIn(words.histogram),

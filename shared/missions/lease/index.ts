@@ -11,7 +11,7 @@ import { locking } from './locking.ts'
 import { misconceptions } from './misconceptions.ts'
 import { actionsIn, levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
-import { diaryIn } from './shown/diary.ts'
+import { botLogIn } from './shown/diary.ts'
 import { fileDrawing } from './shown/file-drawing.ts'
 import { debriefIn } from './shown/hindsight.ts'
 import { lockDrawing } from './shown/lock-drawing.ts'
@@ -87,7 +87,7 @@ export function leaseIn(words: LeaseWords): Mission<Lease> {
     refusals: words.refusals,
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: factsIn(words.facts),
     drawing: (self, canvas) => DRAWINGS[roleOf(self)](self, canvas, words.drawn),
     ...tellingIn(words.screen),

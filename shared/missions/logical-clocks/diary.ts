@@ -1,6 +1,6 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
-import type { DiaryLine } from '../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../sim/model/shown/screen.ts'
 import { inOrderOf } from './hindsight.ts'
 import { isReady, nextStamp, pairOf } from './state.ts'
 import { rightAnswer } from './actions.ts'
@@ -8,23 +8,23 @@ import { messageOf } from '../usual/in-hand.ts'
 import { stampText } from '../../sim/model/fields.ts'
 
 /** What a bot notes of its own play. */
-export const diaryIn =
-  ({ diary }: DebriefWords) =>
-  (self: Self, action: Action | null): DiaryLine | null => {
+export const botLogIn =
+  ({ botLog }: DebriefWords) =>
+  (self: Self, action: Action | null): BotLogLine | null => {
     if (action?.kind === 'apply') {
       const { body: message } = messageOf(self, action.letter)
       const [clock = 0] = action.stamp
       if (message.kind !== 'op') return null
       const { name, stamp } = message.entry
       return isReady(self, message.entry)
-        ? { text: diary.apply(self.disk.stamp[0], stamp[0], clock), isClue: clock !== nextStamp(self, stamp)[0] }
-        : { text: diary.early(name), isClue: true }
+        ? { text: botLog.apply(self.disk.stamp[0], stamp[0], clock), isClue: clock !== nextStamp(self, stamp)[0] }
+        : { text: botLog.early(name), isClue: true }
     }
     const pair = pairOf(self)
     if (action?.kind !== 'answer' || pair === null) return null
     const [first, second] = inOrderOf(pair, action.relation)
     return {
-      text: diary[action.relation === 'concurrent' ? 'concurrent' : 'before'](
+      text: botLog[action.relation === 'concurrent' ? 'concurrent' : 'before'](
         stampText(first.stamp),
         stampText(second.stamp),
       ),

@@ -17,7 +17,7 @@ import type { ClockWords } from './words/en.ts'
 import { isByHand } from '../by-hand.ts'
 import { usualPace } from '../usual/pace.ts'
 import { betsIn } from './bets.ts'
-import { diaryIn } from './diary.ts'
+import { botLogIn } from './diary.ts'
 import { debriefIn } from './hindsight.ts'
 
 /**
@@ -88,7 +88,7 @@ export function logicalClocksIn(words: ClockWords): Mission<LogicalClocks> {
     behind: { unit: words.behind, of: disk => disk.log.length },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

@@ -12,7 +12,7 @@ import { twoGatesIn } from './positions/two-gates.ts'
 import { proposerActionsIn } from './proposer.ts'
 import { levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
-import { diaryIn } from './shown/diary.ts'
+import { botLogIn } from './shown/diary.ts'
 import { drawingIn } from './shown/drawing.ts'
 import { tellFactIn } from './shown/facts.ts'
 import { debriefIn } from './shown/hindsight.ts'
@@ -74,7 +74,7 @@ export function paxosIn(words: PaxosWords): Mission<Paxos> {
     refusals: words.refusals,
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: tellFactIn(words.facts),
     drawing: drawingIn(words),
     ...tellingIn(words.screen),

@@ -29,7 +29,7 @@ import type { QuorumWords } from './words/en.ts'
 import { isByHand } from '../by-hand.ts'
 import { usualPace } from '../usual/pace.ts'
 import { betsIn } from './bets.ts'
-import { diaryIn } from './diary.ts'
+import { botLogIn } from './diary.ts'
 import { debriefIn } from './hindsight.ts'
 
 /**
@@ -111,7 +111,7 @@ export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
     behind: { unit: words.behind, of: versionsOf },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }

@@ -17,7 +17,7 @@ import { figure7In } from './positions/figure-7.ts'
 import { figure8eIn, figure8In } from './positions/figure-8.ts'
 import { levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
-import { diaryIn } from './shown/diary.ts'
+import { botLogIn } from './shown/diary.ts'
 import { drawing } from './shown/drawing.ts'
 import { debriefIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
@@ -97,7 +97,7 @@ export function replicatedLogIn(words: LogWords): Mission<ReplicatedLog> {
     behind: { unit: words.behind, of: disk => disk.log.length },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     tellFact: factsIn(words.facts),
     drawing: (self, canvas, _request, message) => drawing(self, canvas, message, words.picture),
     ...tellingIn(words.screen),

@@ -12,7 +12,7 @@ import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
 import { alarms, levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
-import { diaryIn } from './shown/diary.ts'
+import { botLogIn } from './shown/diary.ts'
 import { drawingIn } from './shown/drawing.ts'
 import { debriefIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
@@ -67,7 +67,7 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
       ...words.copying,
       load: async () => (await import('./copying.ts')).withCopies(mission),
     },
-    diary: diaryIn(words.debrief),
+    botLog: botLogIn(words.debrief),
     drawing: drawingIn(words.drawing),
     tellFact: factsIn(words.facts),
     ...tellingIn(words.screen),

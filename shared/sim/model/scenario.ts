@@ -6,7 +6,7 @@
 import type {
   Badge,
   Bet,
-  DiaryLine,
+  BotLogLine,
   DebriefSpec,
   Lesson,
   StudentView,
@@ -408,7 +408,7 @@ export interface Mission<S extends Shape = Shape> {
    * Returns a bot log entry about the action that the bot is about to take, or (null) about not acting. Students read
    * the log to identify a misconception.
    */
-  diary?(self: Self<S>, action: S['action'] | null): DiaryLine | null
+  botLog?(self: Self<S>, action: S['action'] | null): BotLogLine | null
   view(self: Self<S>): StudentView
   /**
    * Returns a diagram of the node's beliefs, shown instead of the state panel. `request` and `letter` are the request

@@ -21,7 +21,7 @@ import { recordInputs } from '#shared/recording/play-headless.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 import { settingsFor } from '#shared/recording/header.ts'
-import { watchDiaries } from '#shared/reveal/diaries.ts'
+import { watchBotLogs } from '#shared/reveal/diaries.ts'
 import { slumps } from '#shared/reveal/slump.ts'
 import { firstOf } from '../../draws.ts'
 import { engineMissions, thresholds } from '../../missions.ts'
@@ -193,18 +193,18 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   test.each(firstOf([1, 2], 1))('seed %i: only the peer with the misconception leaves clues, at least two', first => {
     const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!
     const { node, belief } = hiddenOf(undealtOf(choice))!
-    const diaries = watchDiaries(mission, 0)
+    const botLogs = watchBotLogs(mission, 0)
     sit(mission, {
       seed: choice.seed,
       seats: [0],
       durationMs: 180_000,
       beliefs: { [NODE_IDS.indexOf(node)]: belief },
-      onFact: diaries.take,
+      onFact: botLogs.take,
     })
-    const clues = diaries.entries.filter(({ isClue }) => isClue)
+    const clues = botLogs.entries.filter(({ isClue }) => isClue)
     expect(clues.length).toBeGreaterThanOrEqual(2)
     expect(clues.filter(one => one.node !== node)).toEqual([])
-    expect(diaries.entries.some(one => one.node !== node)).toBe(true)
+    expect(botLogs.entries.some(one => one.node !== node)).toBe(true)
   })
 })
 

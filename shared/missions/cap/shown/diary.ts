@@ -1,4 +1,4 @@
-import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
 import { ownPart } from '../account.ts'
 import { heldCount } from '../chat.ts'
 import { timeOf, unanswered } from '../state.ts'
@@ -7,15 +7,15 @@ import type { Action, Self } from '../types.ts'
 import type { DebriefWords } from '../words/hindsight-en.ts'
 
 /** What a bot notes of its own play. */
-export const diaryIn =
-  ({ diary }: DebriefWords) =>
-  (self: Self, action: Action | null): DiaryLine | null => {
+export const botLogIn =
+  ({ botLog }: DebriefWords) =>
+  (self: Self, action: Action | null): BotLogLine | null => {
     if (action === null)
       return self.clockMs - self.memory.toldAtMs > 3 * timeOf(self, 'newsMs')
-        ? { text: diary.mute, isClue: true }
+        ? { text: botLog.mute, isClue: true }
         : null
     if (action.kind === 'lend' || action.kind === 'lend-and-keep')
-      return { text: diary[action.kind], isClue: action.kind === 'lend-and-keep' }
+      return { text: botLog[action.kind], isClue: action.kind === 'lend-and-keep' }
     const request = 'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
     if (request === undefined) return null
     const { operation } = request
@@ -23,17 +23,17 @@ export const diaryIn =
     switch (action.kind) {
       case 'pay':
         return operation.kind === 'withdraw'
-          ? { text: diary.pay(ownPart(self), operation.amount), isClue: lackOf(self, request) > 0 }
+          ? { text: botLog.pay(ownPart(self), operation.amount), isClue: lackOf(self, request) > 0 }
           : null
       case 'say-sure':
-        return { text: diary.sure(told, self.peers.length), isClue: told < self.peers.length }
+        return { text: botLog.sure(told, self.peers.length), isClue: told < self.peers.length }
       case 'say-so-far':
-        return { text: diary.soFar(told, self.peers.length), isClue: false }
+        return { text: botLog.soFar(told, self.peers.length), isClue: false }
       case 'hold-back':
       case 'show-all':
-        return heldCount(self) === 0 ? null : { text: diary[action.kind], isClue: action.kind === 'show-all' }
+        return heldCount(self) === 0 ? null : { text: botLog[action.kind], isClue: action.kind === 'show-all' }
       case 'refuse':
-        return operation.kind === 'post' ? { text: diary.noPost, isClue: true } : null
+        return operation.kind === 'post' ? { text: botLog.noPost, isClue: true } : null
       default:
         return null
     }

@@ -49,7 +49,7 @@ export const debrief = {
     neverOverdrawn: 'So it could never overdraw the account.',
     mayOverdraw: (credit: number): string => `So it could overdraw the account by ${credit}.`,
   },
-  diary: {
+  botLog: {
     pay: (part: number, amount: number): string => `My part is ${part}. I pay ${amount}.`,
     sure: (told: number, peers: number): string => `${told} of ${peers} peers have answered. I say “sure”.`,
     soFar: (told: number, peers: number): string => `${told} of ${peers} peers have answered. I say “so far”.`,

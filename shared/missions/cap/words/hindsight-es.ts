@@ -48,7 +48,7 @@ export const debrief: DebriefWords = {
     neverOverdrawn: 'Así nunca podía causar un descubierto.',
     mayOverdraw: credit => `Así podía causar un descubierto de ${credit}.`,
   },
-  diary: {
+  botLog: {
     pay: (part, amount) => `Mi parte es ${part}. Pago ${amount}.`,
     sure: (told, peers) => `Han respondido ${told} de ${peers}. Digo «seguro».`,
     soFar: (told, peers) => `Han respondido ${told} de ${peers}. Digo «por ahora».`,

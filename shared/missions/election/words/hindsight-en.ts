@@ -49,7 +49,7 @@ export const debrief = {
     candidate: (term: number): string => `It was a candidate in term ${term}.`,
     follower: (term: number): string => `It was in term ${term}.`,
   },
-  diary: {
+  botLog: {
     lead: (votes: number, nodes: number): string => `${votes} of ${nodes} nodes voted for me. I lead.`,
     vote: (node: string, term: number, isOnDisk: boolean): string =>
       `I vote for ${node} in term ${term}. I keep that ${isOnDisk ? 'on my disk' : 'in my memory'}.`,

@@ -46,7 +46,7 @@ export const debrief: DebriefWords = {
     candidate: term => `Se presentaba en el mandato ${term}.`,
     follower: term => `Estaba en el mandato ${term}.`,
   },
-  diary: {
+  botLog: {
     lead: (votes, nodes) => `${votes} de ${nodes} nodos votaron por mí. Mando.`,
     vote: (node, term, isOnDisk) =>
       `Voto por ${node} en el mandato ${term}. Lo guardo en mi ${isOnDisk ? 'disco' : 'memoria'}.`,

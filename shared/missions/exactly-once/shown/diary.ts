@@ -1,11 +1,11 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { purchaseOf, twinOf, waiting } from '../state.ts'
 import type { Action, Self } from '../types.ts'
 import type { DebriefWords } from '../words/hindsight-en.ts'
 
-function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string | null {
+function noteOf(self: Self, action: Action, say: DebriefWords['botLog']): string | null {
   const [atDesk] = self.memory.line
   if (action.kind === 'take' || action.kind === 'busy')
     return waiting(self) === 0 ? null : say[action.kind](waiting(self))
@@ -26,9 +26,9 @@ function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string 
 }
 
 /** What a bot notes of its own play. */
-export const diaryIn =
-  ({ diary }: DebriefWords) =>
-  (self: Self, action: Action | null): DiaryLine | null => {
-    const text = action === null ? null : noteOf(self, action, diary)
+export const botLogIn =
+  ({ botLog }: DebriefWords) =>
+  (self: Self, action: Action | null): BotLogLine | null => {
+    const text = action === null ? null : noteOf(self, action, botLog)
     return action === null || text === null ? null : { text, isClue: !isSound(self, action) }
   }

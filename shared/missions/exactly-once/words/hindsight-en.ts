@@ -57,7 +57,7 @@ export const debrief = {
     longLine: (waiting: number) => ['You had a place for everybody.', `${waiting} waited, and the desk was no faster.`],
     unheard: (purchase: string, till: string) => [`For you ${purchase} was done.`, `${till} was still waiting.`],
   },
-  diary: {
+  botLog: {
     comes: (purchase: string): string => `A customer comes with ${purchase}.`,
     waited: (purchase: string, time: string): string => `I have waited ${time} for ${purchase}.`,
     heard: (purchase: string): string => `The bank has booked ${purchase}.`,

@@ -54,7 +54,7 @@ export const debrief: DebriefWords = {
     longLine: waiting => ['Tenías sitio para todos.', `Esperaban ${waiting}, y la mesa iba igual de lenta.`],
     unheard: (purchase, till) => [`Para ti ${purchase} estaba hecha.`, `${till} seguía esperando.`],
   },
-  diary: {
+  botLog: {
     comes: purchase => `Llega un cliente con ${purchase}.`,
     waited: (purchase, time) => `Llevo ${time} esperando ${purchase}.`,
     heard: purchase => `El banco ha anotado ${purchase}.`,

@@ -33,7 +33,7 @@ export const debrief = {
     suspectedYou: 'It suspected you.',
     trustedYou: 'It trusted you.',
   },
-  diary: {
+  botLog: {
     suspect: (peer: string, time: string): string => `${peer} has been silent for ${time}. I suspect it.`,
     wait: (peer: string, time: string): string => `${peer} has been silent for ${time}. I still trust it.`,
     trust: (peer: string): string => `${peer} beats again. I trust it.`,

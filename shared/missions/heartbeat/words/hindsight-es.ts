@@ -32,7 +32,7 @@ export const debrief: DebriefWords = {
     suspectedYou: 'Sospechaba de ti.',
     trustedYou: 'Se fiaba de ti.',
   },
-  diary: {
+  botLog: {
     suspect: (peer, time) => `${peer} lleva ${time} callado. Sospecho de él.`,
     wait: (peer, time) => `${peer} lleva ${time} callado. Aún me fío de él.`,
     trust: peer => `${peer} vuelve a latir. Me fío de él.`,

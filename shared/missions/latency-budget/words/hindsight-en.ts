@@ -47,7 +47,7 @@ export const debrief = {
     desk: (isClosed: boolean, count: number): string =>
       `Its desk was ${isClosed ? 'closed' : 'open'}, ${count} in line.`,
   },
-  diary: {
+  botLog: {
     asks: (count: number): string => `A customer wants a page. I send ${count} asks.`,
     hedges: (time: string): string => `A customer has waited ${time}. I ask the other peer.`,
     waits: (time: string): string => `A customer has waited ${time}. I wait on.`,

@@ -44,7 +44,7 @@ export const debrief: DebriefWords = {
     stillClosed: time => `Tu ventanilla siguió cerrada ${time} más.`,
     desk: (isClosed, count) => `Ventanilla ${isClosed ? 'cerrada' : 'abierta'}, ${count} en la fila.`,
   },
-  diary: {
+  botLog: {
     asks: count => `Un cliente quiere una página. Envío ${count} peticiones.`,
     hedges: time => `Un cliente lleva ${time} esperando. Pido al otro compañero.`,
     waits: time => `Un cliente lleva ${time} esperando. Sigo esperando.`,

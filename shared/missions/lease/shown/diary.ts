@@ -1,5 +1,5 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { endOf, leftMs, messageOf, running } from '../state.ts'
 import type { Action, Self, Start } from '../types.ts'
@@ -10,7 +10,7 @@ function startIn({ memory: { held, ended } }: Self, { kind }: Action): Start | n
   return kind === 'ask' || kind === 'write' ? ((held ?? ended)?.start ?? null) : null
 }
 
-function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string | null {
+function noteOf(self: Self, action: Action, say: DebriefWords['botLog']): string | null {
   const start = startIn(self, action)
   const counted = start === null ? '' : ` ${say.counts[start]}`
   switch (action.kind) {
@@ -46,10 +46,10 @@ function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string 
 }
 
 /** What a bot notes of its own play. */
-export const diaryIn =
-  ({ diary }: DebriefWords) =>
-  (self: Self, action: Action | null): DiaryLine | null => {
-    const text = action === null ? null : noteOf(self, action, diary)
+export const botLogIn =
+  ({ botLog }: DebriefWords) =>
+  (self: Self, action: Action | null): BotLogLine | null => {
+    const text = action === null ? null : noteOf(self, action, botLog)
     if (action === null || text === null) return null
     return { text, isClue: !isSound(self, action) || (startIn(self, action) ?? 'ask') !== 'ask' }
   }

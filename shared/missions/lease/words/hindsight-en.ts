@@ -82,7 +82,7 @@ export const debrief = {
     fell: (from: number, to: number): string => `The count fell from ${from} back to ${to}: newer work was erased.`,
     didNotFall: 'The count did not fall this time. After a newer write, it would have.',
   },
-  diary: {
+  botLog: {
     mine: 'The lock is mine.',
     counts: {
       ask: 'I count from when I asked.',

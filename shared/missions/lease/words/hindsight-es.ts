@@ -75,7 +75,7 @@ export const debrief: DebriefWords = {
     fell: (from, to) => `La cuenta bajó de ${from} a ${to}: se borró trabajo más nuevo.`,
     didNotFall: 'Esta vez la cuenta no bajó. Tras una escritura más nueva, habría bajado.',
   },
-  diary: {
+  botLog: {
     mine: 'El cerrojo es mío.',
     counts: {
       ask: 'Cuento desde que lo pedí.',

@@ -36,7 +36,7 @@ export const debrief = {
     holds: (count: number): string =>
       count === 0 ? 'It had nothing new for you.' : `It had ${operations(count)} that you lacked.`,
   },
-  diary: {
+  botLog: {
     apply: (own: number, told: number, next: number): string =>
       `My clock is ${own}. A message has ${told}. I set my clock to ${next}.`,
     early: (name: string): string => `${name} depends on something that I lack. I apply it.`,

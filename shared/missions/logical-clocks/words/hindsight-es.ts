@@ -33,7 +33,7 @@ export const debrief: DebriefWords = {
     neither: (first, second) => `Ninguna sabía de la otra, con relojes ${first} y ${second}.`,
     holds: count => (count === 0 ? 'No tenía nada nuevo para ti.' : `Tenía ${operations(count)} que tú no tenías.`),
   },
-  diary: {
+  botLog: {
     apply: (own, told, next) => `Mi reloj marca ${own}. Un mensaje trae ${told}. Pongo mi reloj en ${next}.`,
     early: name => `${name} depende de algo que me falta. La aplico.`,
     before: (first, second) => `Digo: ${first} ocurrió antes que ${second}.`,

@@ -91,7 +91,7 @@ export const debrief = {
     guessed: (gate: Gate) => [`You told a customer ${gate}.`, 'You had heard no majority.'],
     tooLate: (wish: Gate, chosen: Gate) => [`Your customer wanted ${wish}.`, `${capital(chosen)} was chosen already.`],
   },
-  diary: { note, inMemory: 'I keep it in memory.' },
+  botLog: { note, inMemory: 'I keep it in memory.' },
 }
 
 export type DebriefWords = Words<typeof debrief>

@@ -85,5 +85,5 @@ export const debrief: DebriefWords = {
     guessed: gate => [`Dijiste ${gates[gate]} a un cliente.`, 'No habías oído a una mayoría.'],
     tooLate: (wish, chosen) => [`Tu cliente quería ${gates[wish]}.`, `Ya se había elegido ${gates[chosen]}.`],
   },
-  diary: { note, inMemory: 'Lo guardo en memoria.' },
+  botLog: { note, inMemory: 'Lo guardo en memoria.' },
 }

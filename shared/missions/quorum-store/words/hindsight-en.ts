@@ -39,7 +39,7 @@ export const debrief = {
     reach: (count: number, nodes: number): string => `You could reach ${count} of ${nodes} copies.`,
     holds: (key: string, version: number): string => `It had version ${version} of ${key}.`,
   },
-  diary: {
+  botLog: {
     store: (version: number): string => `The newest version is ${version}. I store the next one.`,
     byClock: (version: number): string => `My clock shows ${version}. I store that version.`,
     read: (holders: number, nodes: number): string =>

@@ -35,7 +35,7 @@ export const debrief: DebriefWords = {
     reach: (count, nodes) => `Alcanzabas ${count} de ${nodes} copias.`,
     holds: (key, version) => `Tenía la versión ${version} de ${key}.`,
   },
-  diary: {
+  botLog: {
     store: version => `La versión más nueva es la ${version}. Guardo la siguiente.`,
     byClock: version => `Mi reloj marca ${version}. Guardo esa versión.`,
     read: (holders, nodes) => `Sé que el valor más nuevo está en ${holders} de ${nodes} discos. Respondo con él.`,

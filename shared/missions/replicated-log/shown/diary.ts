@@ -1,4 +1,4 @@
-import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
 import { messageOf, requestOf } from '../../usual/in-hand.ts'
 import { isSound } from '../allows.ts'
 import { endOf, keptBy, lastOf } from '../log.ts'
@@ -7,7 +7,7 @@ import type { Action, Self } from '../types.ts'
 import type { DebriefWords } from '../words/hindsight-en.ts'
 import { spotIn } from './truth.ts'
 
-function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string | null {
+function noteOf(self: Self, action: Action, say: DebriefWords['botLog']): string | null {
   const { log } = self.disk
   switch (action.kind) {
     case 'grant':
@@ -43,9 +43,9 @@ function noteOf(self: Self, action: Action, say: DebriefWords['diary']): string 
 }
 
 /** What a bot notes of its own play. */
-export const diaryIn =
-  ({ diary }: DebriefWords) =>
-  (self: Self, action: Action | null): DiaryLine | null => {
-    const text = action === null ? null : noteOf(self, action, diary)
+export const botLogIn =
+  ({ botLog }: DebriefWords) =>
+  (self: Self, action: Action | null): BotLogLine | null => {
+    const text = action === null ? null : noteOf(self, action, botLog)
     return action === null || text === null ? null : { text, isClue: !isSound(self, action) }
   }

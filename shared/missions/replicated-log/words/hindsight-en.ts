@@ -69,7 +69,7 @@ export const debrief = {
     replaced: (term: number, node: string) => [`You still led term ${term}.`, `${node} had replaced you.`],
     behind: (length: number, index: number) => [`You had ${count(length)}.`, `${index} were committed.`],
   },
-  diary: {
+  botLog: {
     logs: (node: string, last: Spot, own: Spot): string => `The log of ${node}: ${end(last)}. Mine: ${end(own)}.`,
     grant: 'I vote for it.',
     deny: 'I deny my vote.',

@@ -63,7 +63,7 @@ export const debrief: DebriefWords = {
     replaced: (term, node) => [`Aún mandabas en el mandato ${term}.`, `${node} te había sustituido.`],
     behind: (length, index) => [`Tenías ${count(length)}.`, `Había ${index} confirmadas.`],
   },
-  diary: {
+  botLog: {
     logs: (node, last, own) => `El registro de ${node}: ${end(last)}. El mío: ${end(own)}.`,
     grant: 'Voto por él.',
     deny: 'Niego mi voto.',

@@ -1,4 +1,4 @@
-import type { DiaryLine } from '../../../sim/model/shown/screen.ts'
+import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
 import { rangeInHand } from '../actions/giving.ts'
 import { isMessage } from '../../usual/in-hand.ts'
 import { shouldGive } from '../rules.ts'
@@ -18,26 +18,26 @@ function hasKeptAll(self: Self): boolean {
 }
 
 /** What a bot notes of its own play. */
-export const diaryIn =
-  ({ diary }: DebriefWords) =>
-  (self: Self, action: Action | null): DiaryLine | null => {
+export const botLogIn =
+  ({ botLog }: DebriefWords) =>
+  (self: Self, action: Action | null): BotLogLine | null => {
     const leaves = self.disk.leaving?.shard.range ?? 0
-    if (action === null) return hasKeptAll(self) ? { text: diary.keeps(self.disk.held.length), isClue: true } : null
+    if (action === null) return hasKeptAll(self) ? { text: botLog.keeps(self.disk.held.length), isClue: true } : null
     switch (action.kind) {
       case 'give':
-        return { text: diary.give(rangeInHand(self) ?? 0, action.to), isClue: false }
+        return { text: botLog.give(rangeInHand(self) ?? 0, action.to), isClue: false }
       case 'serve-on':
-        return { text: diary.serveOn(leaves), isClue: true }
+        return { text: botLog.serveOn(leaves), isClue: true }
       case 'forget':
       case 'forget-early':
-        return { text: diary.forget(leaves, action.kind === 'forget'), isClue: action.kind === 'forget-early' }
+        return { text: botLog.forget(leaves, action.kind === 'forget'), isClue: action.kind === 'forget-early' }
       case 'take':
       case 'confirm': {
         const message = self.inbox.find(({ n }) => n === action.letter)
         if (!isMessage(message, 'move')) return null
         const { shard } = message.body
         return {
-          text: diary[action.kind](shard.range, shard.epoch, takenOf(self, shard.range)),
+          text: botLog[action.kind](shard.range, shard.epoch, takenOf(self, shard.range)),
           isClue: action.kind === 'take' && !isNew(self, shard),
         }
       }

@@ -54,7 +54,7 @@ export const debrief = {
       `Range ${range} was at ${holder}, not at ${believed}.`,
     holds: (ranges: number, waiting: number): string => `It had ${rangeCount(ranges)}; ${waited(waiting)}.`,
   },
-  diary: {
+  botLog: {
     give: (range: number, to: string): string => `I give range ${range} to ${to}.`,
     serveOn: (range: number): string => `Range ${range} is on its way. I serve it meanwhile.`,
     forget: (range: number, hasArrived: boolean): string =>

@@ -51,7 +51,7 @@ export const debrief: DebriefWords = {
     moved: (range, believed, holder) => `El rango ${range} estaba en ${holder}, no en ${believed}.`,
     holds: (ranges, waiting) => `Tenía ${rangeCount(ranges)}; ${waited(waiting)}.`,
   },
-  diary: {
+  botLog: {
     give: (range, to) => `Doy el rango ${range} a ${to}.`,
     serveOn: range => `El rango ${range} va de camino. Mientras tanto lo atiendo.`,
     forget: (range, hasArrived) => `El rango ${range} ${hasArrived ? 'ha llegado' : 'está enviado'}. Tiro mi copia.`,

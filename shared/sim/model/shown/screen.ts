@@ -247,7 +247,7 @@ export interface DebriefSpec<S extends Shape = Shape> {
 }
 
 /** An entry of a bot log, in the first person. `isClue` marks an entry that correct rules would never produce. */
-export interface DiaryLine {
+export interface BotLogLine {
   text: string
   isClue: boolean
 }
