@@ -195,7 +195,7 @@ export const tutorialMission: Mission<Hello> = {
       },
     },
   },
-  alarms: () => ({}),
+  timers: () => ({}),
   rules: {
     answer: {
       on: ['message hello'],

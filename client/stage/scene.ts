@@ -18,7 +18,7 @@ export interface StageNode {
   /** The main timer, as a fraction from 0 to 1. */
   ring: { fraction: number } | null
   /** Other running timers, from 0 to 1, drawn as thin rings inside the node. */
-  alarms?: readonly number[]
+  timers?: readonly number[]
   /** How far the fog is cleared around a peer, from 0 to 1. Always 1 in the global view. */
   freshness: number
   /** Text below the node. The first line is bold. */

@@ -267,7 +267,7 @@ export const english = {
   lookAgain: 'Worth another look',
   didNothing: 'you let it pass',
   wouldHave: 'A rule that fits:',
-  decidedOn: { request: 'a customer asked', alarm: 'a timer ran out', start: 'your numbers' },
+  decidedOn: { request: 'a customer asked', timer: 'a timer ran out', start: 'your numbers' },
   decidedAt: (time: string) => `At ${time}`,
   questions: 'Talk about it',
   seatKept: 'Your seat is kept.',

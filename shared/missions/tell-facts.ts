@@ -6,7 +6,7 @@ export interface FactWords<Action, Message> {
   sent(from: string, to: string, message: Message): string
   arrived(at: string, from: string, message: Message): string
   /** An alarm that goes off; null where the general words do. */
-  rang(node: string, alarm: string): string | null
+  rang(node: string, timer: string): string | null
 }
 
 /** Null where the general words do. */

@@ -131,7 +131,7 @@ function watchRestraint({ debrief }: Mission, seat: number) {
   let sinceMs: SimMs | null = null
   let resisted: Decided | null = null
   return {
-    atAlarm(atMs: SimMs, sim: Simulation): void {
+    onTimer(atMs: SimMs, sim: Simulation): void {
       const tempting = debrief?.temptation?.(sim.self(seat), truthOf(sim)) ?? null
       sinceMs = tempting === null ? null : (sinceMs ?? atMs)
       if (tempting !== null && sinceMs !== null && atMs - sinceMs >= TEMPTS_MS)
@@ -189,7 +189,7 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
     }
     if (playedBy !== 'student') return
     const self = sim.self(seat)
-    if (fact.kind === 'timer' && level !== 'L3') restraint.atAlarm(fact.atMs, sim)
+    if (fact.kind === 'timer' && level !== 'L3') restraint.onTimer(fact.atMs, sim)
     // At L3 the rules act with the student's parameters.
     if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
       const review = mission.debrief?.review(self, fact.action, truthOf(sim)) ?? null

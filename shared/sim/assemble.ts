@@ -7,7 +7,7 @@ import type { Mission } from './model/scenario.ts'
 import type { World } from './model/world.ts'
 import type { Folding, Run, Seated } from './model/run.ts'
 import { linkTable } from './network/links.ts'
-import { refreshAlarms } from './node/alarms.ts'
+import { rescheduleTimers } from './node/alarms.ts'
 import { outOf } from './node/out.ts'
 import { clusterOf } from './create.ts'
 import type { Roles } from './model/types.ts'
@@ -46,7 +46,7 @@ export function assemble(parts: Parts, world: World): Run {
     invariants,
     links: null,
     cluster: { ...clusterOf(parts.mission, world), ...castIn(world) },
-    alarmAtMs: ids.map(() => Infinity),
+    timerAtMs: ids.map(() => Infinity),
     rules: ids.map(() => null),
     outs: [],
     dice: [],
@@ -63,7 +63,7 @@ export function assemble(parts: Parts, world: World): Run {
     for (const [kind, fold] of Object.entries(invariant.folds))
       folds.set(kind, [...(folds.get(kind) ?? []), { fold: fold as Folding['fold'], state, judge }])
   }
-  ids.forEach((_, seat) => refreshAlarms(run, seat))
+  ids.forEach((_, seat) => rescheduleTimers(run, seat))
   return run
 }
 

@@ -11,7 +11,7 @@ import { digestHex } from './engine/digest.ts'
 import type { Seed, Json, NodeId, Self, Settings, SimMs } from './model/types.ts'
 import type { Input, RecordedAction } from './model/inputs.ts'
 import { cloneJson } from './model/json.ts'
-import { ALARMS_PER_MS_MAX, TIME_MS_MAX } from './model/limits.ts'
+import { TIMERS_PER_MS_MAX, TIME_MS_MAX } from './model/limits.ts'
 import { departNext } from './network/rate-limit.ts'
 import { refuse, reoffer, ring } from './node/node.ts'
 import type { Refusal } from './model/refusals.ts'
@@ -101,8 +101,8 @@ export function fork(parts: Parts, sim: Simulation): Simulation {
 }
 
 /** Returns the seat whose timer is due first. Ties go to the lower seat. */
-function earliestAlarm(run: Run): number {
-  const at = run.alarmAtMs
+function earliestTimer(run: Run): number {
+  const at = run.timerAtMs
   let best = 0
   for (let seat = 1; seat < at.length; seat++) if ((at[seat] as number) < (at[best] as number)) best = seat
   return best
@@ -110,9 +110,9 @@ function earliestAlarm(run: Run): number {
 
 function nextAt(run: Run): SimMs | null {
   if (run.world.ended) return null
-  const alarm = run.alarmAtMs[earliestAlarm(run)] as number
+  const timerMs = run.timerAtMs[earliestTimer(run)] as number
   const queued = run.world.queue[0]?.atMs ?? Infinity
-  const at = Math.min(alarm, queued)
+  const at = Math.min(timerMs, queued)
   return at === Infinity ? null : Math.max(at, run.world.nowMs)
 }
 
@@ -124,20 +124,20 @@ function runUntil(run: Run, atMs: SimMs): void {
   const { world } = run
   let rung = 0
   while (!world.ended) {
-    const seat = earliestAlarm(run)
+    const seat = earliestTimer(run)
     // A timer that is overdue, after a pause or a clock jump, fires now.
-    const alarm = Math.max(run.alarmAtMs[seat] as number, world.nowMs)
+    const timerMs = Math.max(run.timerAtMs[seat] as number, world.nowMs)
     const queued = world.queue[0]?.atMs ?? Infinity
-    const at = Math.min(alarm, queued)
+    const at = Math.min(timerMs, queued)
     if (at > atMs) break
     if (at > world.nowMs) {
       world.nowMs = at
       rung = 0
     }
     // Events precede timers, so a message that arrives in the same millisecond as a timeout is still in time.
-    if (queued <= alarm) dispatch(run, (pop(world.queue) as Scheduled).event)
+    if (queued <= timerMs) dispatch(run, (pop(world.queue) as Scheduled).event)
     else {
-      if (++rung > ALARMS_PER_MS_MAX * run.ids.length)
+      if (++rung > TIMERS_PER_MS_MAX * run.ids.length)
         fail(`the alarms of ${run.ids[seat]} never come to rest at ${world.nowMs} ms`)
       ring(run, seat)
     }

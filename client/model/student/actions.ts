@@ -6,7 +6,7 @@ import type { InboxMessage, Level, NodeId, OpenRequest, Self, Shape } from '#sha
 import { refusalWords } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
-import { dueAlarms } from '#shared/analysis/decisions/waiting.ts'
+import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
 import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
 
 /** Most buttons on screen at once. */
@@ -207,8 +207,8 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
 
 /** Returns the manual routines whose timer has fired, such as the next heartbeat at L0. */
 const dueChores = (mission: Mission, level: Level, self: Self): string[] =>
-  dueAlarms(mission, self)
-    .flatMap(alarm => waitingRules(mission, level, self, alarm))
+  dueTimers(mission, self)
+    .flatMap(timer => waitingRules(mission, level, self, timer))
     .flatMap(([id, rule]) => (rule.sort === 'chore' ? [id] : []))
 
 /**

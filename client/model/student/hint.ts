@@ -2,7 +2,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level, NodeEvent, Self } from '#shared/sim/model/types.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
-import { dueAlarms } from '#shared/analysis/decisions/waiting.ts'
+import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
 import type { Desk } from './desk.ts'
 
 /** Most hints shown at once. */
@@ -15,7 +15,7 @@ function eventsOf(mission: Mission, self: Self, desk: Desk): NodeEvent[] {
   return [
     ...(card === undefined ? [] : [{ on: 'message' as const, letter: card.letter }]),
     ...(ticket === undefined ? [] : [{ on: 'request' as const, request: ticket.request }]),
-    ...dueAlarms(mission, self),
+    ...dueTimers(mission, self),
   ]
 }
 

@@ -1,7 +1,7 @@
 import type { StudentView } from '#shared/sim/model/shown/screen.ts'
 import type { ClockMs, NodeId } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
-import type { RunningAlarm } from './timers.ts'
+import type { RunningTimer } from './timers.ts'
 import { texts } from '../../texts/play.ts'
 import { secondsText } from '#shared/i18n/format.ts'
 
@@ -14,7 +14,7 @@ export interface SceneNow {
   frozen: boolean
   crashed: boolean
   picked: NodeId | null
-  alarms: readonly RunningAlarm[]
+  timers: readonly RunningTimer[]
   isBot(id: NodeId): boolean
   /** Whether the mission's own drawing occupies the centre. */
   framed?: boolean
@@ -96,14 +96,14 @@ export function sceneOf(own: NodeId, peers: readonly NodeId[], view: StudentView
     freshness: 1,
     state: now.crashed ? 'crashed' : 'ok',
     ring: ring === null || now.crashed ? null : { fraction: share(leftMs, ring.dueMs - ring.fromMs) },
-    alarms: now.crashed ? [] : now.alarms.map(alarm => alarm.fraction),
+    timers: now.crashed ? [] : now.timers.map(timer => timer.fraction),
     lines: now.crashed
       ? []
       : [
           ...(ring === null
             ? [view.role]
             : [leftMs > 0 ? texts.ringIn(ring.label, secondsText(leftMs, 'running')) : texts.ringNow(ring.label)]),
-          ...now.alarms.map(alarm => texts.ringIn(alarm.label, secondsText(alarm.leftMs, 'running'))),
+          ...now.timers.map(timer => texts.ringIn(timer.label, secondsText(timer.leftMs, 'running'))),
         ].slice(0, now.framed === true ? 2 : undefined),
   }
   return {

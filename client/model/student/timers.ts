@@ -2,7 +2,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 
 /** A running timer, with its remaining time in ms and as a fraction. */
-export interface RunningAlarm {
+export interface RunningTimer {
   label: string
   fraction: number
   leftMs: number
@@ -12,11 +12,11 @@ export interface RunningAlarm {
  * Returns a function that lists a node's running timers. The node's state has only their due times, so the tracker
  * remembers when it first saw each.
  */
-export function alarmWatch(): (mission: Mission, self: Self, clockMs: ClockMs) => RunningAlarm[] {
+export function createTimerTracker(): (mission: Mission, self: Self, clockMs: ClockMs) => RunningTimer[] {
   const since = new Map<string, { dueMs: ClockMs; fromMs: ClockMs }>()
   return (mission, self, clockMs) => {
-    const due = mission.alarms(self)
-    return Object.entries(mission.alarmNames ?? {}).flatMap(([name, label]): RunningAlarm[] => {
+    const due = mission.timers(self)
+    return Object.entries(mission.timerNames ?? {}).flatMap(([name, label]): RunningTimer[] => {
       const dueMs = due[name] ?? null
       if (dueMs === null) {
         since.delete(name)

@@ -14,7 +14,7 @@ export const MISSED_SHOWN = 3
 function aboutWords(mission: Mission, about: string): string {
   const [on = '', name = ''] = about.split(' ')
   if (on === 'message') return mission.messages[name]?.name ?? name
-  if (on === 'alarm') return texts.decidedOn.alarm
+  if (on === 'alarm') return texts.decidedOn.timer
   return on === 'request' ? texts.decidedOn.request : texts.decidedOn.start
 }
 

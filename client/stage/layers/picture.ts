@@ -68,7 +68,7 @@ function lookOf({ viewport, dark, framed, nodes, aim, cuts }: StageScene, size: 
       ...node,
       lines: 0,
       freshness: 0,
-      alarms: node.alarms?.map(fraction => Math.round(fraction * 60)),
+      timers: node.timers?.map(fraction => Math.round(fraction * 60)),
       ring: node.ring && Math.round(node.ring.fraction * 120),
     })),
     aim,

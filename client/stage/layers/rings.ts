@@ -24,7 +24,7 @@ export function drawRings(
     const spot = spots[node.id]
     if (!spot || node.state === 'crashed') continue
     const { x, y } = spot
-    for (const [at, fraction] of (node.alarms ?? []).entries())
+    for (const [at, fraction] of (node.timers ?? []).entries())
       drawArc(x, y, spot.r * (0.84 - at * 0.14), fraction, 2, palette['ink-3'])
     if (!node.ring) continue
     const r = spot.r + Math.max(7, spot.r * 0.24)

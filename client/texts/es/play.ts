@@ -257,7 +257,7 @@ export const texts: Words<typeof english> = {
   lookAgain: 'Merece otra mirada',
   didNothing: 'lo dejaste pasar',
   wouldHave: 'Una regla que encaja:',
-  decidedOn: { request: 'un cliente preguntó', alarm: 'se agotó un temporizador', start: 'tus números' },
+  decidedOn: { request: 'un cliente preguntó', timer: 'se agotó un temporizador', start: 'tus números' },
   decidedAt: time => `A los ${time}`,
   questions: 'Habladlo',
   seatKept: 'Tu puesto se guarda.',

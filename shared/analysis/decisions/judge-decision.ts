@@ -34,7 +34,7 @@ export function judgePassed(
 ): Decision | null {
   const agreed = mission.allows(self, event, 'nothing')
   // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
-  const isPutOff = event.on === 'alarm' && (mission.alarms(self)[event.name] ?? Infinity) > self.clockMs
+  const isPutOff = event.on === 'alarm' && (mission.timers(self)[event.name] ?? Infinity) > self.clockMs
   const isStillAsked = waitingActs(mission, level, self, event).some(
     ({ kind, request }) =>
       (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),

@@ -148,11 +148,11 @@ export function eventsFor(mission: Mission, self: Self, action: Action): NodeEve
   const request = self.requests.find(({ n }) => n === action.request)
   if (message !== undefined) return [{ on: 'message', letter: message }]
   if (request !== undefined) return [{ on: 'request', request }]
-  const alarms = mission.alarms(self)
+  const timers = mission.timers(self)
   return (mission.rules[action.kind]?.on ?? []).flatMap((trigger): NodeEvent[] => {
     const [on, name = ''] = trigger.split(' ')
     if (on === 'alarm') {
-      const dueMs = alarms[name]
+      const dueMs = timers[name]
       return dueMs === undefined ? [] : [{ on: 'alarm', name, dueMs: dueMs ?? self.clockMs }]
     }
     const latest = on === 'message' ? self.inbox.findLast(({ body }) => body.kind === name) : undefined

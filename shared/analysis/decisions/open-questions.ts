@@ -1,7 +1,7 @@
 import { LEAST } from '../../sim/engine/dice.ts'
 import type { Level, NodeEvent, OpenRequest, Self, Shape } from '../../sim/model/types.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
-import { dueAlarms } from './waiting.ts'
+import { dueTimers } from './waiting.ts'
 import { questionOf } from './offers.ts'
 import { waitingRules } from './pending-rules.ts'
 
@@ -28,7 +28,7 @@ const hasKeyFor = ({ actions, levels }: Mission, level: Level, self: Self, reque
 export function openQuestions(mission: Mission, level: Level, self: Self): OpenQuestion[] {
   const found = new Map<string, OpenQuestion>()
   const events = [
-    ...dueAlarms(mission, self),
+    ...dueTimers(mission, self),
     ...self.inbox.map((message): NodeEvent => ({ on: 'message', letter: message })),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]

@@ -12,8 +12,8 @@ export interface Waits {
 }
 
 /** Returns the timers that are due on the node's own clock, as events. */
-export const dueAlarms = (mission: Mission, self: Self): NodeEvent[] =>
-  Object.entries(mission.alarms(self)).flatMap(([name, dueMs]) =>
+export const dueTimers = (mission: Mission, self: Self): NodeEvent[] =>
+  Object.entries(mission.timers(self)).flatMap(([name, dueMs]) =>
     dueMs !== null && dueMs <= self.clockMs ? [{ on: 'alarm', name, dueMs }] : [],
   )
 
@@ -24,7 +24,7 @@ export const dueAlarms = (mission: Mission, self: Self): NodeEvent[] =>
 export function waitsFor(mission: Mission, level: Level, self: Self): Waits {
   const waits: Waits = { letters: 0, requests: 0, rule: null }
   const events: NodeEvent[] = [
-    ...dueAlarms(mission, self),
+    ...dueTimers(mission, self),
     ...self.inbox.flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', letter: message }])),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]

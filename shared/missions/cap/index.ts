@@ -49,7 +49,7 @@ const base: Omit<
     loan: { letter: 'Y', family: 'answer', name: 'LOAN', about: aboutRequest },
   },
   arrive,
-  alarms(self) {
+  timers(self) {
     const waits = self.requests.flatMap(request => waitsUntilMs(self, request) ?? [])
     return { news: self.memory.toldAtMs + timeOf(self, 'newsMs'), wait: waits.length === 0 ? null : Math.min(...waits) }
   },

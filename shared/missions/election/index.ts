@@ -46,7 +46,7 @@ const base: Omit<
     'beat-ack': { letter: 'K', family: 'answer', name: 'ACK', about: message => `${message.term}.${message.beat}` },
   },
   arrive,
-  alarms(self) {
+  timers(self) {
     const { memory } = self
     return {
       beat:
@@ -89,7 +89,7 @@ export function electionIn(words: ElectionWords): Mission<Election> {
     lesson: words.lesson,
     actions: actionsIn(words.keys),
     refusals: words.refusals,
-    alarmNames: words.alarms,
+    timerNames: words.timers,
     behind: { unit: words.behind, of: disk => disk.term },
     ...wordedIn(base, words),
     bets: betsIn(words.debrief),

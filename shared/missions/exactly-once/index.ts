@@ -47,7 +47,7 @@ const base: Omit<
     self.memory.heardAtMs[from] = self.clockMs
     hear(self, message)
   },
-  alarms(self) {
+  timers(self) {
     const due = unanswered(self).map(({ tries }) => dueMs(self, tries))
     return {
       again: due.length === 0 ? null : Math.min(...due),

@@ -33,13 +33,13 @@ const base: Omit<
   state,
   messages: { beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', about: message => `${message.beat}` } },
   arrive,
-  alarms(self) {
+  timers(self) {
     const { memory } = self
-    const alarms: { [name: string]: ClockMs | null } = {
+    const timers: { [name: string]: ClockMs | null } = {
       beat: memory.beatAtMs === null ? memory.wokeAtMs : memory.beatAtMs + self.disk.intervalMs,
     }
-    for (const peer of self.peers) alarms[doubtName(peer)] = doubtAtMs(self, peer)
-    return alarms
+    for (const peer of self.peers) timers[doubtName(peer)] = doubtAtMs(self, peer)
+    return timers
   },
   rules,
   levels,
@@ -69,7 +69,7 @@ export function heartbeatIn(words: HeartbeatWords): Mission<Heartbeat> {
     lesson: words.lesson,
     actions: actionsIn(words.keys),
     refusals: {},
-    alarmNames: words.alarms,
+    timerNames: words.timers,
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),

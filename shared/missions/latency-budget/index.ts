@@ -12,7 +12,7 @@ import { metrics } from './figures/index.ts'
 import { debriefIn } from './hindsight.ts'
 import { misconceptions } from './misconceptions.ts'
 import { arrive, state } from './pages.ts'
-import { alarms, allows, levels, rules } from './rules.ts'
+import { timers, allows, levels, rules } from './rules.ts'
 import { chartIn } from './shown/histogram.ts'
 import { drawingIn } from './shown/page.ts'
 import { tellingIn } from './shown/view.ts'
@@ -45,7 +45,7 @@ const base: Omit<
     busy: { letter: 'N', family: 'answer', name: 'BUSY', about, hollow: () => true },
   },
   arrive,
-  alarms,
+  timers,
   rules,
   levels,
   misconceptions,

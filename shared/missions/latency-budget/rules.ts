@@ -103,7 +103,7 @@ export const levels = {
 
 const earliest = (times: readonly ClockMs[]): ClockMs | null => (times.length === 0 ? null : Math.min(...times))
 
-export const alarms = (self: Self): { readonly [name: string]: ClockMs | null } => ({
+export const timers = (self: Self): { readonly [name: string]: ClockMs | null } => ({
   'give-up': earliest(self.requests.map(giveUpAtMs)),
   hedge: earliest(self.requests.flatMap(request => hedgesOf(self, request).map(({ dueMs }) => dueMs))),
   desk: self.memory.line.length === 0 ? null : self.memory.readyAtMs,

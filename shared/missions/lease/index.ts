@@ -17,7 +17,7 @@ import { debriefIn } from './shown/hindsight.ts'
 import { lockDrawing } from './shown/lock-drawing.ts'
 import { tellingIn } from './shown/view.ts'
 import { workerDrawing } from './shown/worker-drawing.ts'
-import { aboutOf as about, alarms, arrive, cast, roleOf, state, timings } from './state.ts'
+import { aboutOf as about, timers, arrive, cast, roleOf, state, timings } from './state.ts'
 import type { Lease } from './types.ts'
 import { english } from './words/en.ts'
 import type { LeaseWords } from './words/en.ts'
@@ -54,7 +54,7 @@ const base: Omit<
     'too-old': { letter: 'N', family: 'answer', name: 'TOO_OLD', about, hollow: () => true },
   },
   arrive,
-  alarms,
+  timers,
   rules,
   levels,
   misconceptions,

@@ -42,7 +42,7 @@ const base: Omit<
   arrive(self, from) {
     self.memory.heardAtMs[from] = self.clockMs
   },
-  alarms: self => ({
+  timers: self => ({
     repeat: self.disk.outbox.length === 0 ? null : self.memory.sentAtMs + self.disk.repeatMs,
     next: nextAtMs(self),
   }),
@@ -84,7 +84,7 @@ export function logicalClocksIn(words: ClockWords): Mission<LogicalClocks> {
     lesson: words.lesson,
     actions: actionsIn(words.keys),
     refusals: words.refusals,
-    alarmNames: words.alarms,
+    timerNames: words.timers,
     behind: { unit: words.behind, of: disk => disk.log.length },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),

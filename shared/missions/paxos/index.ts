@@ -48,7 +48,7 @@ const base: Omit<
     chosen: { letter: 'X', family: 'beat', name: 'CHOSEN', about },
   },
   arrive: hear,
-  alarms: self => ({ rest: openBallots(self)[0]?.ballot.dueMs ?? null }),
+  timers: self => ({ rest: openBallots(self)[0]?.ballot.dueMs ?? null }),
   rules,
   levels,
   misconceptions,

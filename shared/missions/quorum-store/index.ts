@@ -61,7 +61,7 @@ const base: Omit<
   arrive(self, from) {
     self.memory.heardAtMs[from] = self.clockMs
   },
-  alarms(self) {
+  timers(self) {
     const due = under(self).map(({ one }) => one.sentAtMs + timingOf(self))
     return { repeat: due.length === 0 ? null : Math.min(...due) }
   },
@@ -107,7 +107,7 @@ export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
       read: { label: words.keys.read, least: 1, most: nodes => nodes, usual: majorityOf },
       write: { label: words.keys.write, least: 1, most: nodes => nodes, usual: majorityOf },
     },
-    alarmNames: words.alarms,
+    timerNames: words.timers,
     behind: { unit: words.behind, of: versionsOf },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),

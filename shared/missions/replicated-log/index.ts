@@ -21,7 +21,7 @@ import { botLogIn } from './shown/diary.ts'
 import { drawing } from './shown/drawing.ts'
 import { debriefIn } from './shown/hindsight.ts'
 import { tellingIn } from './shown/view.ts'
-import { alarms, arrive, state, timings } from './state.ts'
+import { timers, arrive, state, timings } from './state.ts'
 import type { ReplicatedLog } from './types.ts'
 import { english } from './words/en.ts'
 import type { LogWords } from './words/en.ts'
@@ -55,7 +55,7 @@ const base: Omit<
     no: { letter: 'N', family: 'answer', name: 'NO', about: ({ term, prev }) => `${term}.${prev}`, hollow: () => true },
   },
   arrive,
-  alarms,
+  timers,
   rules,
   levels,
   misconceptions,
@@ -93,7 +93,7 @@ export function replicatedLogIn(words: LogWords): Mission<ReplicatedLog> {
       'figure-8e': figure8eIn(words.positions),
     },
     refusals: words.refusals,
-    alarmNames: words.alarms,
+    timerNames: words.timers,
     behind: { unit: words.behind, of: disk => disk.log.length },
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),

@@ -174,7 +174,7 @@ export function withCopies(sharding: Mission<Sharding>): Mission {
       applied: { letter: 'P', family: 'answer', name: 'APPLIED', about: one => `${one.range} ${one.version}` },
     },
     actions: { ...base.actions, ...Object.fromEntries(keyless) },
-    alarms: self => ({ ...base.alarms(self), desk: waiting(self).length === 0 ? null : self.memory.deskFreeAtMs }),
+    timers: self => ({ ...base.timers(self), desk: waiting(self).length === 0 ? null : self.memory.deskFreeAtMs }),
     rules: { ...rules, redirect: sendOn, volunteer, offer, tell },
   }
   return copying as unknown as Mission

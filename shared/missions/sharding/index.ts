@@ -10,7 +10,7 @@ import { chaos, chaosLimits } from './chaos.ts'
 import { invariants, history } from './claims/index.ts'
 import { metrics } from './figures.ts'
 import { misconceptions } from './misconceptions.ts'
-import { alarms, levels, rules } from './rules.ts'
+import { timers, levels, rules } from './rules.ts'
 import { betsIn } from './shown/bets.ts'
 import { botLogIn } from './shown/diary.ts'
 import { drawingIn } from './shown/drawing.ts'
@@ -49,7 +49,7 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
     // Giving comes last: five ranges must not push the map off a screen that is played by hand.
     actions: { ...deskActions(words.keys), ...messageActions(words.keys), ...givingActions(words.keys) },
     refusals: words.refusals,
-    alarms,
+    timers,
     levels,
     ...wordedIn({ rules, invariants, metrics, misconceptions }, words),
     workload,

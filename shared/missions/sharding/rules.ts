@@ -20,7 +20,7 @@ export const canGive = ({ disk }: Node): boolean => disk.leaving === null && dis
 const hasReason = (self: Node): boolean => self.memory.crowdedAtMs !== null || poorHelpers(self).length > 0
 
 /** When each alarm is due. `surplus`: there is a reason to give a range away. `calm`: the desk has room. */
-export function alarms(self: Node): { readonly [name: string]: ClockMs | null } {
+export function timers(self: Node): { readonly [name: string]: ClockMs | null } {
   const { disk, memory } = self
   const { hand } = memory
   return {

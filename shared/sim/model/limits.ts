@@ -12,7 +12,7 @@ export const HELD_MAX = 512
 /** Number of fired due times remembered per timer: more than a student can switch between within one timeout. */
 export const FIRED_MAX = 32
 /** Timer firings allowed per node within one millisecond. More indicates a livelock in the rules. */
-export const ALARMS_PER_MS_MAX = 64
+export const TIMERS_PER_MS_MAX = 64
 /** Maximum number of active faults in a cluster. */
 export const FAULTS_MAX = 32
 /** Maximum number of copies of a message, including the original. */

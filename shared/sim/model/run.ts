@@ -94,7 +94,7 @@ export interface Run {
   /** The effects of the active faults on each link, or null while no fault is active. */
   links: LinkTable | null
   /** The true time at which each node's next timer fires, or Infinity if none is running. */
-  readonly alarmAtMs: number[]
+  readonly timerAtMs: number[]
   readonly rules: (RuleBook | null)[]
   /** The interface through which each seat's actions send, reply and sync. */
   readonly outs: Out<Shape>[]

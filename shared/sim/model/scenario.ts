@@ -358,9 +358,9 @@ export interface Mission<S extends Shape = Shape> {
   /** The text for each reason why an action can be refused. */
   refusals: OwnSentences<S['refusal']>
   /** Returns each timer's due time on the node's clock, or null if it is not running. Depends only on `self`. */
-  alarms(self: Self<S>): { readonly [name: string]: ClockMs | null }
+  timers(self: Self<S>): { readonly [name: string]: ClockMs | null }
   /** The label of each timer on the student's screen, e.g. `next heartbeat`. A timer without one is not drawn. */
-  alarmNames?: { readonly [name: string]: string }
+  timerNames?: { readonly [name: string]: string }
   rules: { readonly [id: string]: Rule<S> }
   /** The rules that run automatically at each help level. A bot runs all rules. */
   levels: { readonly [L in Level]: readonly string[] }

@@ -79,7 +79,7 @@ export interface NodeWorld {
    * The due times for which each timer has fired, ascending. A timer fires once per due time, unless the clock is set
    * back to before that time.
    */
-  fired: { [alarm: string]: number[] }
+  fired: { [timer: string]: number[] }
   lastFact: FactNo
   /** Send counts per message subject, which supply the attempt number in a message id. */
   attempts: Attempts

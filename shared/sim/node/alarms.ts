@@ -37,15 +37,15 @@ export function noteFired(node: NodeWorld, name: string, dueMs: number): void {
 }
 
 /** Recomputes when the node's next timer fires. Must be called after every step of the node. */
-export function refreshAlarms(run: Run, seat: number): void {
+export function rescheduleTimers(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   let earliest = Infinity
   // A slow node runs no timers until it has processed its start event.
   const starting = node.workMs > 0 && node.held[0]?.kind === 'start'
   if (node.up && node.pausedAtMs === null && !starting) {
-    const alarms = run.mission.alarms(withoutLeft(node))
-    for (const name in alarms) {
-      const due = alarms[name]
+    const timers = run.mission.timers(withoutLeft(node))
+    for (const name in timers) {
+      const due = timers[name]
       if (due === null || due === undefined) continue
       // A slow node's timers fire `processingMs` late. For timers that it missed, the delay counts from when it
       // resumed.
@@ -54,5 +54,5 @@ export function refreshAlarms(run: Run, seat: number): void {
       if (at < earliest && !hasFired(node, name, due)) earliest = at
     }
   }
-  run.alarmAtMs[seat] = earliest
+  run.timerAtMs[seat] = earliest
 }

@@ -8,7 +8,7 @@ import { clockAt } from '../engine/clock.ts'
 import { diceOf } from '../engine/dice.ts'
 import { HELD_MAX, REQUESTS_WAITING_MAX } from '../model/limits.ts'
 import { emit, emitAt, nodeAt, schedule, since } from '../engine/context.ts'
-import { refreshAlarms } from './alarms.ts'
+import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import { tell } from './node.ts'
 import { waits, putOff } from './backlog.ts'
@@ -160,7 +160,7 @@ export function expire(run: Run, client: number, n: number): void {
       before: since(node),
       because: [],
     })
-    refreshAlarms(run, open.seat as number)
+    rescheduleTimers(run, open.seat as number)
   } else {
     const began = open.fact < 0 ? open.asked : open.fact
     const before = began === null ? [] : [began]

@@ -2,7 +2,7 @@ import { bend, clockAt, offsetAt } from '../engine/clock.ts'
 import type { ClockEffect } from '../model/fault.ts'
 import { DRIFT_PPM_MAX } from '../model/limits.ts'
 import { emitAt, nodeAt, since, wind } from '../engine/context.ts'
-import { refreshAlarms } from './alarms.ts'
+import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { FactNo } from '../model/types.ts'
 import type { ActiveFault, NodeWorld } from '../model/world.ts'
@@ -41,7 +41,7 @@ function bendClock(run: Run, seat: number, byMs: number, driftPpm: number, becau
     before: since(node),
     because,
   })
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /**
@@ -50,9 +50,9 @@ function bendClock(run: Run, seat: number, byMs: number, driftPpm: number, becau
  */
 function forgetAhead(run: Run, node: NodeWorld): void {
   const clockMs = clockAt(node.clock, run.world.nowMs)
-  const alarms = run.mission.alarms(node.self)
+  const timers = run.mission.timers(node.self)
   for (const [name, times] of Object.entries(node.fired))
-    node.fired[name] = times.filter(dueMs => dueMs <= clockMs || dueMs === alarms[name])
+    node.fired[name] = times.filter(dueMs => dueMs <= clockMs || dueMs === timers[name])
 }
 
 /** Applies the active faults to every clock, after a fault began or toggled. */

@@ -7,7 +7,7 @@ import { HELD_MAX } from '../model/limits.ts'
 import { click } from './student-action.ts'
 import { deliver, synced, tell } from './node.ts'
 import { nodeAt } from '../engine/context.ts'
-import { refreshAlarms } from './alarms.ts'
+import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { Held } from '../model/world.ts'
 
@@ -60,7 +60,7 @@ export function slowDown(run: Run, seat: number, workMs: number): void {
     node.workAtMs = null
     drain(run, seat)
   }
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /** Handles the backlog in order: all at once, or item by item if the node is slow. */

@@ -1,9 +1,9 @@
 import { cloneJson } from '../model/json.ts'
 import { dropExpired } from './clients.ts'
-import { offerAlarms, offerWaiting, refuse } from './node.ts'
+import { runRulesOnFiredTimers, offerWaiting, refuse } from './node.ts'
 import { lose } from '../network/held-messages.ts'
 import { emitAt, nodeAt, since, wind } from '../engine/context.ts'
-import { refreshAlarms } from './alarms.ts'
+import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { Dice } from '../model/scenario.ts'
 import type { FactNo, Json } from '../model/types.ts'
@@ -50,7 +50,7 @@ export function crash(run: Run, seat: number, because: FactNo, lostWrite: boolea
     because: [because],
   })
   for (const one of held) if (one.kind === 'act') refuse(run, node, one.action as Json, { code: 'crashed' })
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /** Restarts a node with its surviving disk and fresh memory. If `paused`, it starts in a pause. */
@@ -80,7 +80,7 @@ export function pause(run: Run, seat: number, because: FactNo): void {
   node.workAtMs = null
   node.pausedAtMs = run.world.nowMs
   emitAt(run, node, { n: 0, atMs: 0, kind: 'paused', node: node.self.id, before: since(node), because: [because] })
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /**
@@ -109,6 +109,6 @@ export function resume(run: Run, seat: number, because: FactNo): void {
   // Events pending from before the pause come first, then those that arrived during it, then timers.
   offerWaiting(run, seat, fresh)
   drain(run, seat)
-  offerAlarms(run, seat, fresh)
-  refreshAlarms(run, seat)
+  runRulesOnFiredTimers(run, seat, fresh)
+  rescheduleTimers(run, seat)
 }

@@ -9,7 +9,7 @@ import { placeOf } from '../engine/inbox.ts'
 import { release } from './out.ts'
 import { rulesAt, rulesInForce, triggeredBy } from './rule-book.ts'
 import { emitAt, nodeAt, since, wind } from '../engine/context.ts'
-import { hasFired, noteFired, refreshAlarms } from './alarms.ts'
+import { hasFired, noteFired, rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { Refusal } from '../model/refusals.ts'
 import type { ActionSpec, Dice, Out } from '../model/scenario.ts'
@@ -96,7 +96,7 @@ function offer(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<stri
 export function tell(run: Run, seat: number, event: NodeEvent): void {
   wind(run, nodeAt(run, seat))
   offer(run, seat, event)
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /** Puts a message in a running node's inbox and runs the node's rules. */
@@ -145,18 +145,18 @@ export function synced(run: Run, seat: number): void {
     told as Disk,
   )
   for (const out of barrier.out) release(run, seat, out)
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /** Fires the node's earliest due timer that has not yet fired for its due time. Throws if there is none. */
 export function ring(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   wind(run, node)
-  const alarms = run.mission.alarms(withoutLeft(node))
+  const timers = run.mission.timers(withoutLeft(node))
   let name: string | null = null
   let dueMs = Infinity
-  for (const one in alarms) {
-    const at = alarms[one]
+  for (const one in timers) {
+    const at = timers[one]
     if (at !== null && at !== undefined && at <= node.self.clockMs && at < dueMs && !hasFired(node, one, at)) {
       name = one
       dueMs = at
@@ -166,7 +166,7 @@ export function ring(run: Run, seat: number): void {
   noteFired(node, name, dueMs)
   emitAt(run, node, { n: 0, atMs: 0, kind: 'timer', node: node.self.id, name, dueMs, before: since(node), because: [] })
   offer(run, seat, { on: 'alarm', name, dueMs })
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /**
@@ -186,7 +186,7 @@ export function reoffer(run: Run, seat: number, change: (node: NodeWorld) => voi
     return
   }
   offerWaiting(run, seat, new Set(fresh))
-  offerAlarms(run, seat, new Set(fresh))
+  runRulesOnFiredTimers(run, seat, new Set(fresh))
 }
 
 /** Runs newly enabled rules on unhandled messages and pending requests. */
@@ -199,20 +199,20 @@ export function offerWaiting(run: Run, seat: number, fresh: ReadonlySet<string>)
   for (const request of [...node.self.requests]) {
     if (node.self.requests.includes(request)) offer(run, seat, { on: 'request', request }, fresh)
   }
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /**
  * Runs newly enabled rules on timers that have fired and are still due. Skipped for a bot that leaves earlier decisions
  * to recorded inputs.
  */
-export function offerAlarms(run: Run, seat: number, fresh: ReadonlySet<string>): void {
+export function runRulesOnFiredTimers(run: Run, seat: number, fresh: ReadonlySet<string>): void {
   const node = nodeAt(run, seat)
   if (fresh.size === 0 || node.leaves !== undefined) return
   wind(run, node)
-  for (const [name, dueMs] of Object.entries(run.mission.alarms(node.self))) {
+  for (const [name, dueMs] of Object.entries(run.mission.timers(node.self))) {
     if (dueMs !== null && dueMs <= node.self.clockMs && hasFired(node, name, dueMs))
       offer(run, seat, { on: 'alarm', name, dueMs }, fresh)
   }
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }

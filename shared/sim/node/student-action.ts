@@ -6,7 +6,7 @@ import { toInboxNumber, placeOf } from '../engine/inbox.ts'
 import { perform, refusalAt, refuse } from './node.ts'
 import type { Specs } from './node.ts'
 import { nodeAt, wind } from '../engine/context.ts'
-import { refreshAlarms } from './alarms.ts'
+import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { Refusal } from '../model/refusals.ts'
 import type { Json, Shape } from '../model/types.ts'
@@ -58,7 +58,7 @@ export function click(run: Run, seat: number, action: RecordedAction): void {
   const read = readClick(run, node, action)
   if (!read.ok) return refuse(run, node, action as Json, read.refusal)
   perform(run, seat, read.action, null)
-  refreshAlarms(run, seat)
+  rescheduleTimers(run, seat)
 }
 
 /** Returns why the action would be refused if the node processed it now, or null. Has no side effects. */

@@ -42,9 +42,9 @@ beforeAll(async () => {
     ...election,
     id: 'faulty',
     view: election.view,
-    alarms: self => {
+    timers: self => {
       if (self.disk !== null && 'term' in self.disk && self.disk.term === 1) throw new Error('a mistake of ours')
-      return election.alarms(self)
+      return election.timers(self)
     },
   }
   served = await serve({ store })

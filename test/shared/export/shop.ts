@@ -173,7 +173,7 @@ export const shop = {
   ...(own as unknown as Mission),
   id: 'shop',
   title: 'Shop',
-  alarms: () => ({}),
+  timers: () => ({}),
   arrive: () => {},
 } as Mission
 

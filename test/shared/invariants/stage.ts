@@ -138,7 +138,7 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
         },
       },
     },
-    alarms: () => ({}),
+    timers: () => ({}),
     rules: {},
     levels: { L0: [], L1: [], L2: [], L3: [] },
     misconceptions: {},

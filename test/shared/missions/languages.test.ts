@@ -121,7 +121,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       ...mission.lesson.runbook.flatMap(({ say, ask, answers }) => [say, ask ?? '-', ...(answers ?? [])]),
       ...mission.lesson.questions.flatMap(({ ask, answers }) => [ask, ...answers]),
       ...Object.values(mission.rules).map(({ sentence }) => inWords(sentence, mission)),
-      ...Object.values(mission.alarmNames ?? {}),
+      ...Object.values(mission.timerNames ?? {}),
       ...Object.values(mission.metrics).map(({ title }) => title),
     ]
     const here = all(english)

@@ -334,8 +334,8 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
           'the clock is bent by another amount',
         )
         // Timers whose due time lies in the future again may fire again.
-        for (const alarm of one.rung)
-          if (Number(alarm.slice(alarm.lastIndexOf(' '))) > clockAt(one.clock, fact.atMs)) one.rung.delete(alarm)
+        for (const timer of one.rung)
+          if (Number(timer.slice(timer.lastIndexOf(' '))) > clockAt(one.clock, fact.atMs)) one.rung.delete(timer)
         break
       }
       case 'crashed': {

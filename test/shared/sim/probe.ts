@@ -132,7 +132,7 @@ export const probe: Mission<Probe> = {
       },
     },
   },
-  alarms: self => ({ ring: self.memory.ringAtMs }),
+  timers: self => ({ ring: self.memory.ringAtMs }),
   rules,
   levels: { L0: [], L1: ['mark'], L2: ['mark', 'answer'], L3: ['mark', 'answer', 'serve'] },
   misconceptions: { silent: { idea: '', replaces: { answer: null }, breaks: [], heldBy: 'one' } },

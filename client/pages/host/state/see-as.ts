@@ -65,7 +65,7 @@ export function seenScene(
     frozen,
     crashed,
     picked: null,
-    alarms: [],
+    timers: [],
     isBot,
   })
 }

@@ -7,7 +7,7 @@ import { ClockDigits, Plate } from '../../../components/panels.tsx'
 import { Stage } from '../../../components/stage/stage.tsx'
 import { deskOf, emptyDesk } from '../../../model/student/actions.ts'
 import type { Desk } from '../../../model/student/desk.ts'
-import { alarmWatch } from '../../../model/student/timers.ts'
+import { createTimerTracker } from '../../../model/student/timers.ts'
 import { digitOf, latinKey } from '../../../model/student/digit-key.ts'
 import { sceneOf } from '../../../model/student/scene.ts'
 import type { Seat } from '../../../model/student/known.ts'
@@ -175,7 +175,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   // screen.
   const asleepMs = student.asleepMs() ?? 0
   const isAsleep = asleepMs >= ASLEEP_AFTER_MS && question === null && watched !== true
-  const alarms = useMemo(alarmWatch, [])
+  const timers = useMemo(createTimerTracker, [])
   useSounds(game, desk, self.clockMs, seat.level, watched !== true)
   const { glossary } = seat.mission.lesson
   const glossed = (text: string) => <Glossed text={text} glossary={glossary} />
@@ -199,7 +199,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
       frozen: student.frozen.value,
       crashed: student.crash.value !== null,
       picked: hands.target.value,
-      alarms: alarms(now.mission, { ...now.self, clockMs }, clockMs),
+      timers: timers(now.mission, { ...now.self, clockMs }, clockMs),
       framed,
       isBot: id => game.place.value?.seats.find(each => each.node === id)?.playedBy === 'bot',
     })

@@ -47,5 +47,5 @@ export const english: FactWords = {
   },
   sent: (from, to, message) => `${from} sends ${to} ${named(message)}.`,
   arrived: (at, from, message) => `${at} gets from ${from} ${named(message)}.`,
-  rang: (node, alarm) => (alarm === 'news' ? `${node} is due to send news.` : `${node} has waited long enough.`),
+  rang: (node, timer) => (timer === 'news' ? `${node} is due to send news.` : `${node} has waited long enough.`),
 }

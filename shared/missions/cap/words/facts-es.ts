@@ -44,5 +44,5 @@ export const spanish: FactWords = {
   },
   sent: (from, to, message) => `${from} envía a ${to} ${named(message)}.`,
   arrived: (at, from, message) => `${at} recibe de ${from} ${named(message)}.`,
-  rang: (node, alarm) => (alarm === 'news' ? `${node} debe enviar noticias.` : `${node} ya esperó bastante.`),
+  rang: (node, timer) => (timer === 'news' ? `${node} debe enviar noticias.` : `${node} ya esperó bastante.`),
 }

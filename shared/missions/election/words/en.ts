@@ -194,7 +194,7 @@ export const english = {
   screen,
   keys,
   refusals,
-  alarms: { beat: 'next heartbeat', ask: 'asks again' },
+  timers: { beat: 'next heartbeat', ask: 'asks again' },
   behind: 'terms',
   /** The misconceptions, as somebody who holds them would say them. */
   ideas: {

@@ -178,7 +178,7 @@ export const spanish: ElectionWords = {
     redirect: 'Redirigir',
   },
   refusals: { 'not-standing': () => 'No te presentas, así que no hay voto que pedir.' },
-  alarms: { beat: 'próximo latido', ask: 'pide otra vez' },
+  timers: { beat: 'próximo latido', ask: 'pide otra vez' },
   behind: 'mandatos',
   ideas: {
     eager: 'Pregunté primero y alguien dijo que sí. Eso basta para liderar.',

@@ -64,8 +64,8 @@ export const spanish: FactWords = {
         return `${at} oye que ${from}, en el mandato ${message.term}, oyó el latido ${message.beat}.`
     }
   },
-  rang(node, alarm) {
-    switch (alarm) {
+  rang(node, timer) {
+    switch (timer) {
       case 'beat':
         return `A ${node} le toca enviar un latido.`
       case 'ask':

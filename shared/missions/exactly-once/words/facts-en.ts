@@ -36,6 +36,6 @@ export const english: FactWords = {
       : message.kind === 'booked'
         ? `${at} hears that ${from} has booked ${message.key}.`
         : `${at} hears that ${from} is too busy for ${message.key}.`,
-  rang: (node, alarm) =>
-    alarm === 'desk' ? `${node} has read the letter at its desk.` : `${node} has waited long enough for the bank.`,
+  rang: (node, timer) =>
+    timer === 'desk' ? `${node} has read the letter at its desk.` : `${node} has waited long enough for the bank.`,
 }

@@ -32,6 +32,6 @@ export const spanish: FactWords = {
       : message.kind === 'booked'
         ? `${at} oye que ${from} ha anotado ${message.key}.`
         : `${at} oye que ${from} no tiene sitio para ${message.key}.`,
-  rang: (node, alarm) =>
-    alarm === 'desk' ? `${node} ha leído la carta de su mesa.` : `${node} ya ha esperado bastante al banco.`,
+  rang: (node, timer) =>
+    timer === 'desk' ? `${node} ha leído la carta de su mesa.` : `${node} ya ha esperado bastante al banco.`,
 }

@@ -147,7 +147,7 @@ export const english = {
   lesson,
   screen,
   keys,
-  alarms: { beat: 'next heartbeat' },
+  timers: { beat: 'next heartbeat' },
   /** The misconceptions, as somebody who holds them would say them. */
   ideas: {
     impatient: 'Whoever misses one heartbeat is dead. Waiting longer only costs time.',

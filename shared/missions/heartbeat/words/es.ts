@@ -132,7 +132,7 @@ export const spanish: HeartbeatWords = {
     interval: 'Cada',
     every: seconds => `ahora ${seconds} s`,
   },
-  alarms: { beat: 'próximo latido' },
+  timers: { beat: 'próximo latido' },
   ideas: {
     impatient: 'Quien pierde un latido está muerto. Esperar más solo cuesta tiempo.',
     trusting: 'Ya volverá. Las redes son lentas.',

@@ -27,8 +27,8 @@ export const english: FactWords = {
   },
   sent: (from, to, message) => `${from} tells ${to} that it is there (heartbeat ${message.beat}).`,
   arrived: (at, from, message) => `${at} hears heartbeat ${message.beat} of ${from}.`,
-  rang: (node, alarm) => {
-    const peer = doubted(alarm)
+  rang: (node, timer) => {
+    const peer = doubted(timer)
     return peer === null ? null : `${peer} has been silent for as long as ${node} waits.`
   },
 }

@@ -23,8 +23,8 @@ export const spanish: FactWords = {
   },
   sent: (from, to, message) => `${from} dice a ${to} que está ahí (latido ${message.beat}).`,
   arrived: (at, from, message) => `${at} oye el latido ${message.beat} de ${from}.`,
-  rang: (node, alarm) => {
-    const peer = doubted(alarm)
+  rang: (node, timer) => {
+    const peer = doubted(timer)
     return peer === null ? `A ${node} le toca enviar un latido.` : `${peer} lleva callado tanto como espera ${node}.`
   },
 }

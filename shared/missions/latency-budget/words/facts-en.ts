@@ -57,10 +57,10 @@ export const facts: FactWords = {
         return `${at} hears that ${from} is too busy for ${wanted(message)}.`
     }
   },
-  rang: (node, alarm) =>
-    alarm === 'desk'
+  rang: (node, timer) =>
+    timer === 'desk'
       ? `The desk of ${node} has a part ready.`
-      : alarm === 'hedge'
+      : timer === 'hedge'
         ? `At ${node} a part is late.`
         : `At ${node} a customer has waited long enough.`,
   follows: (node, by) => `${node} goes by what ${by} has set.`,

@@ -54,10 +54,10 @@ export const facts: FactWords = {
         return `${at} oye que ${from} está demasiado ocupado para ${wanted(message)}.`
     }
   },
-  rang: (node, alarm) =>
-    alarm === 'desk'
+  rang: (node, timer) =>
+    timer === 'desk'
       ? `La ventanilla de ${node} tiene una parte lista.`
-      : alarm === 'hedge'
+      : timer === 'hedge'
         ? `En ${node} una parte se retrasa.`
         : `En ${node} un cliente ya ha esperado bastante.`,
   follows: (node, by) => `${node} sigue lo que ha fijado ${by}.`,

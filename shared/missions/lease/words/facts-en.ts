@@ -31,7 +31,7 @@ const starts = {
   answer: 'from the arrival of the grant',
   lock: 'from the time that the lock names',
 }
-const alarms: { readonly [name: string]: string } = {
+const timers: { readonly [name: string]: string } = {
   free: 'sees that no lease runs',
   idle: 'has a customer and no lock',
   ready: 'has the lock and no work in its hands',
@@ -82,5 +82,5 @@ export const english: FactWords = {
   decided: (node, action) => `${node} ${deed(action)}.`,
   sent: (from, to, message) => `${from} sends ${to} ${what(message)}.`,
   arrived: (at, from, message) => `${at} gets from ${from} ${what(message)}.`,
-  rang: (node, alarm) => (alarms[alarm] === undefined ? null : `${node} ${alarms[alarm]}.`),
+  rang: (node, timer) => (timers[timer] === undefined ? null : `${node} ${timers[timer]}.`),
 }

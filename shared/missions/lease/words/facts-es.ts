@@ -28,7 +28,7 @@ const starts = {
   answer: 'desde que le llegó',
   lock: 'desde la hora que dice el cerrojo',
 }
-const alarms: { readonly [name: string]: string } = {
+const timers: { readonly [name: string]: string } = {
   free: 've que no corre ningún permiso',
   idle: 'tiene un cliente y no tiene el cerrojo',
   ready: 'tiene el cerrojo y ningún trabajo entre manos',
@@ -79,5 +79,5 @@ export const spanish: FactWords = {
   decided: (node, action) => `${node} ${deed(action)}.`,
   sent: (from, to, message) => `${from} envía a ${to} ${what(message)}.`,
   arrived: (at, from, message) => `${at} recibe de ${from} ${what(message)}.`,
-  rang: (node, alarm) => (alarms[alarm] === undefined ? null : `${node} ${alarms[alarm]}.`),
+  rang: (node, timer) => (timers[timer] === undefined ? null : `${node} ${timers[timer]}.`),
 }

@@ -172,7 +172,7 @@ export const english = {
   screen,
   keys,
   refusals,
-  alarms: {} as { readonly [name: string]: string },
+  timers: {} as { readonly [name: string]: string },
   behind: 'operations',
   /** The misconceptions, as somebody who holds them would say them. */
   ideas: {

@@ -158,7 +158,7 @@ export const spanish: ClockWords = {
     'in-book': () => 'Ya está en tu libro.',
     'too-few-operations': () => 'Hacen falta dos operaciones de dos nodos.',
   },
-  alarms: {},
+  timers: {},
   behind: 'operaciones',
   ideas: {
     'wall-clock': 'Mi reloj dice la hora. ¿Qué otra cosa sería un sello?',

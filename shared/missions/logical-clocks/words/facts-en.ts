@@ -34,6 +34,6 @@ export const english: FactWords = {
     message.kind === 'op'
       ? `${message.entry.name} reaches ${at} from ${from}: ${message.entry.verb} order ${message.entry.order}.`
       : `${at} hears that ${from} has ${message.name}.`,
-  rang: (node, alarm) =>
-    alarm === 'repeat' ? `${node} has waited long enough for acknowledgements.` : `${node} looks again at what waited.`,
+  rang: (node, timer) =>
+    timer === 'repeat' ? `${node} has waited long enough for acknowledgements.` : `${node} looks again at what waited.`,
 }

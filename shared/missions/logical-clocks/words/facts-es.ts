@@ -39,6 +39,6 @@ export const spanish: FactWords = {
     message.kind === 'op'
       ? `${message.entry.name} llega a ${at} desde ${from}: ${verbs[message.entry.verb]} el pedido ${message.entry.order}.`
       : `${at} oye que ${from} tiene ${message.name}.`,
-  rang: (node, alarm) =>
-    alarm === 'repeat' ? `${node} ya esperó bastante las confirmaciones.` : `${node} mira otra vez lo que esperaba.`,
+  rang: (node, timer) =>
+    timer === 'repeat' ? `${node} ya esperó bastante las confirmaciones.` : `${node} mira otra vez lo que esperaba.`,
 }

@@ -192,7 +192,7 @@ export const english = {
   screen,
   keys,
   refusals,
-  alarms: {} as { readonly [name: string]: string },
+  timers: {} as { readonly [name: string]: string },
   behind: 'versions',
   /** The misconceptions, as somebody who holds them would say them. */
   ideas: {

@@ -167,7 +167,7 @@ export const spanish: QuorumWords = {
     'wants-to-write': () => 'Este cliente quiere escribir.',
     'only-copies': ({ count }) => `Solo hay ${count} copias.`,
   },
-  alarms: {},
+  timers: {},
   behind: 'versiones',
   ideas: {
     'write-one': 'Cuando un disco lo tiene, ya es seguro decirlo.',

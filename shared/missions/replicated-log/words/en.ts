@@ -135,7 +135,7 @@ export const english = {
   picture,
   keys,
   refusals,
-  alarms: { beat: 'next heartbeat', ask: 'asks again' },
+  timers: { beat: 'next heartbeat', ask: 'asks again' },
   behind: 'entries',
   ideas: {
     'any-log': 'The first who asks gets my vote. Its log is its own business.',

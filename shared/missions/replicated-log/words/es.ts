@@ -119,7 +119,7 @@ export const spanish: LogWords = {
     'not-leading': () => 'No mandas.',
     'no-such-entry': ({ count: length }) => `Elige una entrada aún sin confirmar. Tu registro acaba en la ${length}.`,
   },
-  alarms: { beat: 'próximo latido', ask: 'pide otra vez' },
+  timers: { beat: 'próximo latido', ask: 'pide otra vez' },
   behind: 'entradas',
   ideas: {
     'any-log': 'Voto por el primero que lo pide. Su registro es cosa suya.',

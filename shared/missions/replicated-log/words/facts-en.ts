@@ -59,10 +59,10 @@ export const english: FactWords = {
   },
   sent: (from, to, message) => `${from} sends ${to} ${named(message)}.`,
   arrived: (at, from, message) => `${at} gets from ${from} ${named(message)}.`,
-  rang: (node, alarm) =>
-    alarm === 'commit'
+  rang: (node, timer) =>
+    timer === 'commit'
       ? `${node} sees that a majority has more of its log.`
-      : alarm === 'apply'
+      : timer === 'apply'
         ? `${node} has committed entries to apply.`
         : null,
 }

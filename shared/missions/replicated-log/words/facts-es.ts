@@ -56,10 +56,10 @@ export const spanish: FactWords = {
   },
   sent: (from, to, message) => `${from} envía a ${to} ${named(message)}.`,
   arrived: (at, from, message) => `${at} recibe de ${from} ${named(message)}.`,
-  rang: (node, alarm) =>
-    alarm === 'commit'
+  rang: (node, timer) =>
+    timer === 'commit'
       ? `${node} ve que una mayoría tiene más de su registro.`
-      : alarm === 'apply'
+      : timer === 'apply'
         ? `${node} tiene entradas confirmadas por aplicar.`
         : null,
 }

@@ -56,7 +56,7 @@ export const english: FactWords = {
   },
   sent: (from, to, message) => `${from} sends ${to} ${told(message)}.`,
   arrived: (at, from, message) => `${at} gets from ${from} ${told(message)}.`,
-  rang: (node, alarm) =>
+  rang: (node, timer) =>
     ({
       desk: `The desk of ${node} is free.`,
       picked: `${node} has to say who gets the range.`,
@@ -65,5 +65,5 @@ export const english: FactWords = {
       calm: `${node} has room at its desk.`,
       repeat: `${node} has no word of the range that it sent.`,
       tell: `It is time for the map of ${node}.`,
-    })[alarm] ?? null,
+    })[timer] ?? null,
 }

@@ -53,7 +53,7 @@ export const spanish: FactWords = {
   },
   sent: (from, to, message) => `${from} envía a ${to} ${told(message)}.`,
   arrived: (at, from, message) => `${at} recibe de ${from} ${told(message)}.`,
-  rang: (node, alarm) =>
+  rang: (node, timer) =>
     ({
       desk: `La ventanilla de ${node} está libre.`,
       picked: `${node} debe decir quién recibe el rango.`,
@@ -62,5 +62,5 @@ export const spanish: FactWords = {
       calm: `${node} tiene sitio en su ventanilla.`,
       repeat: `${node} no sabe nada del rango que envió.`,
       tell: `Toca enviar el mapa de ${node}.`,
-    })[alarm] ?? null,
+    })[timer] ?? null,
 }

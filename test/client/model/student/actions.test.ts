@@ -461,7 +461,7 @@ describe('buildStudentScene', () => {
     frozen: false,
     crashed: false,
     picked: null,
-    alarms: [],
+    timers: [],
     isBot: (id: string) => id === 'B',
   }
   const self = selfWith([])

@@ -21,7 +21,7 @@ test("a partitioned leader's peers fade and its lease ring runs down", () => {
       frozen: false,
       crashed: false,
       picked: null,
-      alarms: [],
+      timers: [],
       isBot: () => false,
     }).nodes
   }

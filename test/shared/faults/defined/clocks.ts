@@ -83,7 +83,7 @@ function undone(
 /**
  * Checks that a timer fires in the first millisecond in which the clock reaches its due time, found by linear search.
  */
-function alarms(
+function checkTimers(
   registry: FaultRegistry,
   type: string,
   params: { readonly [name: string]: number },
@@ -153,7 +153,7 @@ export const clockBump: Definition = {
       },
     },
     'when alarms go off': {
-      holds: registry => [5_000, -9_000].forEach(byMs => alarms(registry, 'clock-bump', { byMs }, () => byMs)),
+      holds: registry => [5_000, -9_000].forEach(byMs => checkTimers(registry, 'clock-bump', { byMs }, () => byMs)),
       planted: { 'at the neighbour': neighbour },
     },
   },
@@ -231,7 +231,9 @@ export const clockDrift: Definition = {
     },
     'when alarms go off': {
       holds: registry =>
-        [300, -300, 1].forEach(msPerSecond => alarms(registry, 'clock-drift', { msPerSecond }, drifting(msPerSecond))),
+        [300, -300, 1].forEach(msPerSecond =>
+          checkTimers(registry, 'clock-drift', { msPerSecond }, drifting(msPerSecond)),
+        ),
       planted: { '1% off': scaled('msPerSecond', 1.01) },
     },
   },

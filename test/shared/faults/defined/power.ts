@@ -167,7 +167,7 @@ function queuesUp(registry: FaultRegistry): void {
 }
 
 /** Checks that a timer that is due during a pause fires when the pause ends, after the backlog. */
-function alarmsWait(registry: FaultRegistry): void {
+function checkDeferredTimers(registry: FaultRegistry): void {
   for (let inMs = 500; inMs <= 5_000; inMs += 50) {
     const one = bench({ registry, seed: inMs })
     one.act(1_000, 1, { kind: 'wind', inMs })
@@ -193,7 +193,7 @@ export const pause: Definition = {
       planted: { 'until it ends too early': overAfter(900), 'or is lost': instead({ power: 'crash' }) },
     },
     'alarms wait too': {
-      holds: alarmsWait,
+      holds: checkDeferredTimers,
       planted: { 'until it ends too early': overAfter(2_990), 'or do not': fault => ({ ...fault, node: () => null }) },
     },
   },

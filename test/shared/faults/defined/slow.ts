@@ -62,7 +62,7 @@ function oneByOne(registry: FaultRegistry): void {
 /**
  * Checks that timers fire late by the processing time, or when the fault ends, and that actions wait in the backlog.
  */
-function alarmsAndClicks(registry: FaultRegistry): void {
+function checkTimersAndActions(registry: FaultRegistry): void {
   for (let inMs = 500; inMs <= 9_000; inMs += 50) {
     const [fromMs, untilMs, workMs] = [2_000, 8_000, 1_500]
     const one = bench({ registry, seed: inMs })
@@ -105,7 +105,7 @@ export const slowNode: Definition = {
       },
     },
     'alarms and clicks': {
-      holds: alarmsAndClicks,
+      holds: checkTimersAndActions,
       planted: { '1 ms quicker': slower(-1), 'as quick as ever': fault => ({ ...fault, node: () => null }) },
     },
   },

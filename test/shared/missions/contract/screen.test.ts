@@ -117,7 +117,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
         frozen: false,
         crashed: false,
         picked: null,
-        alarms: [],
+        timers: [],
         isBot: () => false,
       })
       for (const { id, lines } of nodes.filter(({ own }) => !own)) {

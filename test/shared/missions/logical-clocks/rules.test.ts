@@ -63,7 +63,7 @@ describe('a bot', () => {
 
   test('sends again 8 s after it last did, 16 s where all is done by hand, or when its student said, and only while something is not everywhere', () => {
     const waiting = node({ log: [A1], outbox: [{ name: 'A1', acks: [] }], sentAtMs: 92_000 })
-    expect(logicalClocks.alarms(waiting)).toMatchObject({ repeat: 100_000 })
+    expect(logicalClocks.timers(waiting)).toMatchObject({ repeat: 100_000 })
     expect(decides(waiting, 'repeat', rang('repeat'))).toEqual([{ kind: 'repeat' }])
     expect(decides({ ...waiting, clockMs: 99_999 }, 'repeat', rang('repeat'))).toBeNull()
     for (const [level, repeatMs] of [
@@ -74,8 +74,8 @@ describe('a bot', () => {
         repeatMs,
       })
     expect(perform(waiting, { kind: 'set-repeat', repeatMs: 3_000 })).toEqual(['sync'])
-    expect(logicalClocks.alarms(waiting)).toMatchObject({ repeat: 95_000 })
-    expect(logicalClocks.alarms(node())).toEqual({ repeat: null, next: null })
+    expect(logicalClocks.timers(waiting)).toMatchObject({ repeat: 95_000 })
+    expect(logicalClocks.timers(node())).toEqual({ repeat: null, next: null })
   })
 
   test('looks again shortly after something came that can go on, and not for what cannot', () => {
