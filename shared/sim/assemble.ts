@@ -1,5 +1,5 @@
 import { emit, schedule } from './engine/context.ts'
-import { diceOf } from './engine/dice.ts'
+import { createRng } from './engine/dice.ts'
 import type { Invariant, Judge } from './model/claim.ts'
 import type { Fact } from './model/facts.ts'
 import type { FaultRegistry } from './model/fault.ts'
@@ -49,12 +49,12 @@ export function assemble(parts: Parts, world: World): Run {
     timerAtMs: ids.map(() => Infinity),
     rules: ids.map(() => null),
     outs: [],
-    dice: [],
+    nodeRngs: [],
     openings: ids.flatMap(() => ids.map(() => new Map())),
     clientRngs: [],
   }
   ids.forEach((_, seat) => run.outs.push(outOf(run, seat)))
-  throwDice(run)
+  reseed(run)
   for (const [id, invariant] of Object.entries(parts.mission.invariants)) {
     const judge = judgeOf(run, id, invariant)
     invariants.set(id, { id, invariant, judge })
@@ -96,13 +96,13 @@ function judgeOf(run: Run, id: string, invariant: Invariant): Judge {
 }
 
 /** Rebuilds everything that depends on the world's seed: the random number generators and the link table. */
-export function throwDice(run: Run): void {
+export function reseed(run: Run): void {
   const { world, ids } = run
   ids.forEach((id, seat) => {
-    run.dice[seat] = diceOf(world.seed, id)
+    run.nodeRngs[seat] = createRng(world.seed, id)
   })
   world.clients.forEach((_, client) => {
-    run.clientRngs[client] = diceOf(world.seed, `customer ${client}`)
+    run.clientRngs[client] = createRng(world.seed, `customer ${client}`)
   })
   run.links = linkTable(world, run.faults, ids)
 }

@@ -2,7 +2,7 @@ import { assert } from './model/assert.ts'
 import { noAttempts } from './network/attempts.ts'
 import { clockAt, trueClock } from './engine/clock.ts'
 import { drawBetween } from './engine/random.ts'
-import { diceOf } from './engine/dice.ts'
+import { createRng } from './engine/dice.ts'
 import type { Level, NodeId, RoundStart, Seed, Settings, Timings } from './model/types.ts'
 import { cloneJson } from './model/json.ts'
 import {
@@ -132,8 +132,8 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
     const clock = trueClock(settings.clockOffsetsMs[seat] as number)
     const peers = ids.filter(other => other !== id)
     const clockMs = clockAt(clock, 0)
-    const dice = diceOf(seed, id)
-    const fresh = mission.state(id, peers, clockMs, timings, false, dice)
+    const rng = createRng(seed, id)
+    const fresh = mission.state(id, peers, clockMs, timings, false, rng)
     const begun = position?.state(id, { ...fresh, clockMs, timings }) ?? fresh
     const disk = cloneJson(begun.disk)
     const memory = position === undefined ? fresh.memory : cloneJson(begun.memory)

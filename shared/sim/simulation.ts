@@ -23,7 +23,7 @@ import { handOver, workNext } from './node/dispatch.ts'
 import { waits } from './node/backlog.ts'
 import { emit, emitAt, nodeAt, since } from './engine/context.ts'
 import type { Run } from './model/run.ts'
-import { assemble, throwDice } from './assemble.ts'
+import { assemble, reseed } from './assemble.ts'
 import type { Parts } from './assemble.ts'
 import { createWorld } from './create.ts'
 import type { NodeWorld, Scheduled, ScheduledEvent, World } from './model/world.ts'
@@ -227,7 +227,7 @@ function submit(run: Run, input: Input): void {
       return catchMessage(run, input.message, input.copy, input.how)
     case 'luck':
       run.world.seed = input.seed
-      return throwDice(run)
+      return reseed(run)
     case 'level': {
       const change = (node: NodeWorld): void => {
         node.level = input.level

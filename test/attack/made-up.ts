@@ -4,10 +4,10 @@ import { frameOf, messageOf, OPCODE } from './raw-line.ts'
 
 /** Generates WebSocket frames from a seed: nearly valid messages, which get deep into the server, and raw noise. */
 
-type Dice = (most: number) => number
+type Rng = (most: number) => number
 
 /** Returns a seeded generator of integers below `bound`. */
-function diceOf(seed: number): Dice {
+function createRng(seed: number): Rng {
   let state = seed | 0
   return most => {
     state = (state + 0x6d2b79f5) | 0
@@ -17,7 +17,7 @@ function diceOf(seed: number): Dice {
   }
 }
 
-const oneOf = <T>(dice: Dice, all: readonly T[]): T => all[dice(all.length)] as T
+const oneOf = <T>(rng: Rng, all: readonly T[]): T => all[rng(all.length)] as T
 
 const ODD: readonly unknown[] = [
   null,
@@ -126,42 +126,42 @@ const COMMANDS: readonly object[] = [
 ]
 
 /** Replaces or deletes one property at a random depth. */
-function bend(dice: Dice, value: object): void {
+function bend(rng: Rng, value: object): void {
   const names = Object.keys(value)
-  const name = oneOf(dice, [...names, 'more'])
+  const name = oneOf(rng, [...names, 'more'])
   const inner = (value as { [name: string]: unknown })[name]
-  if (typeof inner === 'object' && inner !== null && dice(3) > 0) return bend(dice, inner)
-  if (dice(6) === 0) delete (value as { [name: string]: unknown })[name]
+  if (typeof inner === 'object' && inner !== null && rng(3) > 0) return bend(rng, inner)
+  if (rng(6) === 0) delete (value as { [name: string]: unknown })[name]
   // Clone it, because it may be mutated later.
-  else (value as { [name: string]: unknown })[name] = structuredClone(oneOf(dice, ODD))
+  else (value as { [name: string]: unknown })[name] = structuredClone(oneOf(rng, ODD))
 }
 
 /** Returns a frame with a decodable student or instructor message, usually mutated. */
 export function madeUpMessage(seed: number, by: 'student' | 'host'): Buffer {
-  const dice = diceOf(seed)
-  const seq = 1 + dice(1_000_000)
+  const rng = createRng(seed)
+  const seq = 1 + rng(1_000_000)
   const [type, body]: [string, object] =
-    by === 'host' && dice(8) > 0
-      ? ['command', { seq, command: structuredClone(oneOf(dice, COMMANDS)) }]
-      : oneOf<() => [string, object]>(dice, [
-          () => ['act', { seq, action: JSON.parse(oneOf(dice, actions)) as object }],
-          () => ['act', { seq, action: JSON.parse(oneOf(dice, actions)) as object }],
+    by === 'host' && rng(8) > 0
+      ? ['command', { seq, command: structuredClone(oneOf(rng, COMMANDS)) }]
+      : oneOf<() => [string, object]>(rng, [
+          () => ['act', { seq, action: JSON.parse(oneOf(rng, actions)) as object }],
+          () => ['act', { seq, action: JSON.parse(oneOf(rng, actions)) as object }],
           () => ['answer', { seq, question: 1, option: 0, confidence: 50 }],
-          () => ['look', { cluster: 0, seat: dice(9) }],
+          () => ['look', { cluster: 0, seat: rng(9) }],
           () => ['resync', {}],
           () => ['ping', { n: 1 }],
-          () => [oneOf(dice, ['shout', '*', '__proto__', '']), { seq }],
+          () => [oneOf(rng, ['shout', '*', '__proto__', '']), { seq }],
         ])()
-  for (let times = dice(3); times > 0; times--) bend(dice, body)
+  for (let times = rng(3); times > 0; times--) bend(rng, body)
   return frameOf(OPCODE.bytes, messageOf(type, body))
 }
 
 /** Returns bytes that may be neither a message nor a frame. The server may close the connection in response. */
 export function madeUpNoise(seed: number): Buffer {
-  const dice = diceOf(seed)
+  const rng = createRng(seed)
   const bytes = Buffer.from(madeUpMessage(seed, 'student'))
-  const payload = Buffer.from(Array.from({ length: dice(300) }, () => dice(256)))
-  switch (dice(6)) {
+  const payload = Buffer.from(Array.from({ length: rng(300) }, () => rng(256)))
+  switch (rng(6)) {
     case 0:
       return payload
     case 1:
@@ -169,12 +169,12 @@ export function madeUpNoise(seed: number): Buffer {
     case 2:
       return frameOf(OPCODE.bytes, Buffer.concat([messageOf('act'), payload]))
     case 3:
-      return frameOf(OPCODE.bytes, messageOf('act', { seq: 1, action: { kind: 'stand', more: oneOf(dice, EXOTIC) } }))
+      return frameOf(OPCODE.bytes, messageOf('act', { seq: 1, action: { kind: 'stand', more: oneOf(rng, EXOTIC) } }))
     case 4:
-      return frameOf(dice(16), payload.subarray(0, 125), dice(256))
+      return frameOf(rng(16), payload.subarray(0, 125), rng(256))
     default:
       // Corrupt bytes after the frame header.
-      for (let times = 1 + dice(4); times > 0; times--) bytes[8 + dice(Math.max(1, bytes.length - 8))] = dice(256)
+      for (let times = 1 + rng(4); times > 0; times--) bytes[8 + rng(Math.max(1, bytes.length - 8))] = rng(256)
       return bytes
   }
 }

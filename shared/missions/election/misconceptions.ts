@@ -39,8 +39,8 @@ export const misconceptions: { readonly [id: string]: Misconception<Election> } 
         ],
       }),
       stand: changed(rules.stand, {
-        act: (self, event, dice) =>
-          rules.stand.act(self, event, dice).map(one => (one.kind === 'stand' ? { ...one, durable: false } : one)),
+        act: (self, event, rng) =>
+          rules.stand.act(self, event, rng).map(one => (one.kind === 'stand' ? { ...one, durable: false } : one)),
       }),
       'adopt-term': changed(rules['adopt-term'], {
         act: (_self, event) => [

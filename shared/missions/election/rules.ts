@@ -129,12 +129,12 @@ export const rules = {
     sort: 'judgement',
     sentence: english.rules.stand,
     when: self => self.memory.role !== 'leader' && !mustWait(self),
-    act: (self, _event, dice) => [
+    act: (self, _event, rng) => [
       ...(self.disk.waitsMs === null
         ? [
             {
               kind: 'draw-timeout' as const,
-              timeoutMs: dice.between(
+              timeoutMs: rng.between(
                 'timeout',
                 `term ${self.disk.term + 1}`,
                 timing(self, 'timeoutLeastMs'),

@@ -1,5 +1,5 @@
 import { isByHand } from '../by-hand.ts'
-import type { Dice, Workload } from '../../sim/model/scenario.ts'
+import type { Rng, Workload } from '../../sim/model/scenario.ts'
 import { DEADLINE_MS, bankIn, nodesIn } from './state.ts'
 import { PRICES } from './types.ts'
 import type { ExactlyOnce, Item } from './types.ts'
@@ -8,9 +8,9 @@ const ITEMS = Object.keys(PRICES) as Item[]
 /** So often a customer buys what they always buy: then two purchases look alike to the bank. */
 const HABIT_PERCENT = 40
 
-function itemOf(client: number, number: number, dice: Dice): Item {
-  const isHabit = dice.between('habit', String(number), 1, 100) <= HABIT_PERCENT
-  return ITEMS[isHabit ? client % ITEMS.length : dice.between('item', String(number), 0, ITEMS.length - 1)] as Item
+function itemOf(client: number, number: number, rng: Rng): Item {
+  const isHabit = rng.between('habit', String(number), 1, 100) <= HABIT_PERCENT
+  return ITEMS[isHabit ? client % ITEMS.length : rng.between('item', String(number), 0, ITEMS.length - 1)] as Item
 }
 
 /** Customers go from till to till. One who got no answer asks the next till for the same purchase. */
@@ -20,9 +20,9 @@ export const workload: Workload<ExactlyOnce> = {
   gapMs: level => (isByHand(level) ? [14_000, 26_000] : [16_000, 28_000]),
   deadlineMs: DEADLINE_MS,
   seats: roles => nodesIn(roles, 'till'),
-  operation(client, _n, dice, carried, _round, roles) {
+  operation(client, _n, rng, carried, _round, roles) {
     const number = Number(carried ?? 0) + 1
-    return { kind: 'pay', customer: client + 1, number, item: itemOf(client, number, dice), bank: bankIn(roles) }
+    return { kind: 'pay', customer: client + 1, number, item: itemOf(client, number, rng), bank: bankIn(roles) }
   },
   carries: ({ number }) => number,
 }

@@ -53,9 +53,9 @@ const base: Omit<
     clientCount: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
     gapMs: level => (level === 'L3' ? [6_000, 12_000] : isByHand(level) ? [12_000, 18_000] : [8_000, 14_000]),
     deadlineMs: DEADLINE_MS,
-    operation: (client, n, dice, _carried, round) => ({
+    operation: (client, n, rng, _carried, round) => ({
       kind: 'page',
-      page: dice.between('page', `${client} ${n}`, 10, 99),
+      page: rng.between('page', `${client} ${n}`, 10, 99),
       hedgeMs: timingOf(round, 'hedgeMs'),
       giveUpMs: timingOf(round, 'giveUpMs'),
     }),

@@ -54,12 +54,12 @@ const base: Omit<
     gapMs: level => (isByHand(level) ? [14_000, 20_000] : [9_000, 15_000]),
     deadlineMs: 40_000,
     carries: reply => (reply.kind === 'placed' ? { name: reply.entry.name, stamp: [...reply.entry.stamp] } : null),
-    operation(client, n, dice, carried) {
-      if (dice.between('compare', `${client} ${n}`, 0, 3) === 0) return { kind: 'compare' }
+    operation(client, n, rng, carried) {
+      if (rng.between('compare', `${client} ${n}`, 0, 3) === 0) return { kind: 'compare' }
       return {
         kind: 'place',
-        verb: VERBS[dice.between('verb', `${client} ${n}`, 0, VERBS.length - 1)] ?? 'create',
-        order: ORDERS[dice.between('order', `${client} ${n}`, 0, ORDERS.length - 1)] ?? 1,
+        verb: VERBS[rng.between('verb', `${client} ${n}`, 0, VERBS.length - 1)] ?? 'create',
+        order: ORDERS[rng.between('order', `${client} ${n}`, 0, ORDERS.length - 1)] ?? 1,
         after: carried as unknown as Brought | null,
       }
     },

@@ -12,7 +12,7 @@ export const workload: Workload<Paxos> = {
   clientCount: (nodes, level) => Math.min(nodes, isByHand(level) ? 3 : 4),
   gapMs: level => (isByHand(level) ? [8_000, 18_000] : [10_000, 24_000]),
   deadlineMs: 60_000,
-  operation(client, n, _dice, _carried, _round, _roles, crowd) {
+  operation(client, n, _rng, _carried, _round, _roles, crowd) {
     const isEarly = client === 0
     const flight = isEarly ? n + 1 : n
     const early = crowd.between('wish', String(flight), 0, GATES.length - 1)

@@ -72,12 +72,12 @@ const base: Omit<
     clientCount: (nodes, level) => Math.max(2, nodes - (isByHand(level) ? 2 : 1)),
     gapMs: level => (isByHand(level) ? [10_000, 18_000] : [8_000, 14_000]),
     deadlineMs: 40_000,
-    operation(client, n, dice, _carried, round) {
+    operation(client, n, rng, _carried, round) {
       // One key is asked for three times as often: operations must meet to go wrong.
-      const key = keysOf({ timings: round })[dice.between('key', `${client} ${n}`, 0, 3) === 0 ? 1 : 0]
+      const key = keysOf({ timings: round })[rng.between('key', `${client} ${n}`, 0, 3) === 0 ? 1 : 0]
       const quorum = quorumOf({ timings: round })
       // No two writes of a round write the same value.
-      return dice.between('write', `${client} ${n}`, 0, 1) === 0
+      return rng.between('write', `${client} ${n}`, 0, 1) === 0
         ? { kind: 'read', key, ...quorum }
         : { kind: 'write', key, value: `${client + 1}${String(n).padStart(2, '0')}`, ...quorum }
     },

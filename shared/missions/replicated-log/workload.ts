@@ -9,9 +9,9 @@ export const workload: Workload<ReplicatedLog> = {
   clientCount: (_nodes, level) => (isByHand(level) ? 2 : 3),
   gapMs: () => [22_000, 34_000],
   deadlineMs: 40_000,
-  operation(client, number, dice) {
+  operation(client, number, rng) {
     const draw = (purpose: string, least: number, most: number): number =>
-      dice.between(purpose, String(number), least, most)
+      rng.between(purpose, String(number), least, most)
     const named = { customer: client + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
     return draw('read', 1, 100) <= READ_PERCENT
       ? { kind: 'read', ...named }

@@ -153,10 +153,8 @@ export function withCopies(sharding: Mission<Sharding>): Mission {
   if (!redirect || !volunteer || !offer || !tell) return fail('a rule that both designs share is missing')
   const sendOn: Rule<Copying> = {
     ...redirect,
-    act: (self, event, dice) =>
-      redirect
-        .act(self, event, dice)
-        .filter(one => 'request' in one && !replicaFor(self, requestOf(self, one.request))),
+    act: (self, event, rng) =>
+      redirect.act(self, event, rng).filter(one => 'request' in one && !replicaFor(self, requestOf(self, one.request))),
   }
   const keyless = Object.entries(verbs).map(([kind, perform]) => [
     kind,

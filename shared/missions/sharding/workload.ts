@@ -14,16 +14,16 @@ export const workload: Workload<Sharding> = {
   clientCount: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
   gapMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
   deadlineMs: 20_000,
-  operation(client, n, dice, _carried, _round, _roles, crowd) {
+  operation(client, n, rng, _carried, _round, _roles, crowd) {
     const about = String(n)
     const last = RANGES.length - 1
     const range =
-      dice.between('hot', about, 1, 100) <= HOT_PERCENT
+      rng.between('hot', about, 1, 100) <= HOT_PERCENT
         ? crowd.between('hot range', String(Math.floor(n / REQUESTS_A_FASHION)), 0, last)
-        : dice.between('range', about, 0, last)
-    const key = `${range}${KEY_ENDS[dice.between('key', about, 0, KEY_ENDS.length - 1)]}`
+        : rng.between('range', about, 0, last)
+    const key = `${range}${KEY_ENDS[rng.between('key', about, 0, KEY_ENDS.length - 1)]}`
     // No two writes of a round write the same value.
-    return dice.between('write', about, 0, 2) === 0
+    return rng.between('write', about, 0, 2) === 0
       ? { kind: 'write', key, value: 100 * n + client + 1 }
       : { kind: 'read', key }
   },

@@ -1,16 +1,16 @@
 import { drawHashed, spread } from './random.ts'
 import type { Seed } from '../model/types.ts'
 import { hashOnce, hashText } from './hash.ts'
-import type { Dice } from '../model/scenario.ts'
+import type { Rng } from '../model/scenario.ts'
 
 /** A generator that always returns the minimum, for evaluating a rule or an initial state without real draws. */
-export const LEAST: Dice = { between: (_purpose, _key, least) => least }
+export const LEAST: Rng = { between: (_purpose, _key, least) => least }
 
 /**
  * Creates the random number generator of a node or a client. Draws are keyed by `name`, so generators are independent.
  * Reuse the result, because it caches the hashes of purposes.
  */
-export function diceOf(seed: Seed, name: string): Dice {
+export function createRng(seed: Seed, name: string): Rng {
   const purposes = new Map<string, number>()
   const hashOf = (purpose: string): number => {
     const hash = hashText(`${name} ${purpose}`)

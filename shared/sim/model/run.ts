@@ -1,5 +1,5 @@
 import type { World } from './world.ts'
-import type { Rule, Mission, Out, Dice } from './scenario.ts'
+import type { Rule, Mission, Out, Rng } from './scenario.ts'
 import type { Fact } from './facts.ts'
 import type { Invariant, Judge, ClusterInfo } from './claim.ts'
 import type { Burst, Rate, FaultRegistry } from './fault.ts'
@@ -98,7 +98,7 @@ export interface Run {
   readonly rules: (RuleBook | null)[]
   /** The interface through which each seat's actions send, reply and sync. */
   readonly outs: Out<Shape>[]
-  readonly dice: Dice[]
-  readonly clientRngs: Dice[]
+  readonly nodeRngs: Rng[]
+  readonly clientRngs: Rng[]
   readonly openings: Openings
 }

@@ -42,7 +42,7 @@ import type { ActionRefusal, Sentences } from './refusals.ts'
 /**
  * A counter-based random number generator of one node or client: the same purpose and key always give the same draw.
  */
-export interface Dice {
+export interface Rng {
   /** Returns an integer from `min` to `max`, inclusive. `key` identifies the occasion, e.g. `term 3`. */
   between(purpose: string, key: string, least: number, most: number): number
 }
@@ -145,7 +145,7 @@ export interface Rule<S extends Shape> {
   /** The rule as text, shown to students as a hint and in the list of rules that they apply by hand. */
   sentence: Timed
   when(self: Self<S>, event: NodeEvent<S>): boolean
-  act(self: Self<S>, event: NodeEvent<S>, dice: Dice): readonly S['action'][]
+  act(self: Self<S>, event: NodeEvent<S>, rng: Rng): readonly S['action'][]
 }
 
 /** A plausible but wrong version of the protocol, defined as changes to its rules. */
@@ -201,11 +201,11 @@ export interface Workload<S extends Shape> {
   operation(
     client: number,
     n: number,
-    dice: Dice,
+    rng: Rng,
     carried: Json | null,
     round: Timings,
     roles: Roles,
-    crowd: Dice,
+    crowd: Rng,
   ): S['operation']
   /**
    * Returns the state that a client retains from a reply for its later requests, or null to leave that state unchanged.
@@ -337,7 +337,7 @@ export interface Mission<S extends Shape = Shape> {
     clockMs: ClockMs,
     timings: Timings,
     restarted: boolean,
-    dice: Dice,
+    rng: Rng,
   ): { disk: S['disk']; memory: S['memory'] }
   /**
    * The keys of `disk` that hold lists of immutable entries, such as a log. Snapshots share those entries, so a write
@@ -349,7 +349,7 @@ export interface Mission<S extends Shape = Shape> {
    * Returns a corrupted version of a message, for corruption that no checksum detects. If absent, the mission allows no
    * such fault, and corrupted messages are always discarded.
    */
-  garble?(message: S['message'], dice: Dice): S['message']
+  garble?(message: S['message'], rng: Rng): S['message']
   /** Whether clock faults are allowed during a round. False if the mission's safety depends on accurate clocks. */
   bentClocks: boolean
   /** Runs on each delivery, before any rule. Bookkeeping only: decisions belong in rules. */

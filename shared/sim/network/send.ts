@@ -89,10 +89,10 @@ function flightOf(
 
 function garbled(run: Run, seat: number, message: string, body: Shape['message'], copyKey: number): Shape['message'] {
   const { garble } = run.mission
-  const dice = run.dice[seat]
-  assert(garble !== undefined && dice !== undefined, `mission ${run.mission.id} allows no lies`)
+  const rng = run.nodeRngs[seat]
+  assert(garble !== undefined && rng !== undefined, `mission ${run.mission.id} allows no lies`)
   return garble.call(run.mission, cloneJson(body) as never, {
     between: (purpose, key, least, most) =>
-      dice.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, least, most),
+      rng.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, least, most),
   })
 }

@@ -1,6 +1,6 @@
 import { HOPS_MAX } from '../model/limits.ts'
 import { schedule, nodeAt, since, emitAt, emit } from '../engine/context.ts'
-import type { Dice } from '../model/scenario.ts'
+import type { Rng } from '../model/scenario.ts'
 import type { SimulatedClient, Outgoing } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
 import type { RequestId, NodeId } from '../model/types.ts'
@@ -18,14 +18,14 @@ export function openOf(run: Run, request: RequestId): SimulatedClient['open'] {
   return open !== null && requestIdOf(client, open.n) === request ? open : null
 }
 
-export const diceAt = (run: Run, client: number): Dice => run.clientRngs[client] as Dice
+export const clientRng = (run: Run, client: number): Rng => run.clientRngs[client] as Rng
 
 /** Closes the client's request and schedules its next one after a random think time. */
 export function rest(run: Run, client: number): void {
   const state = run.world.clients[client] as SimulatedClient
   state.open = null
   const [least, most] = run.mission.workload.gapMs(run.world.settings.level)
-  schedule(run, run.world.nowMs + diceAt(run, client).between('rest', String(state.n), least, most), {
+  schedule(run, run.world.nowMs + clientRng(run, client).between('rest', String(state.n), least, most), {
     kind: 'ask',
     client,
   })

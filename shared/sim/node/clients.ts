@@ -3,9 +3,9 @@
 // answered with probability `stickyPercent`, and otherwise continues round-robin. Fully sticky clients would never
 // notice a stale leader, and a random choice would leave some nodes without a request for minutes.
 
-import { rest, diceAt, requestIdOf, openOf } from './client-replies.ts'
+import { rest, clientRng, requestIdOf, openOf } from './client-replies.ts'
 import { clockAt } from '../engine/clock.ts'
-import { diceOf } from '../engine/dice.ts'
+import { createRng } from '../engine/dice.ts'
 import { HELD_MAX, REQUESTS_WAITING_MAX } from '../model/limits.ts'
 import { emit, emitAt, nodeAt, schedule, since } from '../engine/context.ts'
 import { rescheduleTimers } from './alarms.ts'
@@ -27,11 +27,11 @@ function askedSeats({ ids, mission, cluster, seatOf }: Run): readonly number[] {
 /** Starts a client's next request, at the node that last answered or at the next in turn. */
 export function ask(run: Run, client: number): void {
   const state = run.world.clients[client] as SimulatedClient
-  const dice = diceAt(run, client)
+  const rng = clientRng(run, client)
   const n = ++state.n
   const asked = askedSeats(run)
   const { stickyPercent = 0 } = run.mission.workload
-  const isFaithful = n > asked.length && dice.between('sticky', String(n), 1, 100) <= stickyPercent
+  const isFaithful = n > asked.length && rng.between('sticky', String(n), 1, 100) <= stickyPercent
   // The round-robin position depends only on the random draws, so it advances identically in a fork.
   const turn = isFaithful ? state.turn : state.turn++
   const next = asked[turn % asked.length] ?? 0
@@ -40,7 +40,7 @@ export function ask(run: Run, client: number): void {
   const seat = staged === undefined ? usual : (run.seatOf.get(staged.node) ?? usual)
   const now = run.world.nowMs
   const { workload } = run.mission
-  const crowd = diceOf(run.world.seed, 'crowd')
+  const crowd = createRng(run.world.seed, 'crowd')
   state.open = {
     n,
     operation:
@@ -48,7 +48,7 @@ export function ask(run: Run, client: number): void {
       workload.operation(
         client,
         n,
-        dice,
+        rng,
         state.carried ?? null,
         nodeAt(run, 0).self.timings,
         run.cluster.roles ?? {},

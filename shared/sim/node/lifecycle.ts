@@ -5,7 +5,7 @@ import { lose } from '../network/held-messages.ts'
 import { emitAt, nodeAt, since, wind } from '../engine/context.ts'
 import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
-import type { Dice } from '../model/scenario.ts'
+import type { Rng } from '../model/scenario.ts'
 import type { FactNo, Json } from '../model/types.ts'
 import { drain, handOver } from './dispatch.ts'
 
@@ -63,7 +63,7 @@ export function restart(run: Run, seat: number, because: FactNo, paused: boolean
   node.fired = {}
   wind(run, node)
   const { id, peers, clockMs, timings } = node.self
-  node.self.memory = run.mission.state(id, peers, clockMs, timings, true, run.dice[seat] as Dice).memory
+  node.self.memory = run.mission.state(id, peers, clockMs, timings, true, run.nodeRngs[seat] as Rng).memory
   emitAt(run, node, { n: 0, atMs: 0, kind: 'restarted', node: id, before: since(node), because: [because] })
   if (paused) {
     pause(run, seat, because)

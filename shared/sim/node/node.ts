@@ -12,7 +12,7 @@ import { emitAt, nodeAt, since, wind } from '../engine/context.ts'
 import { hasFired, noteFired, rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { Refusal } from '../model/refusals.ts'
-import type { ActionSpec, Dice, Out } from '../model/scenario.ts'
+import type { ActionSpec, Rng, Out } from '../model/scenario.ts'
 import type { Json, InboxMessage, NodeEvent, Self, Shape } from '../model/types.ts'
 import type { Flight, NodeWorld } from '../model/world.ts'
 
@@ -88,7 +88,7 @@ function offer(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<stri
     if (isLeaving && isLeft(node, event)) continue
     const seen = isLeaving ? (withoutLeft(node) as never) : self
     if (!rule.when(seen, event as never)) continue
-    for (const action of rule.act(seen, event as never, run.dice[seat] as Dice)) perform(run, seat, action, id)
+    for (const action of rule.act(seen, event as never, run.nodeRngs[seat] as Rng)) perform(run, seat, action, id)
   }
 }
 

@@ -307,9 +307,9 @@ describe('a seed whose simulation throws', () => {
     ...election,
     workload: {
       ...election.workload,
-      operation(client, n, dice, carried, round, roles, crowd) {
-        if (dice.between('crack', 'here', 0, 3) === 0) throw new Error('the stamp is broken')
-        return election.workload.operation(client, n, dice, carried, round, roles, crowd)
+      operation(client, n, rng, carried, round, roles, crowd) {
+        if (rng.between('crack', 'here', 0, 3) === 0) throw new Error('the stamp is broken')
+        return election.workload.operation(client, n, rng, carried, round, roles, crowd)
       },
     },
   }

@@ -30,7 +30,7 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-function dice(seed: number): (most: number) => number {
+function createRng(seed: number): (most: number) => number {
   let state = (seed * 2_654_435_761) % 2_147_483_647 || 1
   return most => {
     state = (state * 48_271) % 2_147_483_647
@@ -158,7 +158,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, s
 
 /** Plays part of a round with random actions, faults, pauses, steps and speed changes, then kills it. */
 async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly StoredRecord[] = []): Promise<Played> {
-  const draw = dice(seed + stored.length)
+  const draw = createRng(seed + stored.length)
   const { store, durable, underWay } = slowStore(draw, honesty, stored)
   const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
   log.recall(stored)

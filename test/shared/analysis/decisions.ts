@@ -10,7 +10,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { actionOf } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Dice, Rule, Mission } from '#shared/sim/model/scenario.ts'
+import type { Rng, Rule, Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, NodeEvent, Shape } from '#shared/sim/model/types.ts'
@@ -76,7 +76,7 @@ export function play(
       (!mission.levels[level].includes(entry[0]) || entry[0] in (belief?.replaces ?? {})),
   )
   const events: { seat: number; event: NodeEvent }[] = []
-  const dice: Dice = {
+  const rng: Rng = {
     between: (_purpose, key, least, most) =>
       least + ([...key].reduce((sum, one) => sum + one.charCodeAt(0), seed) % (most - least + 1)),
   }
@@ -122,7 +122,7 @@ export function play(
           continue
         const self = { ...node.self, clockMs: sim.self(seat).clockMs }
         if (!rule.when(self, event)) continue
-        for (const action of rule.act(self, event, dice)) {
+        for (const action of rule.act(self, event, rng)) {
           const read = actionOf({ mission, sim }, seat, action as never)
           if (read.ok) put({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
         }

@@ -50,11 +50,11 @@ function kept(keeping: Keeping, values: number | null): Mission {
       sort: 'judgement',
       sentence: '',
       when: self => self.requests.length > 0,
-      act: (self, _event, dice) =>
+      act: (self, _event, rng) =>
         self.requests.map(({ n }) => {
           const first = [self.id, ...self.peers].toSorted()[0] as string
           if (keeping !== 'alone' && self.id !== first) return { kind: 'pass', request: n, to: first }
-          const draw = dice.between('how', String(n), 1, 40)
+          const draw = rng.between('how', String(n), 1, 40)
           return {
             kind:
               draw === 1 ? 'close' : draw === 2 ? 'mumble' : draw === 3 && keeping === 'careless' ? 'skip' : 'serve',
@@ -84,8 +84,8 @@ function kept(keeping: Keeping, values: number | null): Mission {
       )
   }
   const low = (value: number): number => (values === null ? value : value % values)
-  const operation: Mission['workload']['operation'] = (client, n, dice) => {
-    const wish = shop.workload.operation(client, n, dice, null, {}, {}, dice) as unknown as Wish
+  const operation: Mission['workload']['operation'] = (client, n, rng) => {
+    const wish = shop.workload.operation(client, n, rng, null, {}, {}, rng) as unknown as Wish
     const told: Wish =
       wish.kind === 'put'
         ? { ...wish, value: low(wish.value) }

@@ -56,9 +56,9 @@ const rules: { [id: string]: Rule<Shop> } = {
     sort: 'judgement',
     sentence: '',
     when: self => self.requests.length > 0,
-    act: (self, _event, dice) =>
+    act: (self, _event, rng) =>
       self.requests.map(({ n }) => {
-        const draw = dice.between('how', String(n), 1, 10)
+        const draw = rng.between('how', String(n), 1, 10)
         if (draw <= 6) return { kind: 'serve', request: n }
         return draw === 7
           ? { kind: 'close', request: n }
@@ -74,14 +74,14 @@ const requested = (
   n: number,
 ): (typeof self.requests)[number] | undefined => self.requests.find(one => one.n === n)
 
-const usualWish: Workload<Shop>['operation'] = (client, n, dice) => {
-  const key = dice.between('key', String(n), 0, 1) === 0 ? 'x' : 'y'
-  const draw = dice.between('what', String(n), 1, 10)
+const usualWish: Workload<Shop>['operation'] = (client, n, rng) => {
+  const key = rng.between('key', String(n), 0, 1) === 0 ? 'x' : 'y'
+  const draw = rng.between('what', String(n), 1, 10)
   const value = client * 1_000 + n
   if (draw <= 5) return { kind: 'look', key }
   return draw <= 8
     ? { kind: 'put', key, value }
-    : { kind: 'swap', key, from: dice.between('from', String(n), 0, n), to: value }
+    : { kind: 'swap', key, from: rng.between('from', String(n), 0, n), to: value }
 }
 
 const own: Pick<

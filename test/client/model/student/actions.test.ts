@@ -37,8 +37,8 @@ function selfWith(
   clockMs = 60_000,
   term = 1,
 ): Self {
-  const dice = { between: (_purpose: string, _key: string, least: number) => least }
-  const { disk, memory } = election.state('A', ['B', 'C', 'D', 'E'], 10_000, election.timings('L2'), false, dice)
+  const rng = { between: (_purpose: string, _key: string, least: number) => least }
+  const { disk, memory } = election.state('A', ['B', 'C', 'D', 'E'], 10_000, election.timings('L2'), false, rng)
   return {
     id: 'A',
     peers: ['B', 'C', 'D', 'E'],

@@ -372,8 +372,8 @@ function copies(primary: boolean): Partial<Mission> {
       clientCount: () => 4,
       gapMs: () => [500, 2_000],
       stickyPercent: 0,
-      operation: (client, n, dice) =>
-        ({ kind: 'ask', put: dice.between('put', String(n), 0, 1) * (100 * n + client) }) as unknown as {
+      operation: (client, n, rng) =>
+        ({ kind: 'ask', put: rng.between('put', String(n), 0, 1) * (100 * n + client) }) as unknown as {
           kind: string
         },
     },

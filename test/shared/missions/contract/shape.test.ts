@@ -171,8 +171,8 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
         ? rule
         : {
             ...rule,
-            act(self, event: NodeEvent, dice) {
-              const chosen = rule.act(self, event, dice)
+            act(self, event: NodeEvent, rng) {
+              const chosen = rule.act(self, event, rng)
               for (const action of chosen) {
                 judged++
                 if (!mission.allows(self, event, action))

@@ -9,7 +9,7 @@ import type { PaxosRule } from '#shared/missions/paxos/rules.ts'
 const atA = (good: PaxosRule, wrong: PaxosRule): PaxosRule => ({
   ...good,
   when: (self, event) => (self.id === 'A' ? wrong : good).when(self, event),
-  act: (self, event, dice) => (self.id === 'A' ? wrong : good).act(self, event, dice),
+  act: (self, event, rng) => (self.id === 'A' ? wrong : good).act(self, event, rng),
 })
 
 /** The mission in which A always proposes south, and accepts whatever comes. */

@@ -137,10 +137,10 @@ test.each(Object.entries(missions))(
 test('detects a mission that keeps state outside the world', () => {
   const serve = probe.rules['serve']! as unknown as Rule<Shape>
   const asked = new WeakMap<object, number>()
-  const act: Rule<Shape>['act'] = (self, event, dice) => {
+  const act: Rule<Shape>['act'] = (self, event, rng) => {
     const times = (asked.get(self.memory) ?? 0) + 1
     asked.set(self.memory, times)
-    return times === 5 ? [] : serve.act(self, event, dice)
+    return times === 5 ? [] : serve.act(self, event, rng)
   }
   const forgetful = { ...missions['probe']!, rules: { ...missions['probe']!.rules, serve: { ...serve, act } } }
   expect(firstDifference(forgetful, 1, SEEDS)).toMatch(/^seed \d+, clones/)

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { latestOfMajority } from '#shared/missions/voting/ballots.ts'
 import { countAttempt, noAttempts } from '#shared/sim/network/attempts.ts'
-import { diceOf } from '#shared/sim/engine/dice.ts'
+import { createRng } from '#shared/sim/engine/dice.ts'
 import { mixAction, mixMessage, mixValue } from '#shared/sim/engine/digest.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { finish, hashOnce, hashParts, hashText, mix } from '#shared/sim/engine/hash.ts'
@@ -152,10 +152,10 @@ describe('attempt counters', () => {
 })
 
 test('a generator with cached purposes gives the same draws as drawBetween', () => {
-  const dice = diceOf(7, 'C')
+  const rng = createRng(7, 'C')
   for (const key of ['term 1', 'term 2', 'term 1', '']) {
     for (const purpose of ['timeout', 'rest', 'timeout'])
-      expect(dice.between(purpose, key, 5, 5_000)).toBe(drawBetween(7, `C ${purpose}`, hashText(key), 0, 5, 5_000))
+      expect(rng.between(purpose, key, 5, 5_000)).toBe(drawBetween(7, `C ${purpose}`, hashText(key), 0, 5, 5_000))
   }
 })
 

@@ -118,7 +118,7 @@ describe('loss, duplication and latency', () => {
   test('removing one duplication fault does not change how other copies are corrupted', () => {
     const lies = (...ids: string[]): string[] => {
       const one = bench({
-        mission: { garble: (message, dice) => ({ ...message, text: `lie ${dice.between('lie', '', 0, 999_999)}` }) },
+        mission: { garble: (message, rng) => ({ ...message, text: `lie ${rng.between('lie', '', 0, 999_999)}` }) },
       })
       one.fault(0, 'c', 'corrupt', { from: all, to: all, share: 100, damage: 'let through' }, null)
       for (const id of ids) one.fault(0, id, 'duplicate', { from: all, to: all, share: 100 }, null)
