@@ -2,7 +2,7 @@
 // gracefully on SIGINT or SIGTERM.
 
 import { reachableAddresses } from './infra/reachable-hosts.ts'
-import { journal } from './infra/journal.ts'
+import { logger } from './infra/journal.ts'
 import { trustIn } from './infra/proxies.ts'
 import { KEEP_DAYS_MAX, KEEP_DAYS_USUAL } from './ownership/retention.ts'
 import { startServer } from './start.ts'
@@ -123,7 +123,7 @@ try {
     running.close().then(
       () => process.exit(0),
       (error: unknown) => {
-        journal.error({ err: error }, 'Netsplit did not stop in order.')
+        logger.error({ err: error }, 'Netsplit did not stop in order.')
         process.exit(1)
       },
     )

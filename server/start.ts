@@ -9,7 +9,7 @@ import { reachableAddresses } from './infra/reachable-hosts.ts'
 import { app } from './http/app.ts'
 import { ClassRoom } from './socket/class-room.ts'
 import { Classes, ROOM } from './ownership/classes.ts'
-import { journal } from './infra/journal.ts'
+import { logger } from './infra/journal.ts'
 import { guardUpgrades } from './socket/upgrade-guard.ts'
 import { forwarder } from './http/forward-to-owner.ts'
 import { Lease } from './ownership/lease.ts'
@@ -102,7 +102,7 @@ export async function startServer(options: StartOptions): Promise<Running> {
     greet: false,
     gracefullyShutdown: false,
     logger: quietLogger(
-      sentence => journal.warn({}, sentence),
+      sentence => logger.warn({}, sentence),
       () => performance.now(),
     ),
     transport: new PulsedTransport({ server: http, maxPayload: MESSAGE_BYTES_MAX }, trust),
@@ -171,7 +171,7 @@ function listen(http: Server, port: number, host: string): Promise<number> {
     http.once('error', reject)
     http.listen(port, host, () => {
       http.off('error', reject)
-      http.on('error', error => journal.error({ err: error }, "The server's port failed."))
+      http.on('error', error => logger.error({ err: error }, "The server's port failed."))
       const address = http.address()
       resolve(typeof address === 'object' && address !== null ? address.port : port)
     })

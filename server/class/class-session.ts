@@ -6,7 +6,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { REFUSED } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { FromPage } from '#shared/wire/parse.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { hashOf, keysOf, newSeed } from '../infra/secrets.ts'
 import { ClassLog } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
@@ -335,7 +335,7 @@ export class ClassSession implements Commandable {
   /** Stops serving a class that was deleted or now belongs to another server. Its pages have to reconnect. */
   lose(why: string): void {
     if (this.#hasEnded) return
-    journal.warn({ class: this.id }, `The class is not served here any more: ${why}`)
+    logger.warn({ class: this.id }, `The class is not served here any more: ${why}`)
     this.residency.dispose()
     this.round?.dispose()
     this.events.gone()

@@ -1,4 +1,4 @@
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import type { ClassContext } from './context.ts'
 
 type Needs = Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'>
@@ -16,12 +16,12 @@ export class Failures {
    * sentence, such as "The round".
    */
   mistake(what: string, error: unknown): void {
-    journal.error({ class: this.#context.id, err: error }, `${what} failed because of a mistake in Netsplit.`)
+    logger.error({ class: this.#context.id, err: error }, `${what} failed because of a mistake in Netsplit.`)
     this.#freeze(`${what} failed because of a mistake in Netsplit. The round stands still; end it to go on.`)
   }
 
   diskFailed(why: string): void {
-    journal.error({ class: this.#context.id }, `The log cannot be written: ${why}`)
+    logger.error({ class: this.#context.id }, `The log cannot be written: ${why}`)
     const text = 'The server cannot write to its disk. The round stands still; what was confirmed is kept.'
     this.#freeze(text)
     this.#context.connections.tellStudents({ text, kind: 'warning' })

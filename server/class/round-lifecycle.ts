@@ -2,7 +2,7 @@ import { debrief } from '#shared/classroom/class-phases.ts'
 import type { Playing } from '#shared/classroom/class-record.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { Replayer } from '../round/cluster/cluster.ts'
 import { createRecordings, keepFacts } from '../round/recordings.ts'
@@ -64,7 +64,7 @@ export class RoundLifecycle {
         this.#class.idle.look(this.#now())
       },
       handed: (cluster, seat, to) =>
-        journal.info(
+        logger.info(
           { class: this.#class.id, cluster, seat },
           to === 'bot' ? 'A bot plays this seat now.' : 'This seat has its student again.',
         ),
@@ -155,7 +155,7 @@ export class RoundLifecycle {
 
   async #over(): Promise<void> {
     this.#class.connections.expectNobody()
-    journal.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'A round is over.')
+    logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'A round is over.')
     const wasAsked = this.#class.record.question !== undefined
     await createRecordings(this.#class, this.#class.record.playing)
     await this.#class.recordStore.change(debrief)

@@ -11,7 +11,7 @@ import { roundRoutes } from './class-rounds.ts'
 import { surveyRoutes } from './class-survey.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { operationRoutes } from './health.ts'
 import { patience } from './stalled-responses.ts'
 import type { Trust } from '../infra/proxies.ts'
@@ -67,7 +67,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   const build = buildOf(dist)
   web.set('trust proxy', trust ?? false)
   const failures = new WindowCounter(undefined, undefined, network => {
-    journal.warn({ network }, 'Too many wrong codes and keys came from one network: it is told to wait.')
+    logger.warn({ network }, 'Too many wrong codes and keys came from one network: it is told to wait.')
   })
   const knownNetworks = new KnownNetworks()
   const openings = new WindowCounter(OPENED_MAX, OPENED_WINDOW_MS)
@@ -102,7 +102,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     if (!done.ok) return refuse(response, done.status, done.reason)
     openings.note(network, performance.now())
     knownNetworks.note(done.opened.code, network)
-    journal.info({ class: done.opened.code }, 'A class was opened.')
+    logger.info({ class: done.opened.code }, 'A class was opened.')
     response.status(201).setHeader('Cache-Control', 'no-store').json(done.opened)
   })
 
@@ -195,7 +195,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   web.use((error: unknown, _request: Request, response: Response, next: NextFunction) => {
     if (response.headersSent) return next(error)
     const status = statusOf(error)
-    if (status >= 500 && !(error instanceof StoreError)) journal.error({ err: error }, 'A request failed.')
+    if (status >= 500 && !(error instanceof StoreError)) logger.error({ err: error }, 'A request failed.')
     refuse(
       response,
       status,

@@ -9,7 +9,7 @@ import { createProxyServer } from 'httpxy'
 import { REFUSED } from '#shared/wire/messages.ts'
 import { COMING_BACK } from '../ownership/classes.ts'
 import type { Classes } from '../ownership/classes.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { askerAddress } from '../infra/proxies.ts'
 import type { Trust } from '../infra/proxies.ts'
 import { refuse } from './errors.ts'
@@ -59,7 +59,7 @@ export function forwarder(classes: Classes, store: Store, trust: Trust): Forward
   const unreached = (address: string, error: unknown): void => {
     if (performance.now() - complainedAtMs < UNREACHED_EVERY_MS) return
     complainedAtMs = performance.now()
-    journal.warn(
+    logger.warn(
       { server: address, err: error },
       'Another server does not answer here. PEER_ADDRESS there must be an address that this one reaches.',
     )

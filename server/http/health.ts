@@ -7,7 +7,7 @@ import type { Classes } from '../ownership/classes.ts'
 import { fits, hashOf } from '../infra/secrets.ts'
 import { networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { counted } from '../infra/metrics.ts'
 import { onlyKeyShown } from './bearer-keys.ts'
 import { refuse } from './errors.ts'
@@ -36,7 +36,7 @@ export function operationRoutes(
     store.readClass('').then(
       () => true,
       (error: unknown) => {
-        journal.warn({ err: error }, 'The store does not answer as it should.')
+        logger.warn({ err: error }, 'The store does not answer as it should.')
         return false
       },
     ),

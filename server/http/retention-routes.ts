@@ -2,7 +2,7 @@ import type { Express, Request, Response } from 'express'
 import { parseKeep } from '#shared/wire/parse.ts'
 import type { ClassKeeping, Keep, ServerKeeps } from '#shared/wire/keeping.ts'
 import { SHARE_DAYS_MAX } from '#shared/wire/share.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { eraseClass, eraseNames } from '../ownership/erase.ts'
 import { askerOf, turnAway } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
@@ -39,7 +39,7 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
     if ((await store.readClass(row.classId)) === null) {
       try {
         await store.unbin(row.classId, wallMs())
-        journal.info({ class: row.classId }, 'A deleted class was brought back by whoever opened it.')
+        logger.info({ class: row.classId }, 'A deleted class was brought back by whoever opened it.')
       } catch (error) {
         if (!(error instanceof StoreError) || error.code !== 'unknown-class') throw error
         // Since the read, another request has restored the class or it has been deleted permanently.

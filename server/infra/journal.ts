@@ -24,7 +24,7 @@ export interface About {
 }
 
 type Tell = (about: About, sentence: string) => void
-export interface Journal {
+export interface Logger {
   readonly debug: Tell
   readonly info: Tell
   readonly warn: Tell
@@ -60,7 +60,7 @@ const hide = (_field: string, value: unknown): unknown =>
   typeof value === 'string' ? value.replace(KEY, HIDDEN).replace(LOGIN, `://${HIDDEN}@`) : value
 
 /** Creates a logger with the given minimum level. `write` receives complete lines of JSON. */
-export function journalTo(write: (line: string) => void, level: string): Journal {
+export function createLogger(write: (line: string) => void, level: string): Logger {
   return pino(
     {
       level,
@@ -96,7 +96,7 @@ const isTerminal = process.stderr.isTTY
 const wanted = process.env['LOG_LEVEL'] ?? ''
 
 /** The process's logger. On a terminal the default level is warn, so that joins and leaves do not flood it. */
-export const journal = journalTo(
+export const logger = createLogger(
   line => {
     process.stderr.write(isTerminal ? readable(line) : line)
   },

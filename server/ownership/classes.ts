@@ -8,7 +8,7 @@ import { ClassSession } from '../class/class-session.ts'
 import { diskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import { hashOf, keysOf, newCode, newSecret } from '../infra/secrets.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { recordOf } from '../class/record-store.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { whoGivesWay } from './giving-way.ts'
@@ -161,7 +161,7 @@ export class Classes {
         // Release the class: another server, perhaps with another version, may be able to restore it.
         if (this.#lease !== null) await this.#store.claim(classId).catch(() => {})
       }
-      journal.error({ class: classId, err: error }, 'A class cannot be brought back.')
+      logger.error({ class: classId, err: error }, 'A class cannot be brought back.')
     } finally {
       this.#coming.delete(classId)
     }
@@ -199,7 +199,7 @@ export class Classes {
   /** Starts the sweep that closes and deletes old classes. It runs now and then every hour. */
   sweepOn(): void {
     const sweep = (): void => {
-      this.#sweep().catch((error: unknown) => journal.warn({ err: error }, 'Old classes and links were not swept up.'))
+      this.#sweep().catch((error: unknown) => logger.warn({ err: error }, 'Old classes and links were not swept up.'))
     }
     this.#sweeper = setInterval(sweep, SWEEP_MS).unref()
     sweep()

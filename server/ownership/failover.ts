@@ -1,5 +1,5 @@
 import type { Classes } from './classes.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import type { Lease } from './lease.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -62,7 +62,7 @@ export async function shareClasses(classes: Classes, store: Store, lease: Lease,
 
 function complain(error: unknown): void {
   // The message of a `StoreError` is enough; its stack trace adds nothing.
-  journal.warn(
+  logger.warn(
     { err: error instanceof StoreError ? error.message : error },
     'The lease on the classes of this server was not renewed.',
   )

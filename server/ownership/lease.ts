@@ -5,7 +5,7 @@
 // lease expired before the database does. A suspended machine or a jump of the database's clock can break that order.
 // Each class's fencing epoch covers those cases: the database rejects writes from a former owner.
 
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import type { Store } from '../store/types.ts'
 
 const LEASE_MS = 5_000
@@ -71,7 +71,7 @@ export class Lease {
 
   /** Logs that this server owns a class. The logs of all servers together show whether two ever owned it at once. */
   note(classId: string, epoch: number): void {
-    journal.debug(
+    logger.debug(
       {
         class: classId,
         epoch,
@@ -95,7 +95,7 @@ export class Lease {
    */
   async giveUp(): Promise<void> {
     this.#untilMs = 0
-    journal.debug({ server: this.serverId }, 'This server gives its classes up.')
+    logger.debug({ server: this.serverId }, 'This server gives its classes up.')
     await this.#store.endLease(this.serverId)
   }
 }

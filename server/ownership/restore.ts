@@ -3,7 +3,7 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import { ClassSession } from '../class/class-session.ts'
 import type { ClassParts } from '../class/class-session.ts'
 import type { Lease } from './lease.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { restores } from '../infra/metrics.ts'
 import { recordOf } from '../class/record-store.ts'
 import { refusals } from '../store/refusals.ts'
@@ -58,7 +58,7 @@ export async function restoreClass(
       ...parts,
     })
     outcome = 'restored'
-    journal.info({ class: classId }, 'A class was brought back.')
+    logger.info({ class: classId }, 'A class was brought back.')
     return { session, createdAtMs: row.createdAtMs }
   } finally {
     restores.inc({ outcome })

@@ -2,7 +2,7 @@
 // its instructor can restore it for a week. After that it is deleted permanently, in small batches.
 
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { DAY_MS } from './wall-clock.ts'
@@ -55,7 +55,7 @@ export async function forgetOldClasses(store: Store, keepDays: number, clock: Wa
   for (let taken = await store.takeBinned(binned); taken !== null; taken = await store.takeBinned(binned)) {
     // Stop if another caller took the deletion over. Otherwise two servers could take it from each other forever.
     if (!(await deleteInSteps(store, taken.classId, taken.ownerEpoch, nowMs))) return
-    journal.info({ class: taken.classId }, 'A class was deleted for good.')
+    logger.info({ class: taken.classId }, 'A class was deleted for good.')
   }
 }
 
@@ -64,7 +64,7 @@ async function binOldClasses(store: Store, keepDays: number, nowMs: number, sure
   // becomes trusted after a few days, and clamping to it would lose them permanently. The cost is that a date chosen
   // while the clock was ahead lasts too long, until the instructor changes it.
   for (const classId of await store.mendDates(nowMs + CLOCKS_DIFFER_MS))
-    journal.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
+    logger.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
   const keepMs = keepDays * DAY_MS
   const withWorkLongerMs = keepWorkDaysOf(keepDays) * DAY_MS - keepMs
   const unused = {
@@ -74,7 +74,7 @@ async function binOldClasses(store: Store, keepDays: number, nowMs: number, sure
     withWorkLongerMs,
   }
   for (let id = await store.binUnused(unused); id !== null; id = await store.binUnused(unused))
-    journal.info(
+    logger.info(
       { class: id },
       `A class was deleted, because nobody used it for ${keepDays} days. Whoever opened it can bring it back for ${BIN_DAYS} days.`,
     )

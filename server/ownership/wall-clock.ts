@@ -14,7 +14,7 @@
 // If several servers share a database, each check by a server with a correct clock resets the count, so a server with a
 // wrong clock never becomes trusted.
 
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import type { SeenDates, Store } from '../store/types.ts'
 
 export const DAY_MS = 86_400_000
@@ -88,8 +88,8 @@ export class WallClock {
     this.#seen = seen(await this.#store.readDates(), this.#wallMs())
     await this.#store.noteDates(this.#seen)
     const { doubt } = this
-    if (doubt !== null && !wasDoubted) journal.warn({}, sentenceOf(doubt))
-    if (doubt === null && wasDoubted) journal.warn({}, `The date ${dayOf(this.#wallMs())} is believed.`)
+    if (doubt !== null && !wasDoubted) logger.warn({}, sentenceOf(doubt))
+    if (doubt === null && wasDoubted) logger.warn({}, `The date ${dayOf(this.#wallMs())} is believed.`)
   }
 
   /** Null while the date is trusted. Reads the clock afresh, so it detects a jump before the next `check`. */

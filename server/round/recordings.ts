@@ -8,7 +8,7 @@ import type { Header } from '#shared/recording/format.ts'
 import { headerOf, settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
@@ -57,7 +57,7 @@ export async function createRecordings({ id, store, ownerEpoch }: OwnedClass, pl
     }
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
-    journal.warn({ class: id }, `A recording has no name yet: ${error.message}`)
+    logger.warn({ class: id }, `A recording has no name yet: ${error.message}`)
   }
 }
 
@@ -74,7 +74,7 @@ export async function keepFacts(store: Store, playing: Playing | null, clusters:
       await store.saveFacts(recordingId, await pack(JSON.stringify(packedAll(cluster.facts))))
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      journal.warn({ err: error }, 'The facts of a round were not kept.')
+      logger.warn({ err: error }, 'The facts of a round were not kept.')
     }
   }
 }

@@ -1,5 +1,5 @@
 import { TokenBucket } from '../infra/rate-limits.ts'
-import { journal } from '../infra/journal.ts'
+import { logger } from '../infra/journal.ts'
 import type { About } from '../infra/journal.ts'
 import { linesCut } from '../infra/metrics.ts'
 
@@ -22,5 +22,5 @@ const told = new TokenBucket(TOLD_AT_ONCE, TOLD_PER_SECOND, performance.now())
 /** Counts a connection that the server closed, and logs it subject to the rate limit. */
 export function noteCut(why: CutFor, about: About = {}): void {
   linesCut.inc({ why })
-  if (told.take(performance.now())) journal.info(about, `A line was ended: ${REASONS[why]}.`)
+  if (told.take(performance.now())) logger.info(about, `A line was ended: ${REASONS[why]}.`)
 }

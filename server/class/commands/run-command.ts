@@ -5,7 +5,7 @@ import type { Commanded, Playing } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { Refused } from '#shared/wire/refused.ts'
-import { journal } from '../../infra/journal.ts'
+import { logger } from '../../infra/journal.ts'
 import { newSecret } from '../../infra/secrets.ts'
 import { createRecordings } from '../../round/recordings.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
@@ -151,7 +151,7 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
   const round = context.begin(playing)
   await round.run(null)
-  journal.info({ class: context.id, round: round.number }, 'A round begins.')
+  logger.info({ class: context.id, round: round.number }, 'A round begins.')
   context.changed()
   return null
 }

@@ -2,7 +2,7 @@ import type { Playing } from '#shared/classroom/class-record.ts'
 import type { Readback } from '#shared/classroom/phase.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
-import { journal } from '../../infra/journal.ts'
+import { logger } from '../../infra/journal.ts'
 import { runInSlices } from '../../infra/time-slices.ts'
 import { NotStored } from '../../round/class-log.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
@@ -151,7 +151,7 @@ export class Residency implements Tenant {
   }
 
   evict(): void {
-    journal.warn({ class: this.#class.id }, 'Memory is short: a round waits on disk.')
+    logger.warn({ class: this.#class.id }, 'Memory is short: a round waits on disk.')
     this.#putAway(
       this.#isFinished ? { is: 'stored' } : { is: 'no-room', neededBytes: this.heapBytes * HEADROOM },
       'evicted',
@@ -217,13 +217,13 @@ export class Residency implements Tenant {
       .catch((error: unknown) => {
         if (this.#state !== reading || error instanceof StoreError || error instanceof NotStored) throw error
         // This is a bug that would recur on every retry, so the class continues without the round.
-        journal.error({ class: this.#class.id, err: error }, 'The round of a class cannot be taken up.')
+        logger.error({ class: this.#class.id, err: error }, 'The round of a class cannot be taken up.')
         this.#rounds.drop()
         return this.#giveUp(playing, reading, 'cannot be taken up because of a mistake in Netsplit')
       })
       .catch((error: unknown) => {
         if (this.#state !== reading) return
-        journal.warn({ class: this.#class.id, err: error }, 'A round was not read. It is tried again.')
+        logger.warn({ class: this.#class.id, err: error }, 'A round was not read. It is tried again.')
         this.#become({ is: 'retrying', atMs: this.#now() + RETRY_MS })
       })
   }

@@ -1,6 +1,6 @@
 import { on } from 'node:events'
 import { MessageChannel, Worker } from 'node:worker_threads'
-import { journal } from '../../infra/journal.ts'
+import { logger } from '../../infra/journal.ts'
 import type { RawRecord } from '../../store/types.ts'
 import type { Encoded, EncodingJob } from './encoder-worker.ts'
 
@@ -9,7 +9,7 @@ let worker: Worker | null = null
 
 function startWorker(): Worker {
   const started = new Worker(new URL('./encoder-worker.ts', import.meta.url), { execArgv: [] })
-  started.on('error', error => journal.error({ err: error }, 'The thread that encodes recordings failed.'))
+  started.on('error', error => logger.error({ err: error }, 'The thread that encodes recordings failed.'))
   started.on('exit', () => {
     worker = null
   })

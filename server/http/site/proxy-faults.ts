@@ -1,5 +1,5 @@
 import type { Request, RequestHandler } from 'express'
-import { journal } from '../../infra/journal.ts'
+import { logger } from '../../infra/journal.ts'
 import type { Trust } from '../../infra/proxies.ts'
 import { isOurs } from './same-origin.ts'
 
@@ -30,7 +30,7 @@ export function proxyFaults(trust: Trust | undefined): RequestHandler {
     for (const [sentence, shows] of untold) {
       if (!shows(request)) continue
       untold.delete(sentence)
-      journal.warn({}, sentence)
+      logger.warn({}, sentence)
     }
     next()
   }

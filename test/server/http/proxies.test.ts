@@ -1,7 +1,7 @@
 import { request } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { journal } from '#server/infra/journal.ts'
+import { logger } from '#server/infra/journal.ts'
 import { classOf, serve } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 
@@ -39,7 +39,7 @@ test('reports a rewritten Host header and logs it once, and accepts X-Forwarded-
   // Restart, because the tests above have already triggered the one-time warning.
   await served.stop()
   served = await serve({ basePath: '/cs/netsplit' })
-  const warn = vi.spyOn(journal, 'warn').mockImplementation(() => {})
+  const warn = vi.spyOn(logger, 'warn').mockImplementation(() => {})
   const headers = { host: 'inner:2567', origin: 'https://school.example' }
   for (let n = 0; n < 2; n++) expect(await open(headers)).toMatch(/^403 .*school\.example.*inner:2567.*proxy.*Host/)
   expect(warn.mock.calls).toEqual([[{}, expect.stringContaining('change the Host header')]])

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { newSeatToken, newSecret } from '#server/infra/secrets.ts'
-import { journalTo, readable } from '#server/infra/journal.ts'
+import { createLogger, readable } from '#server/infra/journal.ts'
 import type { About } from '#server/infra/journal.ts'
 
-const told = (tell: (journal: ReturnType<typeof journalTo>) => void, level = 'info'): string => {
+const told = (tell: (logger: ReturnType<typeof createLogger>) => void, level = 'info'): string => {
   let lines = ''
   tell(
-    journalTo(line => {
+    createLogger(line => {
       lines += line
     }, level),
   )
@@ -15,9 +15,9 @@ const told = (tell: (journal: ReturnType<typeof journalTo>) => void, level = 'in
 
 describe('the logger', () => {
   test('writes JSON with the time and fields, and drops messages below the level', () => {
-    const lines = told(journal => {
-      journal.debug({}, 'Small talk.')
-      journal.warn({ class: 'ABC234', cluster: 1, seat: 2 }, 'A seat is empty.')
+    const lines = told(logger => {
+      logger.debug({}, 'Small talk.')
+      logger.warn({ class: 'ABC234', cluster: 1, seat: 2 }, 'A seat is empty.')
     })
     expect(JSON.parse(lines)).toEqual({
       level: 'warn',
@@ -38,17 +38,17 @@ describe('the logger', () => {
       cause: token,
     })
     const careless = { secret: 'plain', student: { name: 'Ada', token: 'plain' }, err: error } as About
-    const lines = told(journal => {
-      journal.error(careless, `Asked with ${token} at postgres://me:${password}@db/netsplit`)
-      journal.error({ err: `two lines:\n${secret}\t${secret}` }, `and\n${secret}`)
-      journal.error({ err: `GET /replay/${secret}?token=${token}` }, secret)
+    const lines = told(logger => {
+      logger.error(careless, `Asked with ${token} at postgres://me:${password}@db/netsplit`)
+      logger.error({ err: `two lines:\n${secret}\t${secret}` }, `and\n${secret}`)
+      logger.error({ err: `GET /replay/${secret}?token=${token}` }, secret)
     })
     for (const hidden of [secret, token.slice(-24), password, 'Ada', 'plain']) expect(lines).not.toContain(hidden)
     expect(lines).toContain('There is a recording [hidden] already')
   })
 
   test("formats a line for a terminal, with the error's stack below it", () => {
-    const line = told(journal => journal.error({ class: 'ABC234', seat: 2, err: new Error('no') }, 'It failed.'))
+    const line = told(logger => logger.error({ class: 'ABC234', seat: 2, err: new Error('no') }, 'It failed.'))
     expect(readable(line)).toMatch(/^\d\d:\d\d:\d\d error class ABC234, seat 2: It failed\.\nError: no\n {4}at /)
   })
 })

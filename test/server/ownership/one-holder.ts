@@ -29,7 +29,7 @@ export interface Ownership {
  */
 export function judgeOwnership(journals: readonly string[]): Ownership {
   const lines = journals
-    .flatMap(journal => journal.split('\n'))
+    .flatMap(logger => logger.split('\n'))
     .filter(line => line.startsWith('{'))
     .map(line => JSON.parse(line) as Line)
     .filter(({ server }) => server !== undefined)
