@@ -4,7 +4,7 @@
 import { reachableAddresses } from './infra/reachable-hosts.ts'
 import { logger } from './infra/journal.ts'
 import { trustIn } from './infra/proxies.ts'
-import { KEEP_DAYS_MAX, KEEP_DAYS_USUAL } from './ownership/retention.ts'
+import { KEEP_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import { startServer } from './start.ts'
 import type { Running } from './start.ts'
 import { StoreError } from './store/types.ts'
@@ -98,7 +98,7 @@ const host = process.env['HOST'] ?? '0.0.0.0'
 // An empty value means unset, because Compose files cannot omit a variable conditionally.
 const trustedProxies = proxiesOf(process.env['TRUSTED_PROXIES'])
 const address = addressOf(process.env['PEER_ADDRESS'])
-const keepDays = keepDaysOf(process.env['KEEP_DAYS'] || String(KEEP_DAYS_USUAL))
+const keepDays = keepDaysOf(process.env['KEEP_DAYS'] || String(DEFAULT_RETENTION_DAYS))
 const basePath = basePathOf(process.env['BASE_PATH'])
 const databaseUrl = process.env['DATABASE_URL'] === '' ? undefined : process.env['DATABASE_URL']
 

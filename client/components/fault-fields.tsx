@@ -53,8 +53,8 @@ export function FormField({ field, value, nodes, resolved, unled, onChange }: Fo
       return (
         <Slider
           label={field.label}
-          min={field.least}
-          max={field.most}
+          min={field.min}
+          max={field.max}
           step={field.step}
           value={Number(value)}
           text={field.unit === '' ? formatNumber(Number(value)) : numberText(field, Number(value))}

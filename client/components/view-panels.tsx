@@ -132,8 +132,8 @@ function IntervalsPanel({ panel: { title, fromMs, toMs, of } }: { panel: Extract
   )
 }
 
-function WaitsPanel({ panel: { title, legend, mostMs, rows } }: { panel: Extract<Panel, { kind: 'waits' }> }) {
-  const percent = (ms: number): string => `${Math.min(100, (100 * ms) / mostMs)}%`
+function WaitsPanel({ panel: { title, legend, maxMs, rows } }: { panel: Extract<Panel, { kind: 'waits' }> }) {
+  const percent = (ms: number): string => `${Math.min(100, (100 * ms) / maxMs)}%`
   return (
     <section class="view-panel">
       <h3>{title}</h3>

@@ -5,9 +5,9 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 
 /** Encodes the settings of a practice round in the page's URL, so that the same URL gives the same round. */
 
-const SEED_MOST = 999_999
-export const freshSeed = (): number => 1 + Math.floor(Math.random() * SEED_MOST)
-export const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed >= 1 && seed <= SEED_MOST
+const SEED_MAX = 999_999
+export const freshSeed = (): number => 1 + Math.floor(Math.random() * SEED_MAX)
+export const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed >= 1 && seed <= SEED_MAX
 export const LENGTHS: readonly number[] = [2, 3, 5, 10]
 
 /** Parses a query string such as `?mission=heartbeat&seed=7`. Omits missing and invalid values. */

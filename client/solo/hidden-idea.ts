@@ -27,7 +27,7 @@ export interface Hidden {
 }
 
 /** With fewer single-node misconceptions than this, cluster-wide ones are candidates too. */
-const IDEAS_LEAST = 2
+const CANDIDATES_MIN = 2
 
 /** Returns the ids of the misconceptions that a single peer may hold in this mission. */
 export function ideasOf(mission: Mission): string[] {
@@ -35,11 +35,11 @@ export function ideasOf(mission: Mission): string[] {
   const own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, showsInOne }]) =>
     heldBy === 'one' || showsInOne === true ? id : [],
   )
-  return own.length < IDEAS_LEAST ? all : own
+  return own.length < CANDIDATES_MIN ? all : own
 }
 
 /** Fewest clues that a round must produce. */
-export const CLUES_LEAST = 2
+export const CLUES_MIN = 2
 
 /** A practice round before a misconception is assigned. */
 export interface Undealt {
@@ -85,9 +85,9 @@ export function hiddenOf(round: Undealt): Hidden | null {
     for (const node of shuffled(nodeIds(round.settings.nodes).slice(1))) {
       const hidden = { node, belief }
       const played = cluesIn(round, hidden, 'bot')
-      const clues = played < CLUES_LEAST ? 0 : Math.min(played, cluesIn(round, hidden, 'student'))
-      if (clues > CLUES_LEAST) return hidden
-      if (clues === CLUES_LEAST) barely ??= hidden
+      const clues = played < CLUES_MIN ? 0 : Math.min(played, cluesIn(round, hidden, 'student'))
+      if (clues > CLUES_MIN) return hidden
+      if (clues === CLUES_MIN) barely ??= hidden
     }
   return barely
 }

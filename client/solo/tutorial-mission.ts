@@ -118,7 +118,7 @@ export const tutorialMission: Mission<Hello> = {
   version: 1,
   title: say.title,
   lesson: { brief: '', ruleCard: { title: say.title, rules: say.rules }, runbook: [], questions: [], glossary: {} },
-  nodes: { min: 3, usual: 3, max: 3 },
+  nodes: { min: 3, defaultCount: 3, max: 3 },
   timings: () => ({ patienceMs: PATIENCE_MS }),
   speed: () => 1,
   latency: { shape: 'log-normal', medianMs: 1_600, leastMs: 1_200, mostMs: 2_500 },

@@ -67,11 +67,11 @@ export function shareAtLine(from: Spot, to: Spot, line: readonly [Point, Point],
 
 /** Spacing of packets that are queued on one link. Packets beyond the last slot share it. */
 const placePx = 11
-const placesMost = 6
+const QUEUE_SLOTS_MAX = 6
 
 /** Moves a held packet to its slot in the queue: the first at the end of the path, the others behind it. */
 export function queueAt(packet: StagePacket, place: number, flight: Flight): void {
-  const back = Math.min(place, placesMost) * placePx * (packet.waits === 'far' ? -1 : 1)
+  const back = Math.min(place, QUEUE_SLOTS_MAX) * placePx * (packet.waits === 'far' ? -1 : 1)
   flight.x += Math.cos(flight.angle) * back
   flight.y += Math.sin(flight.angle) * back
 }

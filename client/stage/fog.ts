@@ -26,13 +26,13 @@ const distance = (x: number, y: number): number => Math.sqrt(x * x + y * y)
 
 /** Returns the fog's density at a point, from 0 (clear) to 1 (opaque): the minimum over all clearings. */
 export function ignoranceAt(clearings: readonly Clearing[], x: number, y: number): number {
-  let least = 1
+  let density = 1
   for (const clearing of clearings)
-    least = Math.min(
-      least,
+    density = Math.min(
+      density,
       smooth(clearing.innerPx, clearing.outerPx, distance((x - clearing.x) / (clearing.stretch ?? 1), y - clearing.y)),
     )
-  return least
+  return density
 }
 
 /** Rounds a peer's freshness to the fog's steps, so that the fog is repainted only when it would look different. */

@@ -3,7 +3,7 @@ import { nodeAt, sidesOfLine } from './layout.ts'
 import type { Spot, StageOptions, StagePacket, StageScene } from './scene.ts'
 
 /** A shorter drag is treated as accidental. */
-const linePxLeast = 30
+const DRAG_PX_MIN = 30
 
 export interface Point {
   x: number
@@ -57,7 +57,7 @@ export function followPointer(
   }
   /** Returns the two sides of the dragged line, or null if it is too short or separates nothing. */
   const partedBy = (to: Point): [string[], string[]] | null =>
-    from && Math.hypot(to.x - from.x, to.y - from.y) > linePxLeast ? sidesOfLine(spots(), from, to) : null
+    from && Math.hypot(to.x - from.x, to.y - from.y) > DRAG_PX_MIN ? sidesOfLine(spots(), from, to) : null
   const aimAt = (sides: [string[], string[]] | null): void => {
     const key = JSON.stringify(sides)
     if (key !== aimed) options.onAimCut?.(sides)

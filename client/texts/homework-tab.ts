@@ -19,7 +19,7 @@ export const english = {
     title: 'Set homework',
     lead: 'Each student plays one round alone against bots, as often as they like, and then fills in your worksheets about it.',
     level: 'How much they do',
-    sheets: (most: number) => `Worksheets, at most ${most}`,
+    sheets: (max: number) => `Worksheets, at most ${max}`,
     done: 'This class has done it before.',
     seedNote: 'All students meet the same network.',
     set: 'Set it, and show its address',
@@ -62,7 +62,7 @@ export const english = {
     check: 'Check and put in',
     files: 'Choose files',
     none: 'There is no code in it. A code begins with NSPLIT and ends with TILPSN.',
-    tooMuch: (most: number) => `That is too much at once. Put in at most ${most} codes at a time.`,
+    tooMuch: (max: number) => `That is too much at once. Put in at most ${max} codes at a time.`,
     sum: (filed: number, refused: number, asking: number, waiting: number) =>
       `Put in: ${filed}. Refused: ${refused}. For you to decide: ${asking}.${waiting > 0 ? ` Still to play: ${waiting}.` : ''}`,
     nth: (n: number) => `Code ${n}`,

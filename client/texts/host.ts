@@ -15,7 +15,7 @@ export const english = {
     title: 'Open a class',
     words: 'You get a code for the wall. Students join with it; no accounts.',
     field: 'Name of the class',
-    usual: 'Distributed systems',
+    defaultName: 'Distributed systems',
     button: 'Open the class',
   },
   noSecret: {

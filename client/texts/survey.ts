@@ -27,7 +27,7 @@ export const english = {
     notBegun: 'Not begun.',
     open: (answered: number): string => `Open. Answers so far: ${answered}.`,
     closed: (answered: number): string => `Closed. Answers: ${answered}.`,
-    tooFew: (least: number): string => `Sums are shown once it is closed, with ${least} answers or more.`,
+    tooFew: (min: number): string => `Sums are shown once it is closed, with ${min} answers or more.`,
     start: 'Open',
     reopen: 'Open again',
     end: 'Close it',

@@ -52,8 +52,8 @@ export const english = {
     early:
       'Who skips the rest of a round lets its decisions pass, and they count. Late work is flagged, and loses nothing.',
     kept: 'This browser remembers your numbers for this class.',
-    wrong: (most: number): string => `Type a number from 0 to ${most}, with two decimals at most.`,
-    usual: 'Back to the usual numbers',
+    wrong: (max: number): string => `Type a number from 0 to ${max}, with two decimals at most.`,
+    restoreDefaults: 'Back to the usual numbers',
   },
   gradebook: {
     title: 'Gradebook',

@@ -1,7 +1,7 @@
-import { MINUTES_USUAL } from '#shared/classroom/round-length.ts'
+import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { formClusters } from '#shared/classroom/seats.ts'
 import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
-import { CLUSTER_SIZE_MAX, STAND_IN_S_USUAL } from '#shared/classroom/limits.ts'
+import { CLUSTER_SIZE_MAX, STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { LobbyCluster, LobbySeat } from '#shared/wire/lobby.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
@@ -27,7 +27,7 @@ export function lobbyFields({ id, record, round, here, residency: { readback } }
     scenario: record.setUp.scenario,
     level: record.setUp.level,
     clusterSize: record.setUp.clusterSize,
-    minutes: record.setUp.minutes ?? MINUTES_USUAL,
+    minutes: record.setUp.minutes ?? ROUND_MINUTES_DEFAULT,
     sameLuck: record.setUp.sameLuck === true,
     chosen: JSON.stringify(record.setUp.chosen ?? {}),
     position: record.setUp.position ?? '',
@@ -42,7 +42,7 @@ export function lobbyFields({ id, record, round, here, residency: { readback } }
     shown: record.shown === undefined ? '' : JSON.stringify(record.shown),
     sharedLaptops: record.sharedLaptops === true,
     scoresLive: record.scoresLive === true,
-    standInAfterS: record.standInAfterS ?? STAND_IN_S_USUAL,
+    standInAfterS: record.standInAfterS ?? STAND_IN_S_DEFAULT,
   }
 }
 

@@ -11,7 +11,9 @@ function fieldWords(field: FaultField): string {
     case 'node':
       return 'a node or a word'
     case 'integer':
-      return `a whole number from ${field.least} to ${field.most} ${field.unit}`.trimEnd() + `; usually ${field.usual}`
+      return (
+        `a whole number from ${field.min} to ${field.max} ${field.unit}`.trimEnd() + `; usually ${field.defaultValue}`
+      )
     case 'choice':
       return `one of ${field.options.join(', ')}`
   }

@@ -118,7 +118,7 @@ export function requestOf(args: readonly string[]): SimRequest | null {
   const { position } = values
   const nodes =
     values.nodes === undefined
-      ? (positionOf(mission, position)?.nodes ?? mission.nodes.usual)
+      ? (positionOf(mission, position)?.nodes ?? mission.nodes.defaultCount)
       : whole('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
   const wrong = wrongPosition(mission, position, nodes)
   if (wrong !== null) throw new UsageError(wrong)

@@ -47,10 +47,10 @@ function complaint(message: string): string {
 }
 
 /** Parses an option's value as an integer from `min` to `max`, inclusive. Throws `UsageError` otherwise. */
-export function whole(option: string, text: string, least: number, most: number): number {
+export function whole(option: string, text: string, min: number, max: number): number {
   const value = /^[0-9]+$/.test(text) ? Number(text) : NaN
-  if (Number.isSafeInteger(value) && value >= least && value <= most) return value
-  throw new UsageError(`--${option} must be a whole number from ${least} to ${most}, not ${JSON.stringify(text)}.`)
+  if (Number.isSafeInteger(value) && value >= min && value <= max) return value
+  throw new UsageError(`--${option} must be a whole number from ${min} to ${max}, not ${JSON.stringify(text)}.`)
 }
 
 /** Returns `text` if it is one of `names`. Throws `UsageError` otherwise. */

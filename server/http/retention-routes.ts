@@ -90,20 +90,20 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
     const untilMs = keeping?.keepUntilMs ?? null
     // A date this near is reported as the default: it was set only for a share link or homework, or a chosen year has
     // almost passed.
-    const isUsual =
+    const isDefault =
       untilMs === null ||
       untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkEndMs(recordOf(row), wallMs()) ?? 0)
     const hasWork = (await store.sizeOfWork(row.classId)).handedIn > 0
     const keepDays = hasWork ? keepWorkDaysOf(classes.keepDays) : classes.keepDays
-    const usualMs = (keeping?.usedAtMs ?? wallMs()) + keepDays * DAY_MS
+    const defaultExpiryMs = (keeping?.usedAtMs ?? wallMs()) + keepDays * DAY_MS
     response.json({
       keepDays,
       named: recordOf(row) !== null,
       open: row.open,
-      keep: isUsual ? 'usual' : untilMs === WITHOUT_END_MS ? 'always' : 'year',
+      keep: isDefault ? 'usual' : untilMs === WITHOUT_END_MS ? 'always' : 'year',
       backUntilMs: typeof keeping?.binnedAtMs === 'number' ? keeping.binnedAtMs + BIN_MS : null,
       doubt: classes.clock.doubt,
-      deletedAtMs: untilMs === WITHOUT_END_MS ? null : Math.max(usualMs, untilMs ?? 0),
+      deletedAtMs: untilMs === WITHOUT_END_MS ? null : Math.max(defaultExpiryMs, untilMs ?? 0),
     } satisfies ClassKeeping)
   }
 }

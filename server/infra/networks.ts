@@ -48,7 +48,7 @@ export function ofHeaviestNetwork<T extends { readonly network: string }>(
 ): T[] {
   const weights = new Map<string, number>()
   for (const one of all) weights.set(one.network, (weights.get(one.network) ?? 0) + weightOf(one))
-  const most = Math.max(...weights.values())
-  const heaviest = all.find(({ network }) => weights.get(network) === most)?.network
+  const maxWeight = Math.max(...weights.values())
+  const heaviest = all.find(({ network }) => weights.get(network) === maxWeight)?.network
   return all.filter(({ network }) => network === heaviest)
 }

@@ -48,20 +48,20 @@ export class WindowCounter {
 
 /** A token bucket that holds `capacity` tokens and is refilled at `perSecond`. It starts full. */
 export class TokenBucket {
-  readonly #most: number
+  readonly #capacity: number
   readonly #perSecond: number
   #left: number
   #atMs: number
 
-  constructor(most: number, perSecond: number, nowMs: number) {
-    this.#most = most
+  constructor(capacity: number, perSecond: number, nowMs: number) {
+    this.#capacity = capacity
     this.#perSecond = perSecond
-    this.#left = most
+    this.#left = capacity
     this.#atMs = nowMs
   }
 
   take(nowMs: number): boolean {
-    this.#left = Math.min(this.#most, this.#left + ((nowMs - this.#atMs) * this.#perSecond) / 1_000)
+    this.#left = Math.min(this.#capacity, this.#left + ((nowMs - this.#atMs) * this.#perSecond) / 1_000)
     this.#atMs = nowMs
     if (this.#left < 1) return false
     this.#left--

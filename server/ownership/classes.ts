@@ -15,7 +15,7 @@ import { whoGivesWay } from './giving-way.ts'
 import type { Lease } from './lease.ts'
 import { restoreClass } from './restore.ts'
 import { DAY_MS, WallClock } from './wall-clock.ts'
-import { forgetOldClasses, forgetOldShares, KEEP_DAYS_USUAL, keepWorkDaysOf } from './retention.ts'
+import { forgetOldClasses, forgetOldShares, DEFAULT_RETENTION_DAYS, keepWorkDaysOf } from './retention.ts'
 import type { ServerParts, Timing } from './restore.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -76,7 +76,7 @@ export class Classes {
     store: Store,
     timing: Timing,
     lease: Lease | null = null,
-    keepDays = KEEP_DAYS_USUAL,
+    keepDays = DEFAULT_RETENTION_DAYS,
     clock = new WallClock(store),
   ) {
     this.keepDays = keepDays

@@ -23,12 +23,12 @@ export interface Occupant {
  * have no students and no rounds played.
  */
 export function whoGivesWay<T extends Occupant>(occupants: readonly T[], network: string): T | null {
-  const leastUsedFirst = occupants.toSorted(
+  const minUsedFirst = occupants.toSorted(
     (one, other) => one.students - other.students || Number(one.hasPlayed) - Number(other.hasPlayed),
   )
-  const idle = leastUsedFirst.find(({ isIdle, isAskedFor }) => isIdle && !isAskedFor)
+  const idle = minUsedFirst.find(({ isIdle, isAskedFor }) => isIdle && !isAskedFor)
   if (idle !== undefined) return idle
-  const largest = ofHeaviestNetwork(leastUsedFirst, () => 1)
+  const largest = ofHeaviestNetwork(minUsedFirst, () => 1)
   const isUnfair = largest.length > occupants.filter(one => one.network === network).length + 1
   return (
     largest.find(({ isIdle }) => isIdle) ??

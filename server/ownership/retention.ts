@@ -9,7 +9,7 @@ import { DAY_MS } from './wall-clock.ts'
 import type { WallClock } from './wall-clock.ts'
 
 /** Days after its last use until a class is deleted, unless `KEEP_DAYS` or its instructor overrides this. */
-export const KEEP_DAYS_USUAL = 30
+export const DEFAULT_RETENTION_DAYS = 30
 /** Retention for a class with submitted work: a term, plus the weeks in which grades may be queried. */
 const KEEP_WORK_DAYS = 180
 /** Days for which a class is retained after its homework is due, to allow late submissions. */
@@ -24,7 +24,7 @@ export const KEEP_LONGER_DAYS = 365
  * strict policy, and applies to these classes too.
  */
 export const keepWorkDaysOf = (keepDays: number): number =>
-  keepDays < KEEP_DAYS_USUAL ? keepDays : Math.max(keepDays, KEEP_WORK_DAYS)
+  keepDays < DEFAULT_RETENTION_DAYS ? keepDays : Math.max(keepDays, KEEP_WORK_DAYS)
 
 /**
  * Extra retention for an open class. Its owner closes it long before this ends, measuring against the same confirmed

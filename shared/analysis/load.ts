@@ -108,8 +108,8 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answer
 
 /** Returns how far each node is behind the most advanced one, in the mission's unit. */
 export function behindBy(state: LoadState, nodes: readonly NodeId[]): { [node: NodeId]: number } {
-  const most = Math.max(0, ...Object.values(state.at))
-  return Object.fromEntries(nodes.map(id => [id, most - (state.at[id] ?? 0)]))
+  const max = Math.max(0, ...Object.values(state.at))
+  return Object.fromEntries(nodes.map(id => [id, max - (state.at[id] ?? 0)]))
 }
 
 export const beats = ({ messages }: Measured): boolean =>

@@ -20,7 +20,7 @@ export const SAFETY_COST: { readonly [S in Severity]: number } = { severe: 12, l
  */
 const REACHABLE_SHARE = 0.5
 /** With fewer replies, the 99th percentile is the slowest reply and is labelled as such. */
-export const P99_ANSWERS_LEAST = 100
+export const P99_SAMPLES_MIN = 100
 
 interface Waiting {
   request: RequestId
@@ -250,6 +250,6 @@ export function publicScoreOf(
     safety,
     inTime,
     p99Ms,
-    few: served < P99_ANSWERS_LEAST,
+    few: served < P99_SAMPLES_MIN,
   }
 }

@@ -6,10 +6,10 @@ import { z } from 'zod'
 type Says = { error: string }
 
 /** Returns a schema for a list of at most `max` items. It checks the length first and stops at the first bad item. */
-export const boundedList = <T>(item: z.ZodType<T>, most: number, says: Says): z.ZodType<T[]> =>
+export const boundedList = <T>(item: z.ZodType<T>, max: number, says: Says): z.ZodType<T[]> =>
   z
     .array(z.unknown(), says)
-    .max(most, says)
+    .max(max, says)
     .transform((given, context) => {
       const items: T[] = []
       for (const [at, one] of given.entries()) {

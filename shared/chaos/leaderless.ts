@@ -21,17 +21,17 @@ export function watchLeaderless(mission: Pick<Mission, 'leading'>): {
 } {
   const leaders = watchLeaders(mission)
   let sinceMs: SimMs | null = 0
-  let most: Leaderless | null = null
+  let longestSoFar: Leaderless | null = null
   const upTo = (toMs: SimMs): Leaderless | null =>
-    sinceMs !== null && toMs - sinceMs > (most === null ? 0 : most.toMs - most.fromMs)
+    sinceMs !== null && toMs - sinceMs > (longestSoFar === null ? 0 : longestSoFar.toMs - longestSoFar.fromMs)
       ? { fromMs: sinceMs, toMs }
-      : most
+      : longestSoFar
   return {
     take(fact) {
       leaders.take(fact)
       const isLed = leaders.now().length > 0
       if (isLed && sinceMs !== null) {
-        most = upTo(fact.atMs)
+        longestSoFar = upTo(fact.atMs)
         sinceMs = null
       } else if (!isLed) sinceMs ??= fact.atMs
     },

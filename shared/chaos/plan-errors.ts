@@ -2,13 +2,13 @@ import type { Expected, FaultRefusal } from '../sim/model/refusals.ts'
 
 /** An error in a fault plan: a code and the values for its text. `path` names the field, e.g. `steps[2].type`. */
 export type PlanError =
-  | { code: 'text-too-long'; most: number }
+  | { code: 'text-too-long'; max: number }
   /** `reason` is the JSON parser's error message, or null if there is none. */
   | { code: 'not-json'; reason: string | null }
   | { code: 'wrong-shape' }
   | { code: 'other-format'; found: Found; reads: string }
   | { code: 'other-mission'; madeFor: string; mission: string }
-  | { code: 'too-long'; chars: number; most: number }
+  | { code: 'too-long'; chars: number; max: number }
   | { code: 'unknown-field'; path: string }
   /** `other` is the path of the other step with this name. */
   | { code: 'same-name'; path: string; other: string; name: string }

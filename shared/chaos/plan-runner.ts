@@ -45,8 +45,8 @@ export function inputOf(
   seed: Seed = world.seed,
 ): FaultInput {
   const fault = registry[planned.type]
-  const pick = (what: string, least: number, most: number): number =>
-    drawBetween(seed, `target ${what}`, hashText(id), 0, least, most)
+  const pick = (what: string, min: number, max: number): number =>
+    drawBetween(seed, `target ${what}`, hashText(id), 0, min, max)
   const params =
     fault === undefined
       ? planned.params

@@ -32,10 +32,10 @@ function must(expected: PlanExpected): { error: string } {
 /** Returns the expected value that an issue's message encodes, or null for one of Zod's built-in messages. */
 export const expectedBy = (message: string): PlanExpected | null => expectations.get(message) ?? null
 
-const whole = (least: number, most: number, says: { error: string }) => z.int(says).min(least, says).max(most, says)
+const whole = (min: number, max: number, says: { error: string }) => z.int(says).min(min, says).max(max, says)
 const ms = whole(0, TIME_MS_MAX, must({ code: 'whole', least: 0, most: TIME_MS_MAX, unit: 'ms' }))
-const wholeOrNull = (least: number, most: number, unit: string) =>
-  whole(least, most, must({ code: 'whole-or-null', least, most, unit })).nullable()
+const wholeOrNull = (min: number, max: number, unit: string) =>
+  whole(min, max, must({ code: 'whole-or-null', least: min, most: max, unit })).nullable()
 const word = (expected: PlanExpected) =>
   z.string(must(expected)).min(1, must(expected)).max(WORD_LENGTH_MAX, must(expected))
 const STEP_NAME = { code: 'step-name', most: WORD_LENGTH_MAX } as const

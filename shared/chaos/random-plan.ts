@@ -16,7 +16,7 @@ const LASTS_MS = [2_000, 60_000] as const
 const TRIES_MAX = 50
 
 /** Returns an integer from `min` to `max` inclusive, determined by the seed, `purpose` and `n`. */
-type Pick = (what: string, n: number, least: number, most: number) => number
+type Pick = (what: string, n: number, min: number, max: number) => number
 
 function sample(
   field: FaultField,
@@ -39,11 +39,11 @@ function sample(
     case 'node':
       return ids[pick(what, n, 0, ids.length - 1)] ?? ''
     case 'integer': {
-      const [least, most] = limit ?? []
+      const [min, max] = limit ?? []
       const wide =
-        typeof least === 'number' && typeof most === 'number'
-          ? ([Math.max(least, field.least), Math.min(most, field.most)] as const)
-          : ([field.least, field.most] as const)
+        typeof min === 'number' && typeof max === 'number'
+          ? ([Math.max(min, field.min), Math.min(max, field.max)] as const)
+          : ([field.min, field.max] as const)
       return pick(what, n, wide[0], wide[1])
     }
     case 'choice': {
@@ -88,7 +88,7 @@ export function monkeyPlan(
   fromMs: SimMs,
   untilMs: SimMs,
 ): PlanStep[] {
-  const pick: Pick = (what, n, least, most) => drawBetween(seed, `monkey ${what}`, n, 0, least, most)
+  const pick: Pick = (what, n, min, max) => drawBetween(seed, `monkey ${what}`, n, 0, min, max)
   const types = Object.keys(limits)
   const plan: PlanStep[] = []
   let atMs = fromMs
@@ -97,8 +97,8 @@ export function monkeyPlan(
     const type = types[pick('type', n, 0, types.length - 1)] ?? ''
     const fault = registry[type]
     assert(fault !== undefined, `the limits name a fault ${type}, and there is none`)
-    const [least, most] = limits[type]?.durationMs ?? LASTS_MS
-    const durationMs = pick('duration', n, Math.min(least, fault.durationMsMax), Math.min(most, fault.durationMsMax))
+    const [min, max] = limits[type]?.durationMs ?? LASTS_MS
+    const durationMs = pick('duration', n, Math.min(min, fault.durationMsMax), Math.min(max, fault.durationMsMax))
     if (atMs + durationMs > untilMs) break
     const params = paramsFor(type, fault, limits, n, pick, ids)
     if (params !== null) plan.push({ do: 'fault', id: `m${n}`, atMs, type, params, durationMs } satisfies PlannedFault)

@@ -14,7 +14,7 @@ export interface Cast {
   /** Absent if the mission has no roles, or before they are assigned. */
   roles?: Roles | undefined
   /** Returns an integer from `min` to `max` inclusive. The same `purpose` gives the same number. */
-  pick(what: string, least: number, most: number): number
+  pick(what: string, min: number, max: number): number
 }
 
 /** Draws `count` nodes from `from` without replacement, and returns them in seat order. */

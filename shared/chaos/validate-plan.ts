@@ -36,7 +36,7 @@ export interface PlanUse {
 /** Maximum length of the text to parse, in characters, including whitespace. */
 const TEXT_LENGTH_MAX = 65_536
 /** Default cluster size when no mission is known. */
-const NODES_USUAL = 5
+const DEFAULT_NODES = 5
 
 type Path = readonly (string | number)[]
 const pathText = (path: Path): string =>
@@ -108,7 +108,7 @@ export function readPlan(given: unknown, use: PlanUse = {}): ReadPlan {
 }
 
 function parsed(text: string): { ok: true; value: unknown } | { ok: false; error: PlanError } {
-  if (text.length > TEXT_LENGTH_MAX) return { ok: false, error: { code: 'text-too-long', most: TEXT_LENGTH_MAX } }
+  if (text.length > TEXT_LENGTH_MAX) return { ok: false, error: { code: 'text-too-long', max: TEXT_LENGTH_MAX } }
   try {
     return { ok: true, value: JSON.parse(text) }
   } catch (error) {
@@ -126,7 +126,7 @@ export function wrongPlan(plan: ChaosPlan, use: PlanUse = {}): PlanError | null 
   if (made !== undefined && use.mission !== undefined && made.id !== use.mission.id)
     return { code: 'other-mission', madeFor: made.id, mission: use.mission.id }
   const chars = JSON.stringify(plan).length
-  if (chars > PLAN_CHARS_MAX) return { code: 'too-long', chars, most: PLAN_CHARS_MAX }
+  if (chars > PLAN_CHARS_MAX) return { code: 'too-long', chars, max: PLAN_CHARS_MAX }
   const mission = use.mission ?? made
   const names = steps.map(idOf)
   for (const [place, step] of steps.entries()) {
@@ -177,10 +177,10 @@ function wrongStep(
 ): PlanError | null {
   const fault = Object.hasOwn(registry, step.type) ? registry[step.type] : undefined
   if (fault === undefined) return must([...path, 'type'], { code: 'one-of', options: Object.keys(registry) }, step.type)
-  const usual = nodeIds(nodes ?? mission?.nodes.usual ?? NODES_USUAL)
+  const defaultIds = nodeIds(nodes ?? mission?.nodes.defaultCount ?? DEFAULT_NODES)
   const word = wrongWord(fault, step, [...path, 'params'], mission)
   if (word !== null) return word
-  const error = wrongAt(fault, step, [...path, 'params'], usual)
+  const error = wrongAt(fault, step, [...path, 'params'], defaultIds)
   // A plan need not fit every cluster size: it may name a node that only large clusters have.
   const sizes =
     nodes === undefined
@@ -191,7 +191,7 @@ function wrongStep(
   if (error !== null && !sizes.some(size => wrongAt(fault, step, path, nodeIds(size)) === null)) return error
   const duration = wrongDuration(fault, step.durationMs)
   if (duration !== null) return refused([...path, 'durationMs'], duration)
-  const refusal = mission === undefined ? null : notAllowed(fault, resolved(fault, step, usual), mission)
+  const refusal = mission === undefined ? null : notAllowed(fault, resolved(fault, step, defaultIds), mission)
   return refusal === null ? null : refused([...path, 'type'], refusal)
 }
 
@@ -215,7 +215,7 @@ function wrongWord(fault: Fault, { params }: PlannedFault, path: Path, mission: 
 
 /** Resolves the selectors for validation, with the first node as leader and the lowest value for each random draw. */
 function resolved(fault: Fault, { params }: PlannedFault, ids: readonly NodeId[]): FaultParams {
-  return resolve(fault, params, { ids, leader: ids[0] ?? '', pick: (_what, least) => least })
+  return resolve(fault, params, { ids, leader: ids[0] ?? '', pick: (_what, min) => min })
 }
 
 const refused = (path: Path, refusal: FaultRefusal): PlanError => ({ code: 'refused', path: pathText(path), refusal })

@@ -5,7 +5,7 @@ import type { Seed } from '../sim/model/types.ts'
 import { no, yes } from './class-record.ts'
 import type { Change, ClassRecord, Playing, SetUp } from './class-record.ts'
 import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
-import { MINUTES_USUAL, minutesMost, simulatedMs } from './round-length.ts'
+import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from './round-length.ts'
 import { nextTurn, noteSeats } from './seatings.ts'
 import { atBestSeats, formClusters } from './seats.ts'
 import { positionOf, wrongPosition } from '../sim/model/shown/position.ts'
@@ -20,12 +20,12 @@ export function setUp(record: ClassRecord, wanted: SetUp): Change {
   if (record.phase === 'round' || record.phase === 'closed') return no('The mission can be chosen between rounds.')
   const mission = Object.hasOwn(scenarios, wanted.scenario) ? scenarios[wanted.scenario] : undefined
   if (mission === undefined) return no('There is no such mission.')
-  const least = Math.max(CLUSTER_SIZE_MIN, mission.nodes.min)
-  const most = Math.min(CLUSTER_SIZE_MAX, mission.nodes.max)
-  if (wanted.clusterSize < least || wanted.clusterSize > most)
-    return no(`A cluster of this mission has ${least} to ${most} nodes.`)
-  const longest = minutesMost(mission, wanted.level)
-  if ((wanted.minutes ?? MINUTES_USUAL) > longest)
+  const min = Math.max(CLUSTER_SIZE_MIN, mission.nodes.min)
+  const max = Math.min(CLUSTER_SIZE_MAX, mission.nodes.max)
+  if (wanted.clusterSize < min || wanted.clusterSize > max)
+    return no(`A cluster of this mission has ${min} to ${max} nodes.`)
+  const longest = maxRoundMinutes(mission, wanted.level)
+  if ((wanted.minutes ?? ROUND_MINUTES_DEFAULT) > longest)
     return no(`At ${wanted.level} a round of this mission lasts at most ${longest} minutes.`)
   const wrong =
     wrongPosition(mission, wanted.position, wanted.clusterSize) ??
@@ -72,7 +72,7 @@ export function startRound(
 ): Change {
   if (record.phase !== 'briefing') return no('A round starts from the briefing.')
   const round = record.round + 1
-  const { scenario: id, level, minutes = MINUTES_USUAL } = record.setUp
+  const { scenario: id, level, minutes = ROUND_MINUTES_DEFAULT } = record.setUp
   const mission = scenarios[id]
   if (mission === undefined) return no('There is no such mission.')
   const turns =

@@ -131,8 +131,8 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
     ...(keys === undefined ? {} : { keys }),
     setUp: {
       scenario: first?.id ?? '',
-      level: first?.usualLevel ?? 'L2',
-      clusterSize: first?.nodes.usual ?? CLUSTER_SIZE_MIN,
+      level: first?.defaultLevel ?? 'L2',
+      clusterSize: first?.nodes.defaultCount ?? CLUSTER_SIZE_MIN,
     },
   }
 }

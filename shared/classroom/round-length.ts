@@ -8,7 +8,7 @@ import { ROUND_MINUTES_MAX } from './limits.ts'
  */
 
 /** Default length of a round, in wall-clock minutes. */
-export const MINUTES_USUAL = 5
+export const ROUND_MINUTES_DEFAULT = 5
 /**
  * Maximum simulated length of a round: ten minutes at ten times normal speed. Seven nodes at the highest heartbeat rate
  * produce 300,000 facts in that time. A replay is limited to `REPLAY_FACTS_MAX`, and the server holds the facts of
@@ -17,7 +17,7 @@ export const MINUTES_USUAL = 5
 export const ROUND_MS_MAX = 6_000_000
 
 /** Returns the maximum length of a round in wall-clock minutes, for a mission and help level. */
-export const minutesMost = ({ speed }: Pick<Mission, 'speed'>, level: Level): number =>
+export const maxRoundMinutes = ({ speed }: Pick<Mission, 'speed'>, level: Level): number =>
   Math.min(ROUND_MINUTES_MAX, Math.floor(ROUND_MS_MAX / 60_000 / speed(level)))
 
 /** Converts wall-clock minutes to simulated ms at the mission's initial speed for `level`, capped at `ROUND_MS_MAX`. */

@@ -76,11 +76,11 @@ export interface Model<S extends Json = Json> {
 export interface ModelKind {
   title: string
   /** The default `init` for a file that gives none. */
-  usualInit: Json
+  defaultInit: Json
   /** Creates the model with an initial state. Does not throw: `init` must already have been validated. */
   make(init: Json): Model
   /** Returns the default `arg` for an operation that gives none. Without this method, the default is null. */
-  usualArg?(operation: Operation): Json
+  defaultArg?(operation: Operation): Json
   /** Returns an error message if `init` is invalid, otherwise null. */
   refuseInit(init: Json): string | null
   /** Returns an error message if the operation is invalid for this model, otherwise null. */

@@ -11,7 +11,7 @@ export interface Budget {
 }
 
 /** The default step budget. It suffices for any history from a class, and bounds the work on untrusted ones. */
-export const STEPS_USUAL = 20_000_000
+export const DEFAULT_STEPS = 20_000_000
 
 /** Counts down a budget. */
 export class Meter {

@@ -18,15 +18,15 @@ const expected: PlanErrorWords['expected'] = {
   'own-milestone': ({ position }) =>
     `ser un hito que esta ronda pueda alcanzar (este necesita la posición inicial ${position})`,
   'no-lock': () => 'ser algo que pueda ocurrir en esta misión (no tiene cerrojo)',
-  'step-name': ({ most }) => `ser un nombre de 1 a ${most} letras, cifras y guiones`,
-  line: ({ most }) => `ser una línea de 1 a ${most} caracteres`,
-  text: ({ most }) => `ser un texto de como mucho ${most} caracteres`,
-  list: ({ most }) => `ser una lista de como mucho ${most} valores`,
+  'step-name': ({ most: max }) => `ser un nombre de 1 a ${max} letras, cifras y guiones`,
+  line: ({ most: max }) => `ser una línea de 1 a ${max} caracteres`,
+  text: ({ most: max }) => `ser un texto de como mucho ${max} caracteres`,
+  list: ({ most: max }) => `ser una lista de como mucho ${max} valores`,
   'fault-name': () => 'ser el nombre de un fallo',
   'claim-name-or-null': () => 'ser el nombre de una garantía, o null',
   'mission-name-or-null': () => 'ser el nombre de una misión, o null',
-  fields: ({ most }) => `ser un objeto de como mucho ${most} campos`,
-  steps: ({ most }) => `ser una lista de como mucho ${most} pasos`,
+  fields: ({ most: max }) => `ser un objeto de como mucho ${max} campos`,
+  steps: ({ most: max }) => `ser una lista de como mucho ${max} pasos`,
   object: () => 'ser un objeto',
   'plain-value': () => 'ser un valor simple',
   'plain-values': () => 'ser un valor simple o una lista de ellos',
@@ -43,14 +43,14 @@ const spanish: PlanErrorWords = {
   expected,
   found,
   errors: {
-    'text-too-long': ({ most }) => `El plan tiene más de ${most} caracteres.`,
+    'text-too-long': ({ max }) => `El plan tiene más de ${max} caracteres.`,
     'not-json': ({ reason }) => `El plan no es JSON: ${reason ?? 'no se puede leer'}.`,
     'wrong-shape': () => 'El plan no tiene la forma esperada.',
     'other-format': ({ found: one, reads }) =>
       `${one.code === 'nothing' ? 'falta format' : `format es ${sentenceIn(found, one)}`}; este programa lee ${reads}.`,
     'other-mission': ({ madeFor, mission }) => `scenario: este plan se hizo para ${madeFor}, no para ${mission}.`,
-    'too-long': ({ chars, most }) =>
-      `steps: el plan tiene ${chars} caracteres sin blancos; a una clase se pueden enviar como mucho ${most}.`,
+    'too-long': ({ chars, max }) =>
+      `steps: el plan tiene ${chars} caracteres sin blancos; a una clase se pueden enviar como mucho ${max}.`,
     'unknown-field': ({ path }) => `${path}: no existe ese campo.`,
     'same-name': ({ path, other, name }) => `${path}: ${other} ya se llama ${JSON.stringify(name)}.`,
     circle: ({ path, names }) =>

@@ -5,12 +5,12 @@ import type { RefusalWords } from './refusals.ts'
 const units: { readonly [unit: string]: string } = { messages: 'mensajes' }
 
 const expected: RefusalWords['expected'] = {
-  whole: ({ least, most, unit }) =>
-    `ser un número entero de ${least} a ${most}${unit === '' ? '' : ` ${units[unit] ?? unit}`}`,
+  whole: ({ least: min, most: max, unit }) =>
+    `ser un número entero de ${min} a ${max}${unit === '' ? '' : ` ${units[unit] ?? unit}`}`,
   'one-of': ({ options }) => `ser uno de ${options.join(', ')}`,
   letter: ({ kinds }) => `ser un mensaje del tipo ${kinds.join(' o ')}`,
   boolean: () => 'ser true o false',
-  stamp: ({ numbers, most }) => `ser ${numbers} números enteros de 0 a ${most}: el reloj, y uno por nodo`,
+  stamp: ({ numbers, most: max }) => `ser ${numbers} números enteros de 0 a ${max}: el reloj, y uno por nodo`,
   nodes: ({ nodes, proper }) =>
     `nombrar algunos${proper ? ', no todos,' : ''} de los nodos ${nodes.join(', ')}, cada uno una vez`,
 }
@@ -27,11 +27,11 @@ export const spanish: RefusalWords = {
     'must-be': ({ name, expected: what }) => `${name} tiene que ${sentenceIn(expected, what) ?? 'ser otra cosa'}.`,
     'unknown-fault': ({ type }) => `No existe el fallo ${JSON.stringify(type)}.`,
     'fault-active': ({ id }) => `Ya actúa un fallo llamado ${JSON.stringify(id)}.`,
-    'too-many-faults': ({ most }) => `Actúan como mucho ${most} fallos a la vez.`,
+    'too-many-faults': ({ most: max }) => `Actúan como mucho ${max} fallos a la vez.`,
     'no-parameters': () => 'Los parámetros tienen que ser un objeto.',
     'unknown-parameter': ({ name }) => `Este fallo no tiene el parámetro ${JSON.stringify(name)}.`,
-    endless: ({ mostMs }) => `Este fallo necesita un final: dura como mucho ${mostMs} ms.`,
-    lasts: ({ mostMs }) => `Este fallo dura de 1 a ${mostMs} ms.`,
+    endless: ({ mostMs: maxMs }) => `Este fallo necesita un final: dura como mucho ${maxMs} ms.`,
+    lasts: ({ mostMs: maxMs }) => `Este fallo dura de 1 a ${maxMs} ms.`,
     lies: () => 'En esta misión un mensaje dañado siempre se ve y se tira: nadie miente.',
     'bent-clocks': () =>
       'En esta misión ningún reloj se tuerce a mitad de la ronda: su seguridad descansa en relojes que van bien.',

@@ -18,11 +18,11 @@ export interface RefusalWords {
 }
 
 const expected: RefusalWords['expected'] = {
-  whole: ({ least, most, unit }) => `be a whole number from ${least} to ${most}${unit === '' ? '' : ` ${unit}`}`,
+  whole: ({ least: min, most: max, unit }) => `be a whole number from ${min} to ${max}${unit === '' ? '' : ` ${unit}`}`,
   'one-of': ({ options }) => `be one of ${options.join(', ')}`,
   letter: ({ kinds }) => `be a message of kind ${kinds.join(' or ')}`,
   boolean: () => 'be true or false',
-  stamp: ({ numbers, most }) => `be ${numbers} whole numbers from 0 to ${most}: the clock, and one for each node`,
+  stamp: ({ numbers, most: max }) => `be ${numbers} whole numbers from 0 to ${max}: the clock, and one for each node`,
   nodes: ({ nodes, proper }) => `list some${proper ? ', not all,' : ''} of the nodes ${nodes.join(', ')}, each once`,
 }
 
@@ -37,11 +37,11 @@ export const english: RefusalWords = {
     'must-be': ({ name, expected: what }) => `${name} must ${sentenceIn(expected, what) ?? 'be something else'}.`,
     'unknown-fault': ({ type }) => `There is no fault ${JSON.stringify(type)}.`,
     'fault-active': ({ id }) => `A fault named ${JSON.stringify(id)} is active already.`,
-    'too-many-faults': ({ most }) => `At most ${most} faults at a time.`,
+    'too-many-faults': ({ most: max }) => `At most ${max} faults at a time.`,
     'no-parameters': () => 'The parameters must be an object.',
     'unknown-parameter': ({ name }) => `This fault has no parameter ${JSON.stringify(name)}.`,
-    endless: ({ mostMs }) => `This fault needs an end: at most ${mostMs} ms.`,
-    lasts: ({ mostMs }) => `This fault lasts from 1 to ${mostMs} ms.`,
+    endless: ({ mostMs: maxMs }) => `This fault needs an end: at most ${maxMs} ms.`,
+    lasts: ({ mostMs: maxMs }) => `This fault lasts from 1 to ${maxMs} ms.`,
     lies: () => 'In this mission a damaged message is always caught and thrown away: nobody lies.',
     'bent-clocks': () => 'In this mission no clock is bent in mid-round: its safety rests on clocks that run true.',
     'lost-writes': () =>

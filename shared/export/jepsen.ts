@@ -139,7 +139,7 @@ function typeOf(f: string, result: Json | undefined): EdnAnswer['type'] {
  */
 function startOf({ model, init }: HistorySpec<Shape>): { f: string; value: string }[] | null {
   if (model === 'register' || model === 'cas-register') return [{ f: 'write', value: dataOf(init) }]
-  if (sameJson(init, models[model]?.usualInit)) return []
+  if (sameJson(init, models[model]?.defaultInit)) return []
   switch (model) {
     case 'kv':
       return [{ f: 'put', value: edn(init) }]

@@ -56,10 +56,10 @@ export const includes = (value: unknown, node: NodeId): boolean => list(value).i
 /** Maximum duration of most faults, unless they last until healed. */
 const DURATION_MS_MAX = 600_000
 /** Default duration of most faults. */
-const DURATION_MS_USUAL = 30_000
+const DEFAULT_DURATION_MS = 30_000
 /** Duration settings of a fault that may either end by itself or last until healed. */
 export const lasting = {
-  durationMsUsual: DURATION_MS_USUAL,
+  defaultDurationMs: DEFAULT_DURATION_MS,
   durationMsMax: DURATION_MS_MAX,
   untilHealed: true,
 } as const

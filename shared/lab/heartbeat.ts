@@ -12,7 +12,7 @@ export interface LabSettings {
   intervalS: number
   /** The probability that a heartbeat is late, from 0 to 1. Its extra delay is uniform over `extraS`. */
   slowShare: number
-  extraS: readonly [least: number, most: number]
+  extraS: readonly [min: number, max: number]
   /** A node is suspected while its last heartbeat is older than this. */
   timeoutS: number
   pollS: number
@@ -43,13 +43,13 @@ export const LAB_LIMITS = {
 export function wrongLab(settings: LabSettings): string | null {
   for (const name of ['intervalS', 'slowShare', 'timeoutS', 'pollS', 'nodes'] as const) {
     const value = settings[name]
-    const [least, most] = LAB_LIMITS[name]
-    if (!(value >= least && value <= most)) return `${name} must be from ${least} to ${most}, not ${value}.`
+    const [min, max] = LAB_LIMITS[name]
+    if (!(value >= min && value <= max)) return `${name} must be from ${min} to ${max}, not ${value}.`
   }
-  const [least, most] = settings.extraS
+  const [min, max] = settings.extraS
   const [from, to] = LAB_LIMITS.extraS
-  if (!(least >= from && most <= to && least <= most))
-    return `extraS must be two times from ${from} to ${to}, the lesser first, not ${least} and ${most}.`
+  if (!(min >= from && max <= to && min <= max))
+    return `extraS must be two times from ${from} to ${to}, the lesser first, not ${min} and ${max}.`
   return Number.isInteger(settings.nodes) ? null : `nodes must be a whole number, not ${settings.nodes}.`
 }
 
@@ -74,14 +74,14 @@ const PHASE = hashText('lab phase')
 /** Returns a function that yields the successive gaps between a node's heartbeats, in whole microseconds. */
 export function gapsOf(settings: LabSettings, seed: Seed, node: number): () => number {
   const interval = micros(settings.intervalS)
-  const least = micros(settings.extraS[0])
-  const width = micros(settings.extraS[1]) - least
+  const min = micros(settings.extraS[0])
+  const width = micros(settings.extraS[1]) - min
   const late = Math.round(settings.slowShare * 4_294_967_296)
   let n = 0
   return () => {
     n++
     return drawHashed(seed, LATE, node, n) < late
-      ? interval + least + Math.floor((drawHashed(seed, EXTRA, node, n) / 4_294_967_296) * width)
+      ? interval + min + Math.floor((drawHashed(seed, EXTRA, node, n) / 4_294_967_296) * width)
       : interval
   }
 }
@@ -148,14 +148,13 @@ export function labCurve(
  * timeout, so the long-run rate is the mean excess divided by the mean gap (the renewal-reward theorem). The lesson's
  * settings give 1/45.
  */
-export function expectedShare({ intervalS, slowShare, extraS: [least, most], timeoutS }: LabSettings): number {
+export function expectedShare({ intervalS, slowShare, extraS: [min, max], timeoutS }: LabSettings): number {
   const beyond = (gapS: number): number => Math.max(0, gapS - timeoutS)
   const rest = timeoutS - intervalS
   // A late heartbeat's mean excess is the mean of max(0, extra - rest), with the extra delay uniformly distributed.
-  const from = Math.min(most, Math.max(least, rest))
-  const late =
-    most === least ? beyond(intervalS + least) : ((most - rest) ** 2 - (from - rest) ** 2) / (2 * (most - least))
-  const mean = intervalS + (slowShare * (least + most)) / 2
+  const from = Math.min(max, Math.max(min, rest))
+  const late = max === min ? beyond(intervalS + min) : ((max - rest) ** 2 - (from - rest) ** 2) / (2 * (max - min))
+  const mean = intervalS + (slowShare * (min + max)) / 2
   return ((1 - slowShare) * beyond(intervalS) + slowShare * Math.max(0, late)) / mean
 }
 

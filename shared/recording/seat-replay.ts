@@ -27,7 +27,7 @@ export interface TimedPage extends SeatPage {
 export interface Moment {
   snapshot: SelfSnapshot
   selfAt: ReadonlyMap<Seen, Self>
-  clockLeastMs: ClockMs
+  clockMinMs: ClockMs
 }
 
 /** A fact that the student saw, with its true simulated time. */
@@ -102,14 +102,14 @@ export class SeatReplay {
   #anew(fromMs: SimMs, page: TimedPage): SeatView {
     const { header } = this.#replayed.recording
     const sim = fromMs < 0 ? this.#runner.rewind() : this.#runner.to(fromMs)
-    const { past, clockLeastMs } = this.#until(fromMs)
+    const { past, clockMinMs } = this.#until(fromMs)
     const seen = past.map(one => one.seen)
     const view = new SeatView({ header, mission: missionOf(header), sim }, this.#seat, seen)
     page.at(Math.max(0, fromMs))
     // A snapshot has only the latest facts. Substitute all that a continuously connected student would have seen.
     view.tellAll({
       send: (_type, body) =>
-        page.anew({ snapshot: { ...(body as SelfSnapshot), seen }, selfAt: this.#selvesOf(past), clockLeastMs }),
+        page.anew({ snapshot: { ...(body as SelfSnapshot), seen }, selfAt: this.#selvesOf(past), clockMinMs }),
     })
     this.#view = view
     this.#atMs = fromMs
@@ -120,14 +120,14 @@ export class SeatReplay {
    * Returns the facts that the student's page held at `ms`: those since the node's last restart, and those in the
    * snapshot sent at that restart. Also returns the highest value that the clock showed before any jump.
    */
-  #until(ms: SimMs): { past: Past[]; clockLeastMs: ClockMs } {
+  #until(ms: SimMs): { past: Past[]; clockMinMs: ClockMs } {
     const {
       facts,
       recording: { header },
     } = this.#replayed
     const clock = trueClock(header.settings.clockOffsetsMs[this.#seat] ?? 0)
     const past: Past[] = []
-    let clockLeastMs = 0
+    let clockMinMs = 0
     let stoodMs: SimMs | null = null
     for (const n of this.#own) {
       const fact = facts[n] as Fact
@@ -135,7 +135,7 @@ export class SeatReplay {
       if (fact.kind === 'paused' || fact.kind === 'crashed') stoodMs ??= fact.atMs
       if (fact.kind === 'resumed' || fact.kind === 'restarted') stoodMs = null
       if (fact.kind === 'clock-bent') {
-        clockLeastMs = Math.max(clockLeastMs, clockAt(clock, stoodMs ?? fact.atMs))
+        clockMinMs = Math.max(clockMinMs, clockAt(clock, stoodMs ?? fact.atMs))
         bend(clock, fact.atMs, fact.byMs, fact.driftPpm)
       }
       const seen = visibleTo(fact, { kind: 'student', node: this.#node, clock })
@@ -146,7 +146,7 @@ export class SeatReplay {
       // The restart sent a new snapshot, so the page rendered all these facts with the node's state at that time.
       for (const one of past) one.atMs = fact.atMs
     }
-    return { past, clockLeastMs }
+    return { past, clockMinMs }
   }
 
   /** Returns the node's state at the arrival of each request that is open, or finished and still on screen. */

@@ -19,7 +19,7 @@ export function classOf(reports: readonly Report[]): ClassMetrics {
   const mean = (of: (metrics: ClusterMetrics) => number): number =>
     allMs === 0 ? 0 : sum(timed.map(({ metrics, weight }) => of(metrics) * weight)) / allMs
   const spread = (of: (metrics: ClusterMetrics) => Spread | null): Spread => ({
-    most: Math.max(0, ...timed.map(({ metrics }) => of(metrics)?.most ?? 0)),
+    max: Math.max(0, ...timed.map(({ metrics }) => of(metrics)?.max ?? 0)),
     mean: mean(metrics => of(metrics)?.mean ?? 0),
   })
   const degraded = reports.flatMap(({ metrics }) => metrics.earned.degraded ?? [])

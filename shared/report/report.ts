@@ -47,7 +47,7 @@ export type Latencies = { readonly [P in `${(typeof PERCENTILES)[number]}`]: num
 
 /** A maximum and a time-weighted mean. */
 export interface Spread {
-  most: number
+  max: number
   mean: number
 }
 

@@ -11,7 +11,7 @@ export interface Watch<R> {
 
 /** A piecewise-constant value that tracks its maximum and its time-weighted mean. */
 export class OverTime {
-  most = 0
+  max = 0
   #value = 0
   #sinceMs: SimMs = 0
   /** Its integral over time. */
@@ -22,7 +22,7 @@ export class OverTime {
     this.#area += this.#value * (atMs - this.#sinceMs)
     this.#value = value
     this.#sinceMs = atMs
-    this.most = Math.max(this.most, value)
+    this.max = Math.max(this.max, value)
   }
 
   /** The integral from the start to `endMs`. */
@@ -31,7 +31,7 @@ export class OverTime {
   }
 
   spread(endMs: SimMs): Spread {
-    return { most: this.most, mean: endMs === 0 ? 0 : this.areaUntil(endMs) / endMs }
+    return { max: this.max, mean: endMs === 0 ? 0 : this.areaUntil(endMs) / endMs }
   }
 }
 
@@ -39,7 +39,7 @@ export class OverTime {
 export function spreadOf(all: readonly OverTime[], endMs: SimMs): Spread {
   const area = all.reduce((sum, one) => sum + one.areaUntil(endMs), 0)
   return {
-    most: Math.max(0, ...all.map(({ most }) => most)),
+    max: Math.max(0, ...all.map(({ max }) => max)),
     mean: endMs === 0 || all.length === 0 ? 0 : area / (all.length * endMs),
   }
 }

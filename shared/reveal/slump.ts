@@ -5,7 +5,7 @@ import type { SimMs } from '../sim/model/types.ts'
 
 /** The search window is a fifth of the round. A loss below `POINTS_MIN` is attributed to random client arrivals. */
 const STEPS = COURSE_STEPS / 5
-const POINTS_LEAST = 4
+const POINTS_MIN = 4
 
 /**
  * Returns the window, if any, in which unserved clients put the cluster furthest behind the bots' reference score.
@@ -34,7 +34,7 @@ export function slumps(
       here: left.filter(one => one.node === node).length,
     }
   })
-    .filter(one => one.points >= POINTS_LEAST && one.unserved > 0)
+    .filter(one => one.points >= POINTS_MIN && one.unserved > 0)
     .toSorted((a, b) => b.points - a.points)
     .slice(0, 1)
 }

@@ -3,7 +3,7 @@ import { keepsDown } from '../faults/effects.ts'
 import { copyDisk, copyList } from '../sim/engine/disk.ts'
 import type { Disk } from '../sim/engine/disk.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import { LEAST } from '../sim/engine/dice.ts'
+import { MIN_RNG } from '../sim/engine/dice.ts'
 import { cloneJson } from '../sim/model/json.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -188,7 +188,7 @@ export class SeatView {
     const self = this.#copyOf(node.self, before)
     if (node.up) return self
     // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
-    const { memory } = this.#cluster.mission.state(self.id, self.peers, self.clockMs, self.timings, true, LEAST)
+    const { memory } = this.#cluster.mission.state(self.id, self.peers, self.clockMs, self.timings, true, MIN_RNG)
     return { ...self, memory: cloneJson(memory) }
   }
 

@@ -6,19 +6,19 @@
  */
 export function ddmin<T>(items: readonly T[], test: (some: readonly T[]) => boolean): readonly T[] {
   if (items.length === 0 || test([])) return []
-  let least = items
+  let smallest = items
   let chunks = 2
-  while (least.length >= 2) {
-    const smaller = smallerOf(least, Math.min(chunks, least.length), test)
+  while (smallest.length >= 2) {
+    const smaller = smallerOf(smallest, Math.min(chunks, smallest.length), test)
     if (smaller !== null) {
       chunks = smaller.kept === 'chunk' ? 2 : Math.max(chunks - 1, 2)
-      least = smaller.items
+      smallest = smaller.items
     } else {
-      if (chunks >= least.length) break
-      chunks = Math.min(chunks * 2, least.length)
+      if (chunks >= smallest.length) break
+      chunks = Math.min(chunks * 2, smallest.length)
     }
   }
-  return least
+  return smallest
 }
 
 /** Returns the first chunk that passes alone, or else the first complement of a chunk that passes, or null. */

@@ -96,7 +96,7 @@ export function wrongWith(mission: Mission, text: string, failure: Failure): str
 class Search {
   readonly mission: Mission
   readonly #failure: Failure
-  readonly #most: Size
+  readonly #maxSize: Size
   readonly #options: ShrinkOptions
   readonly #failed = new Set<string>()
   #round: Round | null = null
@@ -104,10 +104,10 @@ class Search {
   changed = false
   spent = false
 
-  constructor(mission: Mission, failure: Failure, most: Size, options: ShrinkOptions) {
+  constructor(mission: Mission, failure: Failure, maxSize: Size, options: ShrinkOptions) {
     this.mission = mission
     this.#failure = failure
-    this.#most = most
+    this.#maxSize = maxSize
     this.#options = options
   }
 
@@ -150,7 +150,7 @@ class Search {
     const shown = shownIn(this.mission, candidate, this.#failure)
     // With fewer faults the failure may come later. Reject a candidate that takes longer or has more facts than the
     // original. The `+ 1` is for the fact that ends the run.
-    if (shown === null || shown.atMs > this.#most.ms || shown.facts + 1 > this.#most.facts) return null
+    if (shown === null || shown.atMs > this.#maxSize.ms || shown.facts + 1 > this.#maxSize.facts) return null
     return cutAt(candidate, shown, DURATION_MS_MIN)
   }
 }

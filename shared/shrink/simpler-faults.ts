@@ -51,8 +51,8 @@ export function simplicityOf(input: FaultInput): Simplicity {
 /** Returns shorter variants of a fault: ending at `endMs`, and with half the duration. Each lasts at least 1 ms. */
 export function shorter(input: FaultInput, endMs: SimMs): FaultInput[] {
   const { durationMs, atMs } = input
-  const most = durationMs ?? registry[input.type]?.durationMsMax ?? 1
-  const lengths = [Math.min(most, endMs - atMs), Math.floor(most / 2)]
+  const max = durationMs ?? registry[input.type]?.durationMsMax ?? 1
+  const lengths = [Math.min(max, endMs - atMs), Math.floor(max / 2)]
   return lengths
     .filter(ms => ms >= 1 && (durationMs === null || ms < durationMs))
     .map(ms => ({ ...input, durationMs: ms }))

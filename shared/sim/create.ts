@@ -38,7 +38,7 @@ export function timingsOf(
     ? timings(level)
     : {
         ...timings(level),
-        ...Object.fromEntries(own.map(([name, { usual }]) => [name, chosen[name] ?? usual(nodes)])),
+        ...Object.fromEntries(own.map(([name, { defaultValue }]) => [name, chosen[name] ?? defaultValue(nodes)])),
         epoch: 1,
       }
 }
@@ -70,18 +70,18 @@ export const clockErrorMs = (timings: Timings): number =>
 export function wrongChoice(mission: Mission, nodes: number, chosen: Settings['chosen'] = {}): string | null {
   for (const [name, value] of Object.entries(chosen)) {
     const choice = Object.hasOwn(mission.choices ?? {}, name) ? mission.choices?.[name] : undefined
-    const [least, most] = name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.least ?? 1, choice?.most(nodes) ?? 0]
-    if (most < least) return `${mission.id} has no ${name} to choose.`
-    if (!Number.isInteger(value) || value < least || value > most)
-      return `${name} must be a whole number from ${least} to ${most}.`
+    const [min, max] = name === WRONG_COSTS ? [0, WRONG_COSTS_MAX] : [choice?.min ?? 1, choice?.max(nodes) ?? 0]
+    if (max < min) return `${mission.id} has no ${name} to choose.`
+    if (!Number.isInteger(value) || value < min || value > max)
+      return `${name} must be a whole number from ${min} to ${max}.`
   }
   return null
 }
 
 /** Returns an error message if the seed or the settings are invalid for this mission, otherwise null. */
 export function wrongSettings(mission: Mission, seed: Seed, settings: Settings): string | null {
-  const whole = (value: number, least: number, most: number): boolean =>
-    Number.isInteger(value) && value >= least && value <= most
+  const whole = (value: number, min: number, max: number): boolean =>
+    Number.isInteger(value) && value >= min && value <= max
   const { nodes } = settings
   if (!whole(seed, 0, Number.MAX_SAFE_INTEGER))
     return `The seed must be a whole number from 0 to ${Number.MAX_SAFE_INTEGER}.`

@@ -20,7 +20,7 @@ function wrong(field: FaultField, value: Json | undefined, ids: readonly NodeId[
     case 'node':
       return ids.includes(value as string) ? null : { code: 'one-of', options: ids }
     case 'integer':
-      return isWhole(value, field) ? null : { code: 'whole', least: field.least, most: field.most, unit: field.unit }
+      return isWhole(value, field) ? null : { code: 'whole', least: field.min, most: field.max, unit: field.unit }
     case 'choice':
       return field.options.includes(value as string) ? null : { code: 'one-of', options: field.options }
   }

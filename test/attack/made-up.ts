@@ -4,16 +4,16 @@ import { frameOf, messageOf, OPCODE } from './raw-line.ts'
 
 /** Generates WebSocket frames from a seed: nearly valid messages, which get deep into the server, and raw noise. */
 
-type Rng = (most: number) => number
+type Rng = (bound: number) => number
 
 /** Returns a seeded generator of integers below `bound`. */
 function createRng(seed: number): Rng {
   let state = seed | 0
-  return most => {
+  return bound => {
     state = (state + 0x6d2b79f5) | 0
     let mixed = Math.imul(state ^ (state >>> 15), 1 | state)
     mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed
-    return ((mixed ^ (mixed >>> 14)) >>> 0) % most
+    return ((mixed ^ (mixed >>> 14)) >>> 0) % bound
   }
 }
 

@@ -67,8 +67,8 @@ const wholes = (
     id,
     title,
     ms: median(ms),
-    leastMs: Math.min(...ms),
-    mostMs: Math.max(...ms),
+    minMs: Math.min(...ms),
+    maxMs: Math.max(...ms),
     cpuMs,
     hashedWords: cpuMs * wordsPerCpuMs,
   }
@@ -84,19 +84,19 @@ const limits = [
   {
     title: 'a million operations',
     took: `${Math.max(msOf('million'), msOf('millionWrong')).toFixed(0)} ms`,
-    most: `${MILLION_MS_MAX} ms`,
+    limit: `${MILLION_MS_MAX} ms`,
     ok: Math.max(msOf('million'), msOf('millionWrong')) <= MILLION_MS_MAX,
   },
   {
     title: 'any one history',
     took: `${aloneMs.toFixed(1)} ms`,
-    most: `${FIXTURE_MS_MAX} ms`,
+    limit: `${FIXTURE_MS_MAX} ms`,
     ok: aloneMs <= FIXTURE_MS_MAX,
   },
   {
     title: '99 of 100 events',
     took: `${us(eventP99Us)} microseconds`,
-    most: `${EVENT_P99_US_MAX} microseconds`,
+    limit: `${EVENT_P99_US_MAX} microseconds`,
     ok: online.every(({ verdict }) => verdict === 'fine') && eventP99Us <= EVENT_P99_US_MAX,
   },
 ]
@@ -110,7 +110,7 @@ print(
     outside: outside.length,
     wholes,
     alone,
-    firstMsMost: Math.max(...first),
+    firstMsMax: Math.max(...first),
     online,
     promised: { millionMs: MILLION_MS_MAX, fixtureMs: FIXTURE_MS_MAX, eventP99Us: EVENT_P99_US_MAX },
     limits,
@@ -118,9 +118,9 @@ print(
     ok: limits.every(({ ok }) => ok),
   },
   ['whole histories', 'ms', 'least', 'most', 'CPU ms', 'hashed words'],
-  wholes.map(({ title, ms, leastMs, mostMs, cpuMs, hashedWords }) => [
+  wholes.map(({ title, ms, minMs, maxMs, cpuMs, hashedWords }) => [
     title,
-    ...[ms, leastMs, mostMs, cpuMs].map(one => one.toFixed(1)),
+    ...[ms, minMs, maxMs, cpuMs].map(one => one.toFixed(1)),
     short(hashedWords),
   ]),
   [
@@ -137,11 +137,11 @@ print(
     'Event by event, 30 clients on 10 registers, microseconds an event (median, 99 of 100, 999 of 1,000, most):',
     ...online.map(
       one =>
-        `  ${one.title}: ${[one.medianUs, one.p99Us, one.p999Us, one.mostUs].map(us).join(', ')}; ${short(one.events)} events, ${one.verdict}; at most ${one.keptKb10.toFixed(0)} KB kept in 10 minutes, ${one.keptKb60.toFixed(0)} in an hour`,
+        `  ${one.title}: ${[one.medianUs, one.p99Us, one.p999Us, one.maxUs].map(us).join(', ')}; ${short(one.events)} events, ${one.verdict}; at most ${one.keptKb10.toFixed(0)} KB kept in 10 minutes, ${one.keptKb60.toFixed(0)} in an hour`,
     ),
     '',
     ...limits.map(
-      ({ title, took, most, ok }) => `Promised: ${title} in ${most}; took ${took}: ${ok ? 'ok' : 'NOT OK'}.`,
+      ({ title, took, limit, ok }) => `Promised: ${title} in ${limit}; took ${took}: ${ok ? 'ok' : 'NOT OK'}.`,
     ),
     ...(processorShare < PROCESSOR_SHARE_MIN
       ? [

@@ -136,7 +136,7 @@ function movedRows(what: string, { frames, drawMs, messages }: Moved): string[][
     ],
     [
       '    one drawing, ms (median, longest)',
-      drawMs.most === 0 ? 'nothing was drawn' : `${drawMs.p50.toFixed(1)}, ${drawMs.most.toFixed(1)}`,
+      drawMs.max === 0 ? 'nothing was drawn' : `${drawMs.p50.toFixed(1)}, ${drawMs.max.toFixed(1)}`,
       '',
       '',
       '',

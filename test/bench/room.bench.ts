@@ -35,11 +35,11 @@ function usageError(): never {
   process.exit(2)
 }
 
-function numberAfter(args: readonly string[], name: string, least: number, most: number): number | null {
+function numberAfter(args: readonly string[], name: string, min: number, max: number): number | null {
   const at = args.indexOf(name)
   if (at < 0) return null
   const value = Number(args[at + 1])
-  return Number.isInteger(value) && value >= least && value <= most ? value : usageError()
+  return Number.isInteger(value) && value >= min && value <= max ? value : usageError()
 }
 
 async function measure(args: readonly string[]): Promise<void> {

@@ -104,8 +104,8 @@ print(
   results.map(({ title, facts, cpu, timesReal, hashedWordsPerFact }) => [
     title,
     short(facts.median),
-    short(facts.least),
-    short(facts.most),
+    short(facts.min),
+    short(facts.max),
     short(cpu.median),
     short(timesReal.median),
     hashedWordsPerFact.toFixed(0),
@@ -117,7 +117,7 @@ print(
     '',
     'An hour under chaos in a process of its own, facts thrown away:',
     ...memoryLines(hour),
-    `Promised: under ${RSS_MB_MAX} MB and flat; it took ${memory.rssMbMost.toFixed(0)} MB, and what is in use grew by ${memory.growthMb.toFixed(2)} MB: ${memory.ok ? 'kept' : 'missed'}.`,
+    `Promised: under ${RSS_MB_MAX} MB and flat; it took ${memory.rssMbMax.toFixed(0)} MB, and what is in use grew by ${memory.growthMb.toFixed(2)} MB: ${memory.ok ? 'kept' : 'missed'}.`,
     ...(processorShare < PROCESSOR_SHARE_MIN
       ? [
           `This machine was busy: the bench had ${(processorShare * 100).toFixed(0)}% of a processor. Run it again when it is quiet; facts/CPU s hardly depend on that.`,

@@ -24,7 +24,13 @@ const results = []
 for (const mission of missions) {
   const { id } = mission
   const { reference } = inTurn({ reference: () => hashLoop(HASHED_WORDS) }, WARM_UPS, RUNS)
-  const plan: RoundPlan = { seed: 1, rules: 'good', nodes: mission.nodes.usual, durationMs: ROUND_MS, chaos: 'monkey' }
+  const plan: RoundPlan = {
+    seed: 1,
+    rules: 'good',
+    nodes: mission.nodes.defaultCount,
+    durationMs: ROUND_MS,
+    chaos: 'monkey',
+  }
   const crew = new Crew(THREADS)
   const beganMs = performance.now()
   const began = process.cpuUsage()

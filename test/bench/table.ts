@@ -11,8 +11,8 @@ export interface Run {
 /** Units of work per second, over several runs. */
 export interface Rate {
   median: number
-  least: number
-  most: number
+  min: number
+  max: number
   runs: number
 }
 
@@ -54,7 +54,7 @@ export function inTurn<K extends string>(
 /** Returns the work per second of some runs. The rate by CPU time is nearly independent of background load. */
 export function rateOf(runs: readonly Run[], clock: 'ms' | 'cpuMs' = 'ms'): Rate {
   const rates = runs.map(run => (run.work / run[clock]) * 1_000)
-  return { median: median(rates), least: Math.min(...rates), most: Math.max(...rates), runs: rates.length }
+  return { median: median(rates), min: Math.min(...rates), max: Math.max(...rates), runs: rates.length }
 }
 
 /** Stores the result, so that the JIT cannot eliminate the loop. */

@@ -70,7 +70,7 @@ async function measure(): Promise<void> {
         limitKb: LIMITS_KB.mission,
       })),
     ]
-    const most = Math.max(...visits.map(({ later }) => kbOf(later)))
+    const largestKb = Math.max(...visits.map(({ later }) => kbOf(later)))
     print(
       process.argv.includes('--json'),
       { bench: 'weight', results },
@@ -81,7 +81,10 @@ async function measure(): Promise<void> {
         String(limitKb),
         kb <= limitKb ? 'holds' : 'FALLS SHORT',
       ]),
-      ['', `One round needs ${most.toFixed(1)} KB at most. Its reveal is loaded later, while nobody waits for it.`],
+      [
+        '',
+        `One round needs ${largestKb.toFixed(1)} KB at most. Its reveal is loaded later, while nobody waits for it.`,
+      ],
     )
     process.exitCode = results.every(({ kb, limitKb }) => kb <= limitKb) ? 0 : 1
   } finally {

@@ -56,10 +56,10 @@ const SHORT_LIVED_FLAGS = [
   ].join()}`,
 ]
 
-const usualBrowser = (): string => findBrowser(browsers.headless) ?? browserPath('chromium')
+const defaultBrowserPath = (): string => findBrowser(browsers.headless) ?? browserPath('chromium')
 
 /** Launches a dedicated browser, preferring the headless shell. The caller closes it. */
-export function launch(executablePath = usualBrowser()): Promise<Browser> {
+export function launch(executablePath = defaultBrowserPath()): Promise<Browser> {
   return chromium.launch({ executablePath, args: FLAGS })
 }
 
@@ -71,7 +71,7 @@ let ours: Promise<Browser> | null = null
  */
 async function sharedBrowser(): Promise<Browser> {
   if (ours !== null && !(await ours).isConnected()) ours = null
-  ours ??= chromium.launch({ executablePath: usualBrowser(), args: [...FLAGS, ...SHORT_LIVED_FLAGS] })
+  ours ??= chromium.launch({ executablePath: defaultBrowserPath(), args: [...FLAGS, ...SHORT_LIVED_FLAGS] })
   return ours
 }
 

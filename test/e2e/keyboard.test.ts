@@ -28,8 +28,8 @@ async function withoutMouse(at: Site, path: string): Promise<Page> {
  * Presses Tab until an element whose name contains `wanted` has focus. Throws if any stop has no visible focus
  * indicator.
  */
-async function tabTo(page: Page, wanted: string, most = 80): Promise<void> {
-  for (let presses = 0; presses < most; presses++) {
+async function tabTo(page: Page, wanted: string, pressesMax = 80): Promise<void> {
+  for (let presses = 0; presses < pressesMax; presses++) {
     const { name, seen } = await page.evaluate(() => {
       const element = document.activeElement
       if (!(element instanceof HTMLElement) || element === document.body) return { name: '', seen: true }

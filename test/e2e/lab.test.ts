@@ -36,13 +36,13 @@ describe.skipIf(needs('chromium'))('the lab', () => {
 
   test('keeps the minimum delay at or below the maximum, whichever slider moves', async () => {
     const page = await at.visit('/lab')
-    const [least, most] = [
+    const [minSlider, maxSlider] = [
       page.getByRole('slider', { name: 'Late by at least' }),
       page.getByRole('slider', { name: 'Late by at most' }),
     ]
-    await least.fill('1.5')
-    expect([await least.inputValue(), await most.inputValue()]).toEqual(['1.5', '1.5'])
-    await most.fill('0.1')
-    expect([await least.inputValue(), await most.inputValue()]).toEqual(['0.1', '0.1'])
+    await minSlider.fill('1.5')
+    expect([await minSlider.inputValue(), await maxSlider.inputValue()]).toEqual(['1.5', '1.5'])
+    await maxSlider.fill('0.1')
+    expect([await minSlider.inputValue(), await maxSlider.inputValue()]).toEqual(['0.1', '0.1'])
   })
 })

@@ -11,7 +11,7 @@ export interface BrowserKind {
   variable: string
   /** Executable names to look for on `PATH`. */
   programs: readonly string[]
-  usualPlaces: readonly string[]
+  defaultPaths: readonly string[]
   debianPackage: string
   /** Playwright's downloadable build, or null if the tests need the stock browser. */
   playwrights: { id: string; path: () => string } | null
@@ -23,7 +23,7 @@ export const browsers = {
     variable: 'CHROMIUM_PATH',
     debianPackage: 'chromium',
     programs: ['google-chrome', 'google-chrome-stable', 'chromium', 'chromium-browser'],
-    usualPlaces: [
+    defaultPaths: [
       '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
       '/Applications/Chromium.app/Contents/MacOS/Chromium',
       'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
@@ -37,7 +37,7 @@ export const browsers = {
     variable: 'CHROMIUM_HEADLESS_PATH',
     debianPackage: 'chromium-headless-shell',
     programs: ['chromium-headless-shell', 'chrome-headless-shell'],
-    usualPlaces: [],
+    defaultPaths: [],
     playwrights: null,
   },
   firefox: {
@@ -45,7 +45,7 @@ export const browsers = {
     variable: 'FIREFOX_PATH',
     debianPackage: 'firefox-esr',
     programs: ['firefox-esr', 'firefox'],
-    usualPlaces: [
+    defaultPaths: [
       '/Applications/Firefox.app/Contents/MacOS/firefox',
       'C:\\Program Files\\Mozilla Firefox\\firefox.exe',
       'C:\\Program Files (x86)\\Mozilla Firefox\\firefox.exe',
@@ -72,7 +72,7 @@ export function findBrowser(browser: BrowserKind): string | null {
   if (named !== undefined && named !== '') return runnable(named) ? named : null
   const folders = (process.env['PATH'] ?? '').split(delimiter).filter(folder => folder !== '')
   const onPath = browser.programs.flatMap(program => folders.map(folder => join(folder, program)))
-  return [...onPath, ...browser.usualPlaces, ...playwrightsOwn(browser)].find(runnable) ?? null
+  return [...onPath, ...browser.defaultPaths, ...playwrightsOwn(browser)].find(runnable) ?? null
 }
 
 /**

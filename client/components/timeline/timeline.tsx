@@ -31,7 +31,7 @@ export interface TimelineProps {
   onViolation?: (key: string) => void
   label?: string
   /** Most rows of bands. Further overlapping bands share the last row. */
-  rowsMost?: number
+  rowsMax?: number
   children?: ComponentChildren
 }
 
@@ -72,7 +72,7 @@ export function Timeline({
   onSeek,
   onViolation,
   label = texts.timeline,
-  rowsMost = Infinity,
+  rowsMax = Infinity,
   children,
 }: TimelineProps) {
   const place = useRef<HTMLDivElement>(null)
@@ -83,7 +83,7 @@ export function Timeline({
   const violations = allViolations.filter(isIn)
   const ticks = readable(allTicks, durationMs / Math.max(1, width)).filter(isIn)
   const percent = (atMs: number) => `${Math.max(0, Math.min(1, (atMs - fromMs) / Math.max(1, durationMs))) * 100}%`
-  const rows = bandRows(bands).map(row => Math.min(row, rowsMost - 1))
+  const rows = bandRows(bands).map(row => Math.min(row, rowsMax - 1))
   const rowCount = Math.max(1, ...rows.map(row => row + 1))
   const seek = (event: PointerEvent) => {
     if (!onSeek || !(event.currentTarget instanceof HTMLElement)) return

@@ -47,13 +47,13 @@ export interface Link {
   close(): void
 }
 
-const retryMsLeast = 300
+const RETRY_MS_MIN = 300
 const retryGrowth = 1.6
 /**
  * Longest retry delay. A student is back within five seconds after the server or network recovers. The instructor, for
  * whom everybody waits, is back within three.
  */
-const retryMsMost = { student: 3_000, host: 1_500 } as const
+const RETRY_MS_MAX = { student: 3_000, host: 1_500 } as const
 /** Spreads the joins of a class whose laptops all wake at once. */
 const wakeSpreadMs = 250
 /**
@@ -147,7 +147,7 @@ export function connect(
     const onItsWay = verdict?.by === 'noClass' && met && noClassTries < noClassTriesMax
     if (verdict !== null && !onItsWay) return refuse(verdict.by, verdict.text)
     state.value = 'lost'
-    const waitMs = Math.min(retryMsMost[role], retryMsLeast * retryGrowth ** tries++)
+    const waitMs = Math.min(RETRY_MS_MAX[role], RETRY_MS_MIN * retryGrowth ** tries++)
     // Add jitter, because a whole class reconnects at once after a restart.
     retryTimer = setTimeout(open, waitMs * (0.5 + Math.random() / 2))
   }

@@ -59,7 +59,7 @@ export interface LocalLink extends Link {
   runOut(): void
 }
 
-const timerMsMost = 1_000
+const TIMER_MS_MAX = 1_000
 /** Shortest wall-clock interval between metrics messages. */
 const METRICS_INTERVAL_MS = 500
 
@@ -200,7 +200,7 @@ export function localLink(
     }
     const nextMs = Math.min(sim.nextAtMs() ?? durationMs, plan.nextAtMs() ?? durationMs, durationMs)
     const waitMs = pace.wallTimeAt(nextMs) - now()
-    if (waitMs < Infinity) timer = setTimeout(pump, Math.min(timerMsMost, Math.max(0, Math.ceil(waitMs))))
+    if (waitMs < Infinity) timer = setTimeout(pump, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(waitMs))))
   }
 
   const putNow = (input: Now): void => {

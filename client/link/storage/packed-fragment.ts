@@ -8,7 +8,7 @@ const TEXT_MAX = 65_536
 async function through(
   bytes: Uint8Array<ArrayBuffer>,
   stream: ReadableWritablePair<Uint8Array<ArrayBuffer>, BufferSource>,
-  most: number,
+  bytesMax: number,
 ): Promise<Uint8Array<ArrayBuffer> | null> {
   const parts: Uint8Array<ArrayBuffer>[] = []
   let length = 0
@@ -18,7 +18,7 @@ async function through(
     if (done) break
     length += value.length
     // Guard against decompression bombs.
-    if (length > most) {
+    if (length > bytesMax) {
       await reader.cancel()
       return null
     }

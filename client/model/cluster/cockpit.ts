@@ -111,7 +111,7 @@ export interface InstructorModel {
   times(message: ToClient['times'], wallMs: number): void
   runs(speed: number, wallMs: number): void
   /** Returns up to `limit` violations from all clusters, most severe first. */
-  feed(most: number): FeedItem[]
+  feed(limit: number): FeedItem[]
   /** Cancels the pending refresh. */
   close(): void
 }
@@ -181,12 +181,12 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
       for (const one of clusters) one.clock.runs(next, wallMs)
       changed()
     },
-    feed(most) {
+    feed(limit) {
       const all = clusters.flatMap(({ cluster, name, above: { violations } }) =>
         violations.map(violation => ({ ...violation, cluster, clusterName: name })),
       )
       return worstFirst(all)
-        .slice(0, most)
+        .slice(0, limit)
         .map((violation): FeedItem => {
           const invariant = mission.invariants[violation.invariant]
           return {

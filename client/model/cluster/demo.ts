@@ -15,7 +15,7 @@ const DEMO_MS = 180_000
 export function demoScenes(mission: Mission): (forMs: number) => StageScene {
   const { inputs, settings } = playRound(
     mission,
-    { seed: SEED, nodes: mission.nodes.usual, durationMs: DEMO_MS, rules: 'good', chaos: 'default' },
+    { seed: SEED, nodes: mission.nodes.defaultCount, durationMs: DEMO_MS, rules: 'good', chaos: 'default' },
     () => {},
   )
   const begin = (lap: number) => {

@@ -39,7 +39,7 @@ const none: StagePacket[] = []
 const WHOLE = [0, 1] as const
 
 /** Returns a typical latency, used to animate packets that were dropped on sending. */
-function usualMs(latency: LatencyShape): number {
+function typicalLatencyMs(latency: LatencyShape): number {
   switch (latency.shape) {
     case 'constant':
       return latency.ms
@@ -65,7 +65,7 @@ export function flights(mission: Mission): Flights {
   const standing = new WeakMap<StagePacket, StagePacket>()
   let joined: { bucket: StagePacket[]; waiting: number; packets: StagePacket[] } | null = null
   let waitingVersion = 0
-  const lostMs = usualMs(mission.latency)
+  const lostMs = typicalLatencyMs(mission.latency)
   let forgottenMs = 0
 
   const file = (packet: StagePacket): void => {

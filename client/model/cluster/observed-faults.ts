@@ -134,10 +134,8 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
     cutSpans,
     workMs: (node, nowMs) =>
       all.reduce(
-        (most, fault) =>
-          active(fault, nowMs)
-            ? Math.max(most, nodeEffectOf(fault, node, { ids: nodes, phase: 0 })?.workMs ?? 0)
-            : most,
+        (max, fault) =>
+          active(fault, nowMs) ? Math.max(max, nodeEffectOf(fault, node, { ids: nodes, phase: 0 })?.workMs ?? 0) : max,
         0,
       ),
     endOf(node, effect, nowMs) {

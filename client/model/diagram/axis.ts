@@ -29,5 +29,5 @@ export function lamportClocks(facts: readonly Fact[]): Int32Array {
 export function axisOf(kind: AxisKind, facts: readonly Fact[], endMs: SimMs): Axis {
   if (kind === 'true') return { kind, end: endMs, of: fact => facts[fact]?.atMs ?? 0 }
   const clocks = lamportClocks(facts)
-  return { kind, end: clocks.reduce((most, clock) => Math.max(most, clock), 1), of: fact => clocks[fact] ?? 0 }
+  return { kind, end: clocks.reduce((max, clock) => Math.max(max, clock), 1), of: fact => clocks[fact] ?? 0 }
 }

@@ -50,9 +50,9 @@ export interface Chart {
   /** Empty on the logical axis: a partition is not an event at any node, so it has no logical time. */
   tears: readonly LaneTear[]
   /** Returns the lines that overlap the view, ordered by start, or null if there are more than `limit`. */
-  lines(view: View, filter: Filter, most: number): PlacedLine[] | null
+  lines(view: View, filter: Filter, limit: number): PlacedLine[] | null
   /** Returns the node events in the view, grouped by seat, or null if there are more than `limit`. */
-  events(view: View, most: number): Placed[] | null
+  events(view: View, limit: number): Placed[] | null
   /** Returns the client requests received and replies sent in the view, grouped by seat. */
   flags(view: View): Placed[]
   /** Returns a histogram of events for each seat, over `bins` equal parts of the view. */
@@ -126,18 +126,18 @@ export function chartOf(round: Round, kind: AxisKind, lines: readonly Line[] = l
       seat: seatOf(one.node),
     })),
     tears: kind === 'true' ? tearsOf(round.above.cutSpans, nodes, round.endMs) : [],
-    lines(view, filter, most) {
+    lines(view, filter, limit) {
       const found: PlacedLine[] = []
       index.touching(view.from, view.to, at => {
         const one = placed[at] as PlacedLine
         if (shows(filter, one.line)) found.push(one)
-        return found.length > most ? 'stop' : 'on'
+        return found.length > limit ? 'stop' : 'on'
       })
-      return found.length > most ? null : found
+      return found.length > limit ? null : found
     },
-    events(view, most) {
+    events(view, limit) {
       const count = places.reduce((sum, where) => sum + countUpTo(where, view.to) - countBelow(where, view.from), 0)
-      return count > most ? null : slice(lives, places, view)
+      return count > limit ? null : slice(lives, places, view)
     },
     flags: view => slice(asked, askedPlaces, view),
     density(view, bins) {

@@ -34,24 +34,24 @@ export function intervals(starts: readonly number[], ends: readonly number[]): I
 }
 
 /** Counts the elements that are at most `max`, by binary search. */
-export function countUpTo(ascending: ArrayLike<number>, most: number): number {
+export function countUpTo(ascending: ArrayLike<number>, max: number): number {
   let low = 0
   let high = ascending.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if ((ascending[middle] as number) <= most) low = middle + 1
+    if ((ascending[middle] as number) <= max) low = middle + 1
     else high = middle
   }
   return low
 }
 
 /** Counts the elements that are less than `min`, by binary search. */
-export function countBelow(ascending: ArrayLike<number>, least: number): number {
+export function countBelow(ascending: ArrayLike<number>, min: number): number {
   let low = 0
   let high = ascending.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if ((ascending[middle] as number) < least) low = middle + 1
+    if ((ascending[middle] as number) < min) low = middle + 1
     else high = middle
   }
   return low

@@ -26,7 +26,7 @@ export interface Line {
 }
 
 /** Returns the highest latency of a healthy network. For the unbounded `tail` shape, returns a high percentile. */
-export function usualMsMax(latency: LatencyShape): SimMs {
+export function healthyLatencyMsMax(latency: LatencyShape): SimMs {
   switch (latency.shape) {
     case 'constant':
       return latency.ms
@@ -49,7 +49,7 @@ interface Way {
 /** Returns a line for each copy and leg of every message in a round, by departure time. */
 export function linesOf(round: Pick<Round, 'replayed' | 'above' | 'endMs'>): Line[] {
   const { facts, recording } = round.replayed
-  const boundMs = usualMsMax(recording.header.settings.latency)
+  const boundMs = healthyLatencyMsMax(recording.header.settings.latency)
   const ways = waysOf(facts)
   const byFact = new Map([...ways].map(([message, way]) => [way.sent, { message, way }]))
   return round.above

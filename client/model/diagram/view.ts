@@ -17,14 +17,14 @@ const PAGE_STEPS = 60
 const PAD_STEPS = 8
 const STRETCH_STEPS_MAX = 160
 /** Narrowest range, in ms or Lamport clock steps. */
-const LEAST: { readonly [K in Axis['kind']]: number } = { true: 200, logical: 4 }
+const RANGE_MIN: { readonly [K in Axis['kind']]: number } = { true: 200, logical: 4 }
 /** How far the range may extend past the ends of the round, as a share of its width. */
 const BEYOND = 0.05
 
 /** Clamps a range's width and position to the round. */
 export function within(axis: Axis, view: View): View {
   const width = Math.max(
-    Math.min(LEAST[axis.kind], axis.end),
+    Math.min(RANGE_MIN[axis.kind], axis.end),
     Math.min(view.to - view.from, axis.end * (1 + 2 * BEYOND)),
   )
   const middle = (view.from + view.to) / 2
@@ -42,13 +42,13 @@ export function fitted(axis: Axis, walk: ViolationWalkthrough | null, cursor: nu
     return within(axis, { from: from - page / 10, to: from + page * 1.1 })
   }
   const pad = logical ? PAD_STEPS : PAD_MS
-  const most = logical ? STRETCH_STEPS_MAX : STRETCH_MS_MAX
+  const max = logical ? STRETCH_STEPS_MAX : STRETCH_MS_MAX
   // A violation is not an event at a node, so it has no logical time.
   const at = [...walk.steps.map(({ fact }) => fact.n), ...(logical && walk.steps.length > 0 ? [] : [walk.n])].map(n =>
     axis.of(n),
   )
   const last = Math.max(...at)
-  return within(axis, { from: Math.max(last + pad - most, Math.min(...at) - pad), to: last + pad })
+  return within(axis, { from: Math.max(last + pad - max, Math.min(...at) - pad), to: last + pad })
 }
 
 export function whole(axis: Axis): View {
@@ -86,9 +86,9 @@ const TICK_STEPS: readonly number[] = [
 ]
 
 /** Returns tick positions at a round interval that divides the range into at most `max` parts. */
-export function ticksOf(axis: Axis, view: View, most: number): number[] {
+export function ticksOf(axis: Axis, view: View, max: number): number[] {
   const choice = axis.kind === 'true' ? TICKS_MS : TICK_STEPS
-  const every = choice.find(one => (view.to - view.from) / one <= most) ?? (choice.at(-1) as number)
+  const every = choice.find(one => (view.to - view.from) / one <= max) ?? (choice.at(-1) as number)
   const first = Math.ceil(Math.max(0, view.from) / every)
   const last = Math.floor(Math.min(axis.end, view.to) / every)
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, n) => (first + n) * every)

@@ -16,15 +16,15 @@ const durationsMs: readonly number[] = [
   500, 1_000, 2_000, 5_000, 10_000, 15_000, 20_000, 30_000, 45_000, 60_000, 120_000, 300_000,
 ]
 /** Shortest duration offered for a fault that can last longer than this. */
-const leastOfLongMs = 5_000
+const LONG_FAULT_MS_MIN = 5_000
 
 const isNodes = (field: FaultField): field is Extract<FaultField, { type: 'nodes' | 'node' }> =>
   field.type === 'nodes' || field.type === 'node'
 
 /** Returns the durations to offer for a fault, in ms. Null means until healed. */
 export function durationsOf(fault: Fault): (number | null)[] {
-  const leastMs = fault.durationMsMax > leastOfLongMs ? leastOfLongMs : 0
-  const allowed: (number | null)[] = durationsMs.filter(ms => ms >= leastMs && ms <= fault.durationMsMax)
+  const minMs = fault.durationMsMax > LONG_FAULT_MS_MIN ? LONG_FAULT_MS_MIN : 0
+  const allowed: (number | null)[] = durationsMs.filter(ms => ms >= minMs && ms <= fault.durationMsMax)
   return fault.untilHealed ? [...allowed, null] : allowed
 }
 
@@ -35,7 +35,7 @@ export function durationFor(fault: Fault, wantedMs: number | null): number | nul
 }
 
 /** Returns the form's initial values: the nodes of the fault's first preset and its default numbers. */
-export function usualValues(fault: Fault): FormValues {
+export function defaultFormValues(fault: Fault): FormValues {
   const preset = fault.presets[0]?.params ?? {}
   return Object.fromEntries(
     Object.entries(fault.fields).map(([name, field]): [string, FormValue] => {
@@ -47,7 +47,7 @@ export function usualValues(fault: Fault): FormValues {
         case 'node':
           return [name, String(preset[name] ?? 'leader')]
         case 'integer':
-          return [name, field.usual]
+          return [name, field.defaultValue]
         case 'choice':
           return [name, field.options[0] ?? '']
       }
@@ -68,7 +68,7 @@ export const targetWordsFor = (unled: boolean): readonly TargetWord[] =>
 export const castOf = (ids: readonly NodeId[], leader: NodeId, drawn: Seed, cluster = 0): Cast => ({
   ids,
   leader,
-  pick: (what, least, most) => drawBetween(drawn, `target ${what}`, cluster, 0, least, most),
+  pick: (what, min, max) => drawBetween(drawn, `target ${what}`, cluster, 0, min, max),
 })
 
 /** Resolves form values to fault parameters for one cluster, dropping nodes that it does not have. */
@@ -117,16 +117,16 @@ export function choicesFor(
   const others = nodes.filter(id => id !== node)
   return Object.entries(registry).flatMap(([type, fault]) => {
     const places = Object.entries(fault.fields).filter(([, field]) => isNodes(field))
-    const usual = paramsFor(fault, usualValues(fault), castOf(nodes, node, 0))
+    const defaultParams = paramsFor(fault, defaultFormValues(fault), castOf(nodes, node, 0))
     const fill = (at: number): { [name: string]: Json } => ({
-      ...usual,
+      ...defaultParams,
       ...Object.fromEntries(
         places.map(([name, field], index): [string, Json] =>
           index === at
             ? [name, field.type === 'node' ? node : [node]]
             : field.type === 'node'
               ? [name, others[0] ?? node]
-              : [name, places[at]?.[1].type === 'node' ? (usual[name] ?? []) : others],
+              : [name, places[at]?.[1].type === 'node' ? (defaultParams[name] ?? []) : others],
         ),
       ),
     })

@@ -1,7 +1,7 @@
 import { isTargetWord } from '#shared/chaos/targets.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/cockpit.ts'
-import { castOf, paramsFor, usualValues } from './form.ts'
+import { castOf, paramsFor, defaultFormValues } from './form.ts'
 
 /** A category of faults in the palette. */
 export type FaultGroup = keyof typeof texts.groups
@@ -23,7 +23,7 @@ const trialNodes = ['A', 'B', 'C', 'D', 'E']
 export function groupOf(fault: Fault): FaultGroup {
   if (fault.clock !== undefined) return 'clocks'
   if (fault.node !== undefined) return 'nodes'
-  const params = paramsFor(fault, usualValues(fault), castOf(trialNodes, 'A', 0))
+  const params = paramsFor(fault, defaultFormValues(fault), castOf(trialNodes, 'A', 0))
   const cuts = trialNodes.some(from =>
     trialNodes.some(to => to !== from && fault.link?.(params, from, to, { ids: trialNodes, phase: 0 })?.cut === true),
   )

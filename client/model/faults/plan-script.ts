@@ -20,7 +20,7 @@ export interface StepToCome {
  * Most upcoming steps that are shown, edited and saved together, chosen to always fit in one plan. In a long round the
  * mission's plan repeats, so there can be many more.
  */
-const comingMost = 24
+const UPCOMING_STEPS_MAX = 24
 const titleLengthMax = 80
 
 /** Returns whether the fault was started by step `id` of the plan. */
@@ -49,7 +49,7 @@ export function toCome(
       }),
     )
     .toSorted((a, b) => a.atMs - b.atMs)
-    .slice(0, comingMost)
+    .slice(0, UPCOMING_STEPS_MAX)
 }
 
 /** Returns a fault's actual duration if it has ended, otherwise its planned one (null for until healed). */

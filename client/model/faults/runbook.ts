@@ -9,7 +9,7 @@ import { fitsRound } from '#shared/chaos/mission-plan.ts'
 export type RunbookEntry = Lesson['runbook'][number]
 
 /** How much earlier than its runbook entry a fault may start and still match it, in simulated ms. */
-const earlierMsMost = 30_000
+const EARLY_MS_MAX = 30_000
 
 /**
  * The status of an entry's fault. `comes`: a plan will start it. `waits`: a plan is waiting for its condition. `now`: a
@@ -38,7 +38,7 @@ export function already(
 ): Already | null {
   if (entry.does === undefined) return null
   const untilMs = runbook.find(({ atMs }) => atMs > entry.atMs)?.atMs ?? Infinity
-  const isThen = (atMs: SimMs): boolean => atMs >= entry.atMs - earlierMsMost && atMs < untilMs
+  const isThen = (atMs: SimMs): boolean => atMs >= entry.atMs - EARLY_MS_MAX && atMs < untilMs
   const same = faults.filter(fault => fault.type === entry.does && fault.startedMs <= nowMs)
   const near = coming.filter(({ step, atMs }) => step.do === 'fault' && step.type === entry.does && isThen(atMs))
   const planned = near.find(({ atMs }) => atMs >= entry.atMs) ?? near.at(-1)

@@ -2,7 +2,7 @@ import { texts } from '../../texts/cockpit.ts'
 import type { ClusterSeen, MetricReading } from '../cluster/cockpit.ts'
 
 /** Most clusters listed under one question, highest values first. */
-export const NAMED_MOST = 3
+export const LISTED_CLUSTERS_MAX = 3
 
 type Told = (metric: MetricReading) => string
 
@@ -47,6 +47,6 @@ export function evidence(
 }
 
 function listed(parts: readonly string[]): string {
-  const more = parts.length - NAMED_MOST
-  return [...parts.slice(0, NAMED_MOST), ...(more > 0 ? [texts.evidence.more(more)] : [])].join(', ')
+  const more = parts.length - LISTED_CLUSTERS_MAX
+  return [...parts.slice(0, LISTED_CLUSTERS_MAX), ...(more > 0 ? [texts.evidence.more(more)] : [])].join(', ')
 }

@@ -2,7 +2,7 @@ import { reportSteps } from '#shared/report/index.ts'
 import { qualityTogether, valueText } from '#shared/report/lines.ts'
 import type { Line } from '#shared/report/lines.ts'
 import type { Report } from '#shared/report/report.ts'
-import { P99_ANSWERS_LEAST, inTimePercent } from '#shared/analysis/score.ts'
+import { P99_SAMPLES_MIN, inTimePercent } from '#shared/analysis/score.ts'
 import { describeViolation } from '../../localized/fact-words.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { formatMetric } from '../cluster/figure-words.ts'
@@ -48,7 +48,7 @@ export function* compareMetrics(round: Round, other: Round): Generator<void, Met
     unit: Line['unit'],
     valueOf: (report: Report) => number | null | undefined,
   ): MetricComparison => row(key, texts.metrics[key], report => valueText({ value: valueOf(report) ?? null, unit }))
-  const few = reports.some(({ metrics }) => (metrics.clients?.answered ?? 0) < P99_ANSWERS_LEAST)
+  const few = reports.some(({ metrics }) => (metrics.clients?.answered ?? 0) < P99_SAMPLES_MIN)
   return [
     line('broke', 'count', ({ violations }) => violations.length),
     line('inTime', 'percent', ({ metrics }) => inTimePercent(metrics.clients?.inTimeShare ?? null)),

@@ -28,7 +28,7 @@ const names = (fields: Spec['fields'], type: Field['type']): string | null =>
  * Returns the peer that an action targets by default: the one selected on the stage, else the one that the mission
  * suggests, else the most recently heard leader.
  */
-export function usualPeer(view: StudentView, picked: NodeId | null): NodeId | null {
+export function defaultTargetPeer(view: StudentView, picked: NodeId | null): NodeId | null {
   if (picked !== null && Object.hasOwn(view.peers, picked)) return picked
   if (view.aim !== undefined && view.aim !== null) return view.aim
   const leaders = Object.entries(view.peers).filter(([, peer]) => peer.pennant && peer.belief === 'alive')
@@ -120,7 +120,7 @@ function choicesOf(
  */
 export function deskOf(mission: Mission, self: Self, level: Level, before: Picked, target: NodeId | null): Desk {
   const view = mission.view(self)
-  const aim = usualPeer(view, target)
+  const aim = defaultTargetPeer(view, target)
   const isPolicy = level === 'L3'
   const specs = Object.entries<Spec>(mission.actions)
   const byItself = (kind: string): boolean =>

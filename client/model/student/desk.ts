@@ -15,9 +15,9 @@ export interface Dial {
   name: string
   label: string
   note: string | null
-  least: number
+  min: number
   /** The highest value that the action does not refuse. */
-  most: number
+  max: number
   step: number
   unit: string
   now: number

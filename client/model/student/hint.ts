@@ -6,7 +6,7 @@ import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
 import type { Desk } from './desk.ts'
 
 /** Most hints shown at once. */
-const hintsMost = 2
+const HINTS_MAX = 2
 
 /** Returns the events that rules can be matched against: the active card, the active ticket, then due timers. */
 function eventsOf(mission: Mission, self: Self, desk: Desk): NodeEvent[] {
@@ -36,5 +36,5 @@ export function hintsOf(mission: Mission, level: Level, self: Self, desk: Desk):
       number === null || warning === null ? [] : (mission.rules[action.kind] ?? []),
     )
   const hints = (fitting.length > 0 ? fitting : forbidding).map(rule => saidAt(rule.sentence, mission, level))
-  return [...new Set(hints)].slice(0, hintsMost)
+  return [...new Set(hints)].slice(0, HINTS_MAX)
 }

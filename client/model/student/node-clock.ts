@@ -10,7 +10,7 @@ export interface NodeClock {
   /** Sets the speed from now on; 0 stops the clock. */
   pace(speed: number, pageMs: number): void
   /** Lets the clock go back, to no less than `minMs`, for a new round or a seek. */
-  reset(leastMs: ClockMs): void
+  reset(minMs: ClockMs): void
   at(pageMs: number): ClockMs
 }
 
@@ -30,8 +30,8 @@ export function nodeClock(): NodeClock {
       toldAtMs = pageMs
       speed = next
     },
-    reset(leastMs) {
-      shownMs = leastMs
+    reset(minMs) {
+      shownMs = minMs
     },
     at(pageMs) {
       shownMs = Math.max(shownMs, Math.round(run(pageMs)))

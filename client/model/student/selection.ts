@@ -11,8 +11,8 @@ import { keyAt } from './actions.ts'
 import type { Action, Choice, Picked, Hands } from './desk.ts'
 
 /** Time window for the second press that confirms a warning. The minimum stops a double click from confirming. */
-export const WARNED_MS_LEAST = 250
-export const WARNED_MS_MOST = 8_000
+export const CONFIRM_MS_MIN = 250
+export const CONFIRM_MS_MAX = 8_000
 /** A number key is ignored for this long after its meaning changes, because the student was aiming for the old one. */
 export const STEADY_MS = 500
 const NUMBER_MAX = 9
@@ -89,13 +89,13 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
     }
     if (choice.warning !== null) {
       const sinceMs = now() - warnedAtMs
-      if (warned.value !== choice.id || warnedOf !== meaningOf(choice) || sinceMs > WARNED_MS_MOST) {
+      if (warned.value !== choice.id || warnedOf !== meaningOf(choice) || sinceMs > CONFIRM_MS_MAX) {
         warned.value = choice.id
         warnedAtMs = now()
         warnedOf = meaningOf(choice)
         return
       }
-      if (sinceMs < WARNED_MS_LEAST) return
+      if (sinceMs < CONFIRM_MS_MIN) return
     }
     perform(choice.id, sentOf(choice))
   }
@@ -175,7 +175,7 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
         numbers.set(number, { meaning, otherUntilMs: hasEnded ? now() : known.otherUntilMs })
         if (hasEnded && known.meaning === warnedOf) warned.value = null
       }
-      if (warned.value !== null && now() - warnedAtMs > WARNED_MS_MOST) warned.value = null
+      if (warned.value !== null && now() - warnedAtMs > CONFIRM_MS_MAX) warned.value = null
     },
   }
 }

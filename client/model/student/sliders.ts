@@ -38,9 +38,9 @@ export function settable(mission: Mission): 'nothing' | 'numbers' | 'peers too' 
 }
 
 /** Returns the highest value of a field that the action does not refuse, with the other fields unchanged. */
-function mostOf(spec: Spec, self: Self, action: Action, name: string, { least, most, step }: Integer): number {
-  let value = most
-  while (value > least && (spec.refusal?.(self, { ...action, [name]: value }) ?? null) !== null) value -= step
+function maxAllowedValue(spec: Spec, self: Self, action: Action, name: string, { min, max, step }: Integer): number {
+  let value = max
+  while (value > min && (spec.refusal?.(self, { ...action, [name]: value }) ?? null) !== null) value -= step
   return value
 }
 
@@ -57,7 +57,7 @@ export function dialsOf(mission: Mission, self: Self, target: NodeId | null): Di
       if (peer !== null && picked === null) return []
       const numbers = Object.entries(spec.fields).filter(isNumber)
       const now = spec.now?.(self, picked) ?? {}
-      const values = Object.fromEntries(numbers.map(([name, field]) => [name, now[name] ?? field.usual]))
+      const values = Object.fromEntries(numbers.map(([name, field]) => [name, now[name] ?? field.defaultValue]))
       const action: Action = { kind, ...values, ...(peer === null || picked === null ? {} : { [peer]: picked }) }
       const group = peer === null ? kind : `${kind} ${picked}`
       const handBack = (spec.handBack?.(self, picked) ?? null) as readonly Action[] | null
@@ -70,11 +70,11 @@ export function dialsOf(mission: Mission, self: Self, target: NodeId | null): Di
           peer === null
             ? ((typeof spec.price === 'object' ? spec.price[name] : spec.price) ?? null)
             : (spec.consequence?.(self, null, picked) ?? null),
-        least: field.least,
-        most: mostOf(spec, self, action, name, field),
+        min: field.min,
+        max: maxAllowedValue(spec, self, action, name, field),
         step: field.step,
         unit: field.unit,
-        now: values[name] ?? field.usual,
+        now: values[name] ?? field.defaultValue,
         action,
         handBack,
       }))

@@ -248,8 +248,8 @@ export function makeStudent(
     hear,
     say,
     shownMs,
-    replayed({ snapshot, selfAt, clockLeastMs }) {
-      clock.reset(clockLeastMs)
+    replayed({ snapshot, selfAt, clockMinMs }) {
+      clock.reset(clockMinMs)
       anew(snapshot, selfAt)
     },
     pace(next) {
@@ -263,8 +263,8 @@ export function makeStudent(
 }
 
 /** Sets an entry, and evicts the oldest if there are more than `max`. */
-function keep(map: Map<number, string>, key: number, value: string, most: number): void {
+function keep(map: Map<number, string>, key: number, value: string, max: number): void {
   map.set(key, value)
   const oldest = map.keys().next()
-  if (map.size > most && oldest.done !== true) map.delete(oldest.value)
+  if (map.size > max && oldest.done !== true) map.delete(oldest.value)
 }

@@ -119,14 +119,14 @@ export function decisionsFrom(
   atMs: SimMs,
   seat: number | null,
   selfAt: SelfAt,
-  most: number,
+  limit: number,
 ): Decision[] {
   const { recording } = round.replayed
   const next = inputsOf(recording)
     .flatMap((one, no) =>
       one.kind === 'act' && one.atMs >= atMs && (seat === null || one.seat === seat) ? [{ input: one, no }] : [],
     )
-    .slice(0, most)
+    .slice(0, limit)
   return next.map(({ input, no }): Decision => {
     const self = selfAt(Math.max(0, input.atMs - 1), input.seat)
     const node = recording.header.nodes[input.seat] ?? ''

@@ -33,7 +33,7 @@ export function openAction(spec: Spec, self: Self, action: RecordedAction): Open
     action,
     label: spec.label(self),
     asks,
-    values: Object.fromEntries(asks.map(({ name, field }) => [name, now[name] ?? usualOf(field, self)])),
+    values: Object.fromEntries(asks.map(({ name, field }) => [name, now[name] ?? defaultFieldValue(field, self)])),
     isSame: false,
   }
 }
@@ -61,10 +61,10 @@ function askedOf({ fields }: Spec): Asked[] {
   )
 }
 
-function usualOf(field: Asked['field'], self: Self): Json {
+function defaultFieldValue(field: Asked['field'], self: Self): Json {
   switch (field.type) {
     case 'integer':
-      return field.usual
+      return field.defaultValue
     case 'choice':
       return field.options[0] ?? ''
     case 'peer':

@@ -16,14 +16,14 @@ const right = 14
 const top = 16
 const bottom = 30
 /** Maximum number of grid intervals along an axis. */
-const linesMost = 5
+const GRID_LINES_MAX = 5
 
 /** Returns a few evenly spaced round numbers from 0 to at least `max`. */
-function ticksTo(most: number): number[] {
-  const rough = Math.max(most, 1e-6) / linesMost
+function ticksTo(max: number): number[] {
+  const rough = Math.max(max, 1e-6) / GRID_LINES_MAX
   const unit = 10 ** Math.floor(Math.log10(rough))
   const step = [1, 2, 2.5, 5, 10].map(one => one * unit).find(one => one >= rough) ?? rough
-  return Array.from({ length: Math.ceil(most / step - 1e-9) + 1 }, (_, at) => at * step)
+  return Array.from({ length: Math.ceil(max / step - 1e-9) + 1 }, (_, at) => at * step)
 }
 
 /** Line chart with axes and a marked point. */
@@ -31,9 +31,9 @@ export function Curve({ label, points, mark, xText, yText }: CurveProps) {
   const from = points[0]?.x ?? 0
   const to = points.at(-1)?.x ?? 1
   const rows = ticksTo(Math.max(1e-6, ...points.map(({ y }) => y)))
-  const most = rows.at(-1) ?? 1
+  const yMax = rows.at(-1) ?? 1
   const x = (value: number): number => left + ((value - from) / Math.max(1e-9, to - from)) * (width - left - right)
-  const y = (value: number): number => height - bottom - (value / most) * (height - top - bottom)
+  const y = (value: number): number => height - bottom - (value / yMax) * (height - top - bottom)
   const columns = ticksTo(to).filter(one => one >= from - 1e-9 && one <= to + 1e-9)
   const shown = mark.x >= from && mark.x <= to
   return (
@@ -56,7 +56,7 @@ export function Curve({ label, points, mark, xText, yText }: CurveProps) {
         class="curve-path"
         d={points.map((one, at) => `${at === 0 ? 'M' : 'L'}${x(one.x).toFixed(1)} ${y(one.y).toFixed(1)}`).join('')}
       />
-      {shown && <circle class="curve-dot" cx={x(mark.x)} cy={y(Math.min(most, mark.y))} r={6} />}
+      {shown && <circle class="curve-dot" cx={x(mark.x)} cy={y(Math.min(yMax, mark.y))} r={6} />}
       {shown && (
         <text
           class="curve-words"

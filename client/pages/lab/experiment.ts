@@ -3,8 +3,8 @@ import type { LabPoint, LabSettings, LabStrip } from '#shared/lab/heartbeat.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 
 /** Number and duration of the runs behind the charts. Small enough to recompute while a slider is dragged. */
-const RUNS_MOST = 200
-const RUNS_LEAST = 30
+const RUNS_MAX = 200
+const RUNS_MIN = 30
 export const RUN_S = 30
 /** Duration covered by the strip chart. */
 export const STRIP_S = 20
@@ -25,16 +25,16 @@ export function labOf(settings: LabSettings, seed: Seed): Lab {
   const {
     intervalS,
     slowShare,
-    extraS: [least, most],
+    extraS: [min, max],
     timeoutS,
   } = settings
-  const meanS = intervalS + (slowShare * (least + most)) / 2
+  const meanS = intervalS + (slowShare * (min + max)) / 2
   const lessonS = LESSON.intervalS + (LESSON.slowShare * (LESSON.extraS[0] + LESSON.extraS[1])) / 2
   // Shorter intervals cost more per run, so scale the runs to simulate about as many heartbeats as the lesson's
   // settings do.
-  const runs = Math.max(RUNS_LEAST, Math.min(RUNS_MOST, Math.round((RUNS_MOST * meanS) / lessonS)))
+  const runs = Math.max(RUNS_MIN, Math.min(RUNS_MAX, Math.round((RUNS_MAX * meanS) / lessonS)))
   const from = intervalS * 1.5
-  const to = Math.max(intervalS + most, intervalS * 2) + 0.1
+  const to = Math.max(intervalS + max, intervalS * 2) + 0.1
   const timeouts = Array.from(
     { length: STEPS + 1 },
     (_, at) => Math.round((from + ((to - from) * at) / STEPS) * 1_000) / 1_000,

@@ -20,7 +20,7 @@ export function LabPage() {
   const lab = useMemo(() => labOf(settings, seed), [settings, seed])
   const { curve, here, expected, strips, runs } = lab
   const change = (next: Partial<LabSettings>): void => setSettings({ ...settings, ...next })
-  const [least, most] = settings.extraS
+  const [minExtraS, maxExtraS] = settings.extraS
   const spoken = (say: typeof texts.shareSpoken, value: (point: LabPoint) => string): string => {
     const [first, last] = [curve[0] ?? here, curve.at(-1) ?? here]
     return say(
@@ -72,22 +72,22 @@ export function LabPage() {
           onInput={slowShare => change({ slowShare })}
         />
         <Slider
-          label={texts.least}
+          label={texts.min}
           min={0}
           max={2}
           step={0.01}
-          value={least}
-          text={secondsWords(least)}
-          onInput={value => change({ extraS: [value, Math.max(value, most)] })}
+          value={minExtraS}
+          text={secondsWords(minExtraS)}
+          onInput={value => change({ extraS: [value, Math.max(value, maxExtraS)] })}
         />
         <Slider
-          label={texts.most}
+          label={texts.max}
           min={0}
           max={2}
           step={0.01}
-          value={most}
-          text={secondsWords(most)}
-          onInput={value => change({ extraS: [Math.min(value, least), value] })}
+          value={maxExtraS}
+          text={secondsWords(maxExtraS)}
+          onInput={value => change({ extraS: [Math.min(value, minExtraS), value] })}
         />
         <div class="lab-buttons">
           <Button

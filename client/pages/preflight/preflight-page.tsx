@@ -16,7 +16,7 @@ import { tryJoin } from './join.ts'
 
 const lookMs = 250
 /** Time needed by the rendering and clock checks. The test ends after it if no connection opens. */
-const leastMs = 12_000
+const DURATION_MS_MIN = 12_000
 
 function Part({ title, finding: { verdict, says, details, ask } }: { title: string; finding: Finding }) {
   return (
@@ -63,7 +63,7 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
       const left = Math.max(
         0,
         lineNeedsMs(now.line),
-        startMs + (isOpen ? lengthMs : Math.min(lengthMs, leastMs)) - performance.now(),
+        startMs + (isOpen ? lengthMs : Math.min(lengthMs, DURATION_MS_MIN)) - performance.now(),
       )
       setSeen(now)
       setLeftMs(left)

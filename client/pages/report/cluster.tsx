@@ -172,18 +172,18 @@ export function ViolationList({
   violations,
   id,
   empty,
-  most = VIOLATIONS_MAX,
+  limit = VIOLATIONS_MAX,
 }: {
   violations: readonly ReportedViolation[]
   id: string | null
   empty: string
   /** Most violations to list. */
-  most?: number
+  limit?: number
 }) {
   return (
     <div class="report-breaches">
       {violations.length === 0 && <p class="quiet">{empty}</p>}
-      {violations.slice(0, most).map((one, at) => (
+      {violations.slice(0, limit).map((one, at) => (
         <div key={one.fact} class="report-breach">
           <ViolationItem
             invariant={one.invariant}
@@ -211,7 +211,7 @@ export function ViolationList({
           </p>
         </div>
       ))}
-      {violations.length > most && <p class="quiet">{texts.more(violations.length - most)}</p>}
+      {violations.length > limit && <p class="quiet">{texts.more(violations.length - limit)}</p>}
     </div>
   )
 }

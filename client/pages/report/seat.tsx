@@ -65,7 +65,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
           )}
           <section>
             <h2>{texts.part}</h2>
-            <ViolationList violations={violations} id={id} empty={texts.noPart} most={VIOLATIONS_MAX} />
+            <ViolationList violations={violations} id={id} empty={texts.noPart} limit={VIOLATIONS_MAX} />
           </section>
         </div>
         <section>

@@ -8,12 +8,12 @@ const ROOM = 0.07
 
 /** Plots each response's latency as a tick, with markers at the percentiles. */
 export function LatencyStrip({ clients: { tookMs, latencyMs } }: { clients: RequestMetrics }) {
-  const mostMs = tookMs.at(-1) ?? 0
-  if (mostMs === 0) return null
+  const maxMs = tookMs.at(-1) ?? 0
+  if (maxMs === 0) return null
   const marks: { at: number; labels: string[]; ms: number }[] = []
   for (const percent of PERCENTILES) {
     const ms = latencyMs[`${percent}`] ?? 0
-    const at = ms / mostMs
+    const at = ms / maxMs
     const last = marks.at(-1)
     if (last !== undefined && at - last.at < ROOM) last.labels.push(`p${percent}`)
     else marks.push({ at, labels: [`p${percent}`], ms })
@@ -26,7 +26,7 @@ export function LatencyStrip({ clients: { tookMs, latencyMs } }: { clients: Requ
       </figcaption>
       <div role="img" aria-label={`${texts.strip} ${words.join('; ')}`}>
         {tookMs.map((ms, at) => (
-          <i key={at} style={{ left: `${(ms / mostMs) * 100}%` }} />
+          <i key={at} style={{ left: `${(ms / maxMs) * 100}%` }} />
         ))}
         {marks.map(({ at }, n) => (
           <span key={n} class={at > 0.8 ? 'is-late' : ''} style={{ left: `${at * 100}%` }}>

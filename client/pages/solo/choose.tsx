@@ -40,8 +40,8 @@ export function Choose({
     () =>
       before ?? {
         mission: offered,
-        level: offered.usualLevel ?? 'L2',
-        nodes: offered.nodes.usual,
+        level: offered.defaultLevel ?? 'L2',
+        nodes: offered.nodes.defaultCount,
         minutes: 3,
         seed: freshSeed(),
         chaos: true,
@@ -66,7 +66,7 @@ export function Choose({
       ...now,
       mission: next,
       position: undefined,
-      level: next.usualLevel ?? now.level,
+      level: next.defaultLevel ?? now.level,
       nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, now.nodes)),
     }))
   }
@@ -135,7 +135,7 @@ export function Choose({
                 options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
               />
               <small>
-                {choice.mission.usualLevel === choice.level && <b>{texts.madeFor(choice.level)} </b>}
+                {choice.mission.defaultLevel === choice.level && <b>{texts.madeFor(choice.level)} </b>}
                 {playTexts.levels[choice.level]}
               </small>
             </div>

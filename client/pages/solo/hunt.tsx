@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { texts } from '../../texts/solo.ts'
 import { Button, Segmented } from '../../components/controls.tsx'
-import { CLUES_LEAST, ideasOf } from '../../solo/hidden-idea.ts'
+import { CLUES_MIN, ideasOf } from '../../solo/hidden-idea.ts'
 import type { BotLogEntry } from '#shared/reveal/diaries.ts'
 import type { Hidden } from '../../solo/hidden-idea.ts'
 import type { Solo } from '../../solo/solo-game.ts'
@@ -60,7 +60,7 @@ function Guess({ solo, hidden, onDone }: HuntProps) {
   const [done, setDone] = useState(false)
   const idea = (id: string): string => mission.misconceptions[id]?.idea ?? id
   if (done) {
-    const clues = solo.botLogs.filter(({ isClue }) => isClue).slice(0, CLUES_LEAST)
+    const clues = solo.botLogs.filter(({ isClue }) => isClue).slice(0, CLUES_MIN)
     const verdict = node !== hidden.node ? texts.wrong : belief === hidden.belief ? texts.right : texts.rightPeer
     return (
       <section class="solo-hunt" role="status">
@@ -68,7 +68,7 @@ function Guess({ solo, hidden, onDone }: HuntProps) {
         <blockquote>{idea(hidden.belief)}</blockquote>
         {clues.length > 0 && <h3>{texts.botLogs.clues}</h3>}
         <BotLogList entries={clues} />
-        {clues.length < CLUES_LEAST && <p>{texts.botLogs.tooFew}</p>}
+        {clues.length < CLUES_MIN && <p>{texts.botLogs.tooFew}</p>}
         <Button kind="primary" onClick={onDone}>
           {texts.botLogs.lift}
         </Button>

@@ -16,9 +16,9 @@ export function ParAxis({ count, results }: { count: number; results: readonly {
   const unit = Math.max(5, luck.high - luck.low)
   // One wrong answer can cost more than a whole round earns, so compress the axis far from zero.
   const scaled = (points: number): number => Math.asinh(points / unit)
-  const least = scaled(Math.min(-unit, ...over))
-  const most = scaled(Math.max(unit, ...over))
-  const xOf = (points: number): number => 4 + (92 * (scaled(points) - least)) / (most - least)
+  const min = scaled(Math.min(-unit, ...over))
+  const max = scaled(Math.max(unit, ...over))
+  const xOf = (points: number): number => 4 + (92 * (scaled(points) - min)) / (max - min)
   const columns: number[][] = []
   for (const points of over) {
     const last = columns.at(-1)

@@ -16,7 +16,7 @@ const ISLAND: Size = { width: 400, height: 262 }
 /** Margin between a node and the edge of its cluster's cell. */
 const EDGE_PX = 6
 /** The arc of nodes at scale 1. `dropPx` is how far the outermost nodes lie below the topmost. */
-const RIM = { radiusPx: 17, dropPx: 46, widthPxMost: 460 }
+const RIM = { radiusPx: 17, dropPx: 46, widthPxMax: 460 }
 
 /** A row is added only if it enlarges the cells by this factor. */
 const ROW_GAIN = 1.1
@@ -52,7 +52,7 @@ export const sizeIn = ({ width, height }: Size): number =>
 export function rimOf(nodes: number, place: Size): { radiusPx: number; spots: Spot[]; height: number } {
   const size = sizeIn(place)
   const radiusPx = RIM.radiusPx * size
-  const reach = Math.min(place.width / 2 - radiusPx - EDGE_PX, (RIM.widthPxMost / 2) * size)
+  const reach = Math.min(place.width / 2 - radiusPx - EDGE_PX, (RIM.widthPxMax / 2) * size)
   return {
     radiusPx,
     height: 2 * radiusPx + 0.3 * RIM.dropPx * size,

@@ -3,8 +3,8 @@ import type { Spot, StageScene } from '../scene.ts'
 
 /** A packet's size relative to the smallest node's radius, and its bounds. Large packets would hide small nodes. */
 const packetPerRadius = 0.9
-const packetPxLeast = 13
-const packetPxMost = 24
+const packetPxMin = 13
+const packetPxMax = 24
 
 /** The positions of a scene's nodes and the size of its packets. */
 export interface Placed {
@@ -17,6 +17,6 @@ export function placeScene(scene: StageScene, size: { readonly width: number; re
   const smallestPx = Math.min(...Object.values(spots).map(spot => spot.r))
   return {
     spots,
-    packetPx: Math.round(Math.min(packetPxMost, Math.max(packetPxLeast, packetPerRadius * smallestPx))),
+    packetPx: Math.round(Math.min(packetPxMax, Math.max(packetPxMin, packetPerRadius * smallestPx))),
   }
 }

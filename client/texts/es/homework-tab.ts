@@ -18,7 +18,7 @@ export const texts: Words<typeof english> = {
     title: 'Poner una tarea',
     lead: 'Cada estudiante juega una ronda a solas contra bots, cuantas veces quiera, y luego rellena tus hojas sobre ella.',
     level: 'Cuánto hacen',
-    sheets: most => `Hojas de trabajo, ${most} como máximo`,
+    sheets: max => `Hojas de trabajo, ${max} como máximo`,
     done: 'Esta clase ya la ha hecho.',
     seedNote: 'Toda la clase se encuentra con la misma red.',
     set: 'Ponerla y ver su dirección',
@@ -62,7 +62,7 @@ export const texts: Words<typeof english> = {
     check: 'Comprobar y añadir',
     files: 'Elegir archivos',
     none: 'Ahí no hay ningún código. Un código empieza por NSPLIT y termina en TILPSN.',
-    tooMuch: most => `Es demasiado de una vez. Añade como máximo ${most} códigos cada vez.`,
+    tooMuch: max => `Es demasiado de una vez. Añade como máximo ${max} códigos cada vez.`,
     sum: (filed, refused, asking, waiting) =>
       `Añadidos: ${filed}. Rechazados: ${refused}. Decides tú: ${asking}.${waiting > 0 ? ` Por jugar: ${waiting}.` : ''}`,
     nth: n => `Código ${n}`,

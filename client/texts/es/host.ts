@@ -13,7 +13,7 @@ export const texts: Words<typeof english> = {
     title: 'Abrir una clase',
     words: 'Recibes un código para el muro. Los estudiantes entran con él; sin cuentas.',
     field: 'Nombre de la clase',
-    usual: 'Sistemas distribuidos',
+    defaultName: 'Sistemas distribuidos',
     button: 'Abrir la clase',
   },
   noSecret: {

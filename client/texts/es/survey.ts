@@ -26,7 +26,7 @@ export const texts: Words<typeof english> = {
     notBegun: 'Sin empezar.',
     open: answered => `Abiertas. Respuestas hasta ahora: ${answered}.`,
     closed: answered => `Cerradas. Respuestas: ${answered}.`,
-    tooFew: least => `Las sumas se muestran al cerrar, con ${least} respuestas o más.`,
+    tooFew: min => `Las sumas se muestran al cerrar, con ${min} respuestas o más.`,
     start: 'Abrir',
     reopen: 'Abrir otra vez',
     end: 'Cerrarlas',

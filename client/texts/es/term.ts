@@ -54,8 +54,8 @@ export const texts: Words<typeof english> = {
     early:
       'Quien salta el resto de una ronda deja pasar sus decisiones, y cuentan. Lo que llega tarde se señala, y no pierde nada.',
     kept: 'Este navegador recuerda tus números para esta clase.',
-    wrong: most => `Escribe un número de 0 a ${most}, con dos decimales como mucho.`,
-    usual: 'Volver a los números habituales',
+    wrong: max => `Escribe un número de 0 a ${max}, con dos decimales como mucho.`,
+    restoreDefaults: 'Volver a los números habituales',
   },
   gradebook: {
     title: 'Calificaciones',

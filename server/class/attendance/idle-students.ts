@@ -2,7 +2,7 @@ import { waitsFor } from '#shared/analysis/decisions/waiting.ts'
 import type { Waits } from '#shared/analysis/decisions/waiting.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import { STAND_IN_S_USUAL } from '#shared/classroom/limits.ts'
+import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import type { IdleSeat, ToClient } from '#shared/wire/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { ClassContext } from '../context.ts'
@@ -79,7 +79,7 @@ export class IdleStudents {
     const node = cluster.sim.world.nodes[seat]
     const before = this.#idle.get(student)
     const standIn = seats.standIns.get(student)
-    const afterS = record.standInAfterS ?? STAND_IN_S_USUAL
+    const afterS = record.standInAfterS ?? STAND_IN_S_DEFAULT
     // The idle time is reset when a student gets their node back.
     const isBack = standIn === undefined && before?.isStoodIn === true
     if (node === undefined || cluster.ended || standIn === 'wished' || isBack) {

@@ -71,7 +71,7 @@ export class Newcomers {
       ({ isHere, hereMs, sinceMs }) =>
         !isHere && (hereMs < PASSED_BY_MS || (isFull && this.#now() - sinceMs >= COMES_BACK_MS)),
     )
-    return away.length === 0 ? null : away.reduce((least, one) => (one.hereMs < least.hereMs ? one : least)).id
+    return away.length === 0 ? null : away.reduce((shortest, one) => (one.hereMs < shortest.hereMs ? one : shortest)).id
   }
 
   /**

@@ -1,7 +1,7 @@
 // A recording's header, which holds the round's duration, is written only once, so an extension is recorded as an
 // input. The fault plan was fitted to the original duration and adds no faults for the extra time.
 
-import { minutesMost, simulatedMs } from '#shared/classroom/round-length.ts'
+import { maxRoundMinutes, simulatedMs } from '#shared/classroom/round-length.ts'
 import { hasRoomFor } from '../../round/cluster/replay-share.ts'
 import type { Round } from '../../round/round.ts'
 import type { Asked } from '../../round/round-log.ts'
@@ -17,7 +17,7 @@ export async function extend(round: Round, asked: Asked): Promise<string | null>
   if (first === undefined || clusters.some(({ isEnding }) => isEnding)) return 'The round is over.'
   const { level } = first.header.settings
   const toMs = round.durationMs + Math.round(60_000 * round.speed)
-  if (toMs > simulatedMs(first.mission, level, minutesMost(first.mission, level)))
+  if (toMs > simulatedMs(first.mission, level, maxRoundMinutes(first.mission, level)))
     return `At ${level} a round of this mission cannot last longer.`
   if (!clusters.every(({ facts, nowMs }) => hasRoomFor({ facts: facts.length, leftMs: toMs - nowMs })))
     return 'The replay of this round has no room for one more minute.'

@@ -12,9 +12,9 @@ import { fromWhereTheUserIs, writeText } from '../files.ts'
 import { table } from '../print.ts'
 import { oneOf, parse, UsageError, whole } from '../usage.ts'
 
-const BUDGET_MS_USUAL = 10_000
+const DEFAULT_BUDGET_MS = 10_000
 const BUDGET_MS_MAX = 3_600_000
-const CHECK_USUAL = 'linearizable'
+const DEFAULT_CHECK = 'linearizable'
 
 /** Help text for the operations of each model. */
 const OPERATIONS: { readonly [model: string]: string } = {
@@ -37,7 +37,7 @@ the smallest set of operations found that still is one, in a sentence and as a t
 
   FILE             a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one a line or all in one list; history.txt;
                    jepsen.log); a recording, whose customers' operations are judged; or - for stdin
-  --check NAME     what must hold (${CHECK_USUAL}):
+  --check NAME     what must hold (${DEFAULT_CHECK}):
 ${table(Object.entries(checks).map(([name, { words }]) => [name, words]))
   .map(line => `                   ${line}`)
   .join('\n')}
@@ -46,7 +46,7 @@ ${table(Object.entries(checks).map(([name, { words }]) => [name, words]))
   --init VALUE     the state of each object at the start, in JSON or EDN (as the file says, or else the model's usual one)
   --nil MEANING    a read of nil in a Jepsen history: unknown, any answer will do, as in Knossos; or absent, nothing was there (unknown)
   --keyed          the values of a Jepsen history are [key value], as jepsen.independent writes them, or the names of locks
-  --budget-ms N    ms for each file, 1 to ${BUDGET_MS_MAX}; a search that needs more says unknown (${BUDGET_MS_USUAL})
+  --budget-ms N    ms for each file, 1 to ${BUDGET_MS_MAX}; a search that needs more says unknown (${DEFAULT_BUDGET_MS})
   --svg FILE       draws the first violation into FILE: clients as rows, operations as bars, the witness numbered
   --json           one JSON object instead of text; a value that JSON has no word for is {"#edn": its text}
 
@@ -102,7 +102,7 @@ export async function runCheck(
   if (files.length === 0) throw new UsageError('Which history? netsplit check FILE...')
   if (files.filter(file => file === '-').length > 1)
     throw new UsageError('- stands twice, but stdin can be read only once.')
-  const name = oneOf('check', values.check ?? CHECK_USUAL, Object.keys(checks))
+  const name = oneOf('check', values.check ?? DEFAULT_CHECK, Object.keys(checks))
   const check = checks[name] as Check
   const model = values.model === undefined ? null : oneOf('model', values.model, Object.keys(models))
   const wrongInit = values.init === undefined ? null : refuseTyped(values.init)
@@ -118,7 +118,7 @@ export async function runCheck(
       ? undefined
       : files.find(file => file !== '-' && fromWhereTheUserIs(file) === fromWhereTheUserIs(values.svg as string))
   if (over !== undefined) throw new UsageError(`--svg names ${over}, a history to be judged, which would be lost.`)
-  const budgetMs = whole('budget-ms', values['budget-ms'] ?? String(BUDGET_MS_USUAL), 1, BUDGET_MS_MAX)
+  const budgetMs = whole('budget-ms', values['budget-ms'] ?? String(DEFAULT_BUDGET_MS), 1, BUDGET_MS_MAX)
 
   const judged: Judged[] = []
   for (const file of files)

@@ -25,11 +25,11 @@ and how soon does it notice a crash? The long run, beside what calculus says, an
 
 Exit status: 0 done, 2 bad arguments.`
 
-function seconds(option: string, text: string | undefined, usual: number): number {
-  if (text === undefined) return usual
+function seconds(option: string, text: string | undefined, defaultValue: number): number {
+  if (text === undefined) return defaultValue
   const value = /^\d*\.?\d+$/.test(text) ? Number(text) : NaN
   if (Number.isFinite(value)) return value
-  throw new UsageError(`--${option} must be a number such as ${usual}, not ${JSON.stringify(text)}.`)
+  throw new UsageError(`--${option} must be a number such as ${defaultValue}, not ${JSON.stringify(text)}.`)
 }
 
 function extra(text: string | undefined): LabSettings['extraS'] {

@@ -67,7 +67,7 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
   const seed = whole('monkey', values.monkey, 0, Number.MAX_SAFE_INTEGER)
   const nodes =
     values.nodes === undefined
-      ? mission.nodes.usual
+      ? mission.nodes.defaultCount
       : whole('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
   const durationMs = whole('minutes', values.minutes ?? '5', 1, MINUTES_MAX) * 60_000
   const plan: ChaosPlan = {

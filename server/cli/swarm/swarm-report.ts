@@ -80,7 +80,7 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
             median: quantile(sorted, 0.5),
             p90: quantile(sorted, 0.9),
             p99: quantile(sorted, 0.99),
-            most: quantile(sorted, 1),
+            max: quantile(sorted, 1),
             met,
             judged,
             shares: shares

@@ -1,4 +1,4 @@
-import { LEAST } from '../../sim/engine/dice.ts'
+import { MIN_RNG } from '../../sim/engine/dice.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { ActionSpec, Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
@@ -96,7 +96,7 @@ export function offerOf(mission: Mission, node: NodeWorld, { event, fact }: Aske
   const waiting = waitingRules(mission, level, self, event)
   if (waiting.length === 0) return null
   // Rules use randomness only for delays, so a fixed draw yields the same kinds of action.
-  const acts = waiting.flatMap(([, rule]) => rule.act(self, event, LEAST))
+  const acts = waiting.flatMap(([, rule]) => rule.act(self, event, MIN_RNG))
   return {
     event,
     fact,

@@ -1,4 +1,4 @@
-import { LEAST } from '../../sim/engine/dice.ts'
+import { MIN_RNG } from '../../sim/engine/dice.ts'
 import type { Level, NodeEvent, OpenRequest, Self, Shape } from '../../sim/model/types.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import { dueTimers } from './waiting.ts'
@@ -36,7 +36,7 @@ export function openQuestions(mission: Mission, level: Level, self: Self): OpenQ
     found.set(`request ${n}`, { key: `request ${n}`, action: null, isHandWork: false })
   for (const event of events)
     for (const [, rule] of waitingRules(mission, level, self, event))
-      for (const action of rule.act(self, event, LEAST)) {
+      for (const action of rule.act(self, event, MIN_RNG)) {
         const message = self.inbox.find(({ n }) => n === action.letter)
         const request = self.requests.find(({ n }) => n === action.request)
         if (mission.actions[action.kind]?.offered(self, message ?? request ?? null) !== true) continue

@@ -1,7 +1,7 @@
 import type { Rule, Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { Level, NodeEvent, Self, Shape } from '../../sim/model/types.ts'
-import { LEAST } from '../../sim/engine/dice.ts'
+import { MIN_RNG } from '../../sim/engine/dice.ts'
 
 /** Returns the rules that would act on an event but are not automated at this help level, in the mission's order. */
 export function waitingRules(
@@ -19,4 +19,4 @@ export function waitingRules(
 
 /** Returns the actions of the pending rules. Rules use randomness only for delays, so a fixed draw is enough. */
 export const waitingActs = (mission: Mission, level: Level, self: Self, event: NodeEvent): Shape['action'][] =>
-  waitingRules(mission, level, self, event).flatMap(([, rule]) => rule.act(self, event, LEAST))
+  waitingRules(mission, level, self, event).flatMap(([, rule]) => rule.act(self, event, MIN_RNG))

@@ -19,15 +19,15 @@ export interface Step {
  * Returns the shortest path of at most `maxLength` edges between two accesses, or null. If `from` equals `to`, the path
  * is a cycle.
  */
-type FindWay = (from: number, to: number, most?: number) => Step[] | null
+type FindWay = (from: number, to: number, maxLength?: number) => Step[] | null
 
 /** Returns a path finder over the causal edges and the first `count` inferred edges. */
 function waysBy(order: Order, inferred: readonly Inferred[], count: number): FindWay {
   const later = grouped(inferred.slice(0, count), one => one.from)
-  return (from, to, most = Infinity) => {
+  return (from, to, maxLength = Infinity) => {
     const by = new Map<number, Step>()
     let level = [from]
-    for (let length = 0; length < most && level.length > 0 && !by.has(to); length++) {
+    for (let length = 0; length < maxLength && level.length > 0 && !by.has(to); length++) {
       const next: number[] = []
       const reach = (step: Step): void => {
         if (by.has(step.to)) return
@@ -100,10 +100,10 @@ export function wayOf(bad: BadPattern): Step[] {
 function shortestCircle(find: FindWay, starts: readonly number[]): Step[] {
   const each = new Set(starts)
   // Iterative deepening: from a start that is on no cycle, an unbounded search would visit all its successors.
-  for (let most = 4; ; most *= 2) {
+  for (let maxLength = 4; ; maxLength *= 2) {
     let best: Step[] | null = null
     for (const start of each) {
-      const found = find(start, start, most)
+      const found = find(start, start, maxLength)
       if (found !== null && (best === null || found.length < best.length)) best = found
     }
     if (best !== null) return best

@@ -19,12 +19,12 @@ const OPEN_ROOM = 84
 const APART = 16
 const SLOTS_APART = 9
 /** The range of distances between arrows that connect the same two bars. Flatter arrows are further apart. */
-const SIDE_LEAST = 24
-const SIDE_MOST = 80
+const SPACING_MIN = 24
+const SPACING_MAX = 80
 /** How far an arrow between bars at the same height dips: the base depth, the increment per arrow, and the maximum. */
 const DIP = 26
 const DIP_MORE = 8
-const DIP_MOST = 42
+const DIP_MAX = 42
 /** The cost penalty for passing where another arrow does, high enough to prefer a long detour. */
 const DETOUR = 300
 const STEPS = 24
@@ -64,7 +64,7 @@ export class Router {
     const xb = this.touch(b, sideB, slot ?? aim(b, a, nth, all, down === 0))
     const y1 = ya + sideA * this.halfBar
     const y2 = yb + sideB * this.halfBar
-    const dip = Math.min(DIP_MOST, DIP + nth * DIP_MORE)
+    const dip = Math.min(DIP_MAX, DIP + nth * DIP_MORE)
     const bend = down * Math.max(16, Math.abs(y2 - y1) / 2)
     if (slot === null)
       return curves(
@@ -131,14 +131,14 @@ export class Router {
 
   /** Chooses and reserves the free attachment point nearest to `wanted` on the top (-1) or bottom (1) side of a bar. */
   private touch(bar: Bar, side: number, wanted: number): number {
-    const least = bar.fromX + INSET
-    const most = Math.max(least, bar.toX - INSET)
-    const clamped = Math.min(most, Math.max(least, wanted))
+    const min = bar.fromX + INSET
+    const max = Math.max(min, bar.toX - INSET)
+    const clamped = Math.min(max, Math.max(min, wanted))
     const isFree = (x: number): boolean =>
       this.touched.every(one => one.bar !== bar || one.side !== side || Math.abs(one.x - x) >= APART)
     let x = clamped
-    for (let by = 0; by <= most - least; by += APART / 2) {
-      const found = [clamped - by, clamped + by].find(one => one >= least && one <= most && isFree(one))
+    for (let by = 0; by <= max - min; by += APART / 2) {
+      const found = [clamped - by, clamped + by].find(one => one >= min && one <= max && isFree(one))
       if (found === undefined) continue
       x = found
       break
@@ -158,7 +158,7 @@ function aim(bar: Bar, other: Bar, nth: number, all: number, hang = false): numb
   const to = Math.min(bar.toX, other.toX)
   const narrow = Math.min(bar.toX - bar.fromX, other.toX - other.fromX) - 2 * INSET
   const side = Math.min(
-    Math.max(SIDE_LEAST, Math.min(SIDE_MOST, hang ? 0 : (from - to) / 3)),
+    Math.max(SPACING_MIN, Math.min(SPACING_MAX, hang ? 0 : (from - to) / 3)),
     narrow / Math.max(1, all - 1),
   )
   if (from < to) return (from + to) / 2 + ((all - 1) / 2 - nth) * side

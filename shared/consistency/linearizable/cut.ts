@@ -132,22 +132,22 @@ export function cutOff(
   }
   // Try short suffixes first, because long ones are slow. Double the length until one is a violation, then binary
   // search between that length and the previous one.
-  let most = calls.length - 1
-  let least = most + 1
+  let high = calls.length - 1
+  let low = high + 1
   for (let length = LENGTH_FIRST; best === null; length *= 2) {
-    if (least <= 1) return null
+    if (low <= 1) return null
     const place = Math.max(1, calls.length - length)
     const broken = breaksAt(place)
     if (broken === 'stopped') return null
-    least = broken ? place + 1 : place
-    if (!broken) most = place - 1
+    low = broken ? place + 1 : place
+    if (!broken) high = place - 1
   }
-  while (least <= most) {
-    const middle = (least + most) >> 1
+  while (low <= high) {
+    const middle = (low + high) >> 1
     const broken = breaksAt(middle)
     if (broken === 'stopped') break
-    if (broken) least = middle + 1
-    else most = middle - 1
+    if (broken) low = middle + 1
+    else high = middle - 1
   }
   return best
 }

@@ -118,13 +118,13 @@ export function firstBreak(operations: readonly Operation[], breaks: Breaks, rul
     .map(({ ret }) => ret!)
     .sort((a, b) => a - b)
   let known = asKnownAt(operations, ends.at(-1) ?? Infinity, rules)
-  for (let least = 0, most = ends.length - 1; least < most;) {
-    const middle = (least + most) >> 1
+  for (let low = 0, high = ends.length - 1; low < high;) {
+    const middle = (low + high) >> 1
     const part = asKnownAt(operations, ends[middle]!, rules)
     if (breaks(part) === true) {
       known = part
-      most = middle
-    } else least = middle + 1
+      high = middle
+    } else low = middle + 1
   }
   return known
 }

@@ -9,7 +9,7 @@ export const IMPOSSIBLE = -1
 /** Approximate memory limit for stored states (256 MB). Beyond it, the search returns `unknown`. */
 const BYTES_MAX = 1 << 28
 /** Estimated size of a state: a fixed overhead, plus a cost per array item or one byte per character of a string. */
-const BYTES_LEAST = 100
+const STATE_OVERHEAD_BYTES = 100
 const BYTES_AN_ITEM = 8
 
 /**
@@ -57,7 +57,8 @@ export class States {
 
   private add(state: Json): number {
     this.bytes +=
-      BYTES_LEAST + (typeof state === 'string' ? state.length : Array.isArray(state) ? BYTES_AN_ITEM * state.length : 0)
+      STATE_OVERHEAD_BYTES +
+      (typeof state === 'string' ? state.length : Array.isArray(state) ? BYTES_AN_ITEM * state.length : 0)
     return this.known.push(state) - 1
   }
 

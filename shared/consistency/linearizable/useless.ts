@@ -162,17 +162,17 @@ export function reach(
   operations: readonly Operation[],
   before: Before,
   from: readonly Json[],
-): { least: number; most: number } {
-  let least = from.reduce<number>((low, state) => Math.min(low, Number(state)), Infinity)
-  let most = from.reduce<number>((high, state) => Math.max(high, Number(state)), -Infinity)
+): { min: number; max: number } {
+  let min = from.reduce<number>((low, state) => Math.min(low, Number(state)), Infinity)
+  let max = from.reduce<number>((high, state) => Math.max(high, Number(state)), -Infinity)
   for (const one of operations) {
     const by = rise(one)
     const must = one.status === 'ok' && before(one, read)
     if (!must && before(read, one)) continue
-    least += must ? by : Math.min(0, by)
-    most += must ? by : Math.max(0, by)
+    min += must ? by : Math.min(0, by)
+    max += must ? by : Math.max(0, by)
   }
-  return { least, most }
+  return { min, max }
 }
 
 /**

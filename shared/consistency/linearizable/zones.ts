@@ -111,14 +111,14 @@ class Clusters {
     }
     for (let cluster = 0; cluster < firstEnd.length; cluster++) {
       if (firstEnd[cluster]! <= lastCall[cluster]!) continue
-      let least = 0
+      let low = 0
       let beyond = forward.length
-      while (least < beyond) {
-        const middle = (least + beyond) >> 1
-        if (firstEnd[forward[middle]!]! < lastCall[cluster]!) least = middle + 1
+      while (low < beyond) {
+        const middle = (low + beyond) >> 1
+        if (firstEnd[forward[middle]!]! < lastCall[cluster]!) low = middle + 1
         else beyond = middle
       }
-      const around = forward[least - 1]
+      const around = forward[low - 1]
       if (around !== undefined && firstEnd[cluster]! < lastCall[around]!) return [around, cluster]
     }
     return null

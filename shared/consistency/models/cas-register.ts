@@ -69,7 +69,7 @@ const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
  */
 export const casRegister: ModelKind = {
   title: 'Compare-and-set register',
-  usualInit: null,
+  defaultInit: null,
   make,
   refuseInit: () => null,
   refuse,

@@ -43,4 +43,4 @@ const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
 const refuseInit: ModelKind['refuseInit'] = init => (Number.isSafeInteger(init) ? null : 'init must be a whole number')
 
 /** An integer with `increment`, `decrement` and `read`. The amount defaults to 1. */
-export const counter: ModelKind = { title: 'Counter', usualInit: 0, make, refuseInit, refuse }
+export const counter: ModelKind = { title: 'Counter', defaultInit: 0, make, refuseInit, refuse }

@@ -49,4 +49,4 @@ const refuseInit: ModelKind['refuseInit'] = init =>
  * A store of strings with `get`, `put` and `append`, as in the MIT 6.824 lab whose histories Porcupine publishes. The
  * result of a put or append, if present, is the previous value.
  */
-export const kv: ModelKind = { title: 'Key-value store', usualInit: '', make, refuseInit, refuse }
+export const kv: ModelKind = { title: 'Key-value store', defaultInit: '', make, refuseInit, refuse }

@@ -26,4 +26,4 @@ const refuseInit: ModelKind['refuseInit'] = init =>
  * A lock without an owner, like the mutex of Knossos. `acquire` requires it to be free, and `release` requires it to be
  * held by any client. A rejected acquire has the status `fail`.
  */
-export const mutex: ModelKind = { title: 'Mutex', usualInit: false, make, refuseInit, refuse }
+export const mutex: ModelKind = { title: 'Mutex', defaultInit: false, make, refuseInit, refuse }

@@ -35,8 +35,8 @@ const refuseInit: ModelKind['refuseInit'] = init =>
  */
 export const ownedMutex: ModelKind = {
   title: 'Mutex with an owner',
-  usualInit: null,
-  usualArg: ({ client }) => client,
+  defaultInit: null,
+  defaultArg: ({ client }) => client,
   make,
   refuseInit,
   refuse,

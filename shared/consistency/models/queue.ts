@@ -76,4 +76,4 @@ const refuseInit: ModelKind['refuseInit'] = init =>
  * A FIFO queue, as in Herlihy and Wing, "Linearizability" (1990). A dequeue from an empty queue returns null and
  * changes nothing.
  */
-export const queue: ModelKind = { title: 'Queue', usualInit: [], make, refuseInit, refuse }
+export const queue: ModelKind = { title: 'Queue', defaultInit: [], make, refuseInit, refuse }

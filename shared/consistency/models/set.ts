@@ -65,4 +65,4 @@ const refuseInit: ModelKind['refuseInit'] = init =>
  * A grow-only set, like the `set` of Knossos. `add` inserts an element and `read` returns all elements. Order and
  * duplicates in a result are ignored.
  */
-export const set: ModelKind = { title: 'Set', usualInit: [], make, refuseInit, refuse }
+export const set: ModelKind = { title: 'Set', defaultInit: [], make, refuseInit, refuse }

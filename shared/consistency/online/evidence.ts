@@ -44,9 +44,9 @@ export function evidenceOf(object: ObjectState, model: Model, answer: Operation)
     .sort((a, b) => (a.ret as number) - (b.ret as number))
   const endOf = (at: number): number => (before[at] as Operation).ret as number
   for (let from = 0, last = before.length - 1; from <= last && breaksBy(endOf(last)); from++) {
-    for (let most = last; from < most;) {
-      const middle = (from + most) >> 1
-      if (breaksBy(endOf(middle))) most = middle
+    for (let high = last; from < high;) {
+      const middle = (from + high) >> 1
+      if (breaksBy(endOf(middle))) high = middle
       else from = middle + 1
     }
     kept.excused.push((before[from] as Operation).id)

@@ -24,10 +24,10 @@ export function explain(
   object: ObjectState,
   model: Model,
   operation: Operation,
-  stepsMost: number,
+  stepsMax: number,
 ): 'fine' | 'violated' | 'unknown' {
-  if (mend(object, model, operation, { steps: Math.ceil(stepsMost / NEAR) })) return 'fine'
-  const steps = Math.ceil(stepsMost / ALL)
+  if (mend(object, model, operation, { steps: Math.ceil(stepsMax / NEAR) })) return 'fine'
+  const steps = Math.ceil(stepsMax / ALL)
   const isExact = tellsAll(object)
   const kept = isExact ? searchKept(object, model, steps) : 'unknown'
   if (kept !== 'unknown') return kept

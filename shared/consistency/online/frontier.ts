@@ -74,7 +74,12 @@ interface Way extends Configuration {
  * Returns the configurations after the response of `target`, or null if more than `configurationsMax` would have to be
  * explored.
  */
-function workOff(object: ObjectState, model: Model, target: Waiting, most: number): Configuration[] | null {
+function workOff(
+  object: ObjectState,
+  model: Model,
+  target: Waiting,
+  configurationsMax: number,
+): Configuration[] | null {
   const ret = target.operation.ret as number
   const { id } = target.operation
   const { classes } = object
@@ -97,7 +102,7 @@ function workOff(object: ObjectState, model: Model, target: Waiting, most: numbe
   const ways: Way[] = object.configurations.map(one => ({ ...one, before: undefined, optional: false }))
   const after: Configuration[] = []
   for (let at = 0; at < ways.length; at++) {
-    if (ways.length > most) return null
+    if (ways.length > configurationsMax) return null
     const way = readAll(ways[at] as Way, reads, model)
     const { used, free, read, spent } = way
     const settled = used.includes(id) || read.includes(id)

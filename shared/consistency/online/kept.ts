@@ -15,24 +15,24 @@ export const isStill = (model: Model, operation: Operation): boolean =>
  * point for a long time, drops the oldest read, which a witness can always omit, or restarts the window if it has no
  * reads.
  */
-export function keep(object: ObjectState, model: Model, operation: Operation, most: number): void {
+export function keep(object: ObjectState, model: Model, operation: Operation, retainedMax: number): void {
   const { kept } = object
   const { past } = kept
   if (
     kept.next === null &&
-    past.length >= most >> 1 &&
+    past.length >= retainedMax >> 1 &&
     !isStill(model, operation) &&
     object.configurations.every(one => one.used.length === 0)
   ) {
     kept.next = { since: beginningOf(object, model), after: past.length }
   }
-  if (past.length >= most && kept.next !== null) {
+  if (past.length >= retainedMax && kept.next !== null) {
     past.splice(0, kept.next.after)
     kept.since = kept.next.since
     kept.next = null
     kept.thinned = false
   }
-  if (past.length >= 2 * most) {
+  if (past.length >= 2 * retainedMax) {
     const oldest = past.findIndex(one => isStill(model, one))
     kept.thinned = oldest >= 0
     if (oldest >= 0) past.splice(oldest, 1)

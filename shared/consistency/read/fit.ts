@@ -76,7 +76,7 @@ export function duplicateNotes({ history, placed }: Parsed): Note[] {
  */
 export function fit(type: string, init: Json | undefined, placed: readonly Placed[], modelAt: number | null): History {
   const kind = modelNamed(type, modelAt)
-  const start = init === undefined ? kind.usualInit : init
+  const start = init === undefined ? kind.defaultInit : init
   const wrongInit = kind.refuseInit(start)
   if (wrongInit !== null)
     throw new Unreadable(
@@ -85,7 +85,7 @@ export function fit(type: string, init: Json | undefined, placed: readonly Place
     )
   const operations = placed.map(({ operation: given, at }) => {
     const operation =
-      given.arg === null && kind.usualArg !== undefined ? { ...given, arg: kind.usualArg(given) } : given
+      given.arg === null && kind.defaultArg !== undefined ? { ...given, arg: kind.defaultArg(given) } : given
     const wrong = kind.refuse(operation)
     if (wrong !== null)
       throw new Unreadable(

@@ -246,12 +246,12 @@ export function shortestCircle(edges: readonly VersionEdge[], meter: Meter): Ver
 function circleThrough(
   start: number,
   out: ReadonlyMap<number, readonly VersionEdge[]>,
-  most: number,
+  maxLength: number,
   meter: Meter,
 ): VersionEdge[] | null {
   const by = new Map<number, VersionEdge>()
   let level = [start]
-  for (let length = 1; length <= most && level.length > 0; length++) {
+  for (let length = 1; length <= maxLength && level.length > 0; length++) {
     const next: number[] = []
     for (const version of level) {
       for (const edge of out.get(version) ?? []) {

@@ -11,7 +11,7 @@ export const crash = {
     { title: 'Crash a minority', params: { nodes: ['minority'] } },
   ],
   // Long enough for the rules to detect the crash. A shorter one would not test them.
-  durationMsUsual: 30_000,
+  defaultDurationMs: 30_000,
   // Limited because the student is idle while the node is down.
   durationMsMax: 30_000,
   untilHealed: false,

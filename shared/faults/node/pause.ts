@@ -15,7 +15,7 @@ export const pause = {
     { title: 'The 45 s collector pause', params: { nodes: ['leader'] }, durationMs: 45_000 },
     { title: 'A short stall', params: { nodes: ['any'] }, durationMs: 10_000 },
   ],
-  durationMsUsual: 30_000,
+  defaultDurationMs: 30_000,
   durationMsMax: PAUSE_MS_MAX,
   untilHealed: false,
   composes: 'Links work as before. On waking, what queued comes first, in order, then the alarms.',

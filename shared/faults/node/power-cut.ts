@@ -11,7 +11,7 @@ export const powerCut = {
     { title: 'The leader loses power', unled: 'One loses power', params: { nodes: ['leader'] } },
     { title: 'All lose power', params: { nodes: ['all'] } },
   ],
-  durationMsUsual: 20_000,
+  defaultDurationMs: 20_000,
   durationMsMax: 30_000,
   untilHealed: false,
   needs: () => 'lost-writes',

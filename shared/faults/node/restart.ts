@@ -10,7 +10,7 @@ export const restart = {
     { title: 'Restart the leader', unled: 'Restart one', params: { nodes: ['leader'] } },
     { title: 'Restart all', params: { nodes: ['all'] } },
   ],
-  durationMsUsual: 1_000,
+  defaultDurationMs: 1_000,
   durationMsMax: 5_000,
   untilHealed: false,
   composes: 'As a crash.',

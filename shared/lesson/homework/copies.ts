@@ -6,13 +6,13 @@ import type { Move } from './play.ts'
  */
 
 /** Fewer equal times may be coincidence, and two attempts without moves are trivially alike. */
-const SHARED_LEAST = 2
+const SHARED_TIMES_MIN = 2
 
 /** Returns, for each attempt, the keys of the others that share at least half of the shorter one's move times. */
 export function copiesAmong<Key>(tries: ReadonlyMap<Key, readonly Move[]>): Map<Key, Key[]> {
   const all = [...tries].map(([key, moves]) => ({ key, times: new Set(moves.map(({ atMs }) => atMs)) }))
   const areAlike = (one: ReadonlySet<number>, other: ReadonlySet<number>): boolean =>
-    [...one].filter(atMs => other.has(atMs)).length >= Math.max(SHARED_LEAST, Math.min(one.size, other.size) / 2)
+    [...one].filter(atMs => other.has(atMs)).length >= Math.max(SHARED_TIMES_MIN, Math.min(one.size, other.size) / 2)
   return new Map(
     all.map(one => [
       one.key,

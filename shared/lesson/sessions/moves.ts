@@ -10,7 +10,7 @@ import type { Change, ClassRecord } from '../../classroom/class-record.ts'
 import type { Cue, CueAt, RunningSession, SessionFaults, SessionPlan } from '../../classroom/session/plan.ts'
 import { SENTENCE_COUNT } from '../../classroom/session/shown.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
-import { MINUTES_USUAL } from '../../classroom/round-length.ts'
+import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
 import { scenarios } from '../../missions/index.ts'
 import { positionOf } from '../../sim/model/shown/position.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
@@ -164,7 +164,7 @@ function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undef
   const { faults, ...mission } = running.plan.mission
   const cue = at && cueAt(running.plan, at)
   const isShort = at !== undefined && cue?.late === 'short' && running.shortened.includes(at.step)
-  const minutes = cue?.kind !== 'round' ? MINUTES_USUAL : isShort ? shortMinutes(cue) : cue.minutes
+  const minutes = cue?.kind !== 'round' ? ROUND_MINUTES_DEFAULT : isShort ? shortMinutes(cue) : cue.minutes
   const position = cue?.kind === 'round' ? cue.position : undefined
   const clusterSize = sizeFor(record, mission.scenario, position)
   const { chosen, scenario: missionId } = record.setUp

@@ -7,7 +7,7 @@ import { NODE_IDS } from '../../sim/model/types.ts'
 export const typed = (charsMax: number): z.ZodString => z.string().max(charsMax)
 
 /** Returns a schema for an integer from 0 to `max`. */
-export const whole = (most: number): z.ZodNumber => z.number().int().min(0).max(most)
+export const whole = (max: number): z.ZodNumber => z.number().int().min(0).max(max)
 
 export const nodeId: z.ZodType<string> = z.enum(NODE_IDS)
 

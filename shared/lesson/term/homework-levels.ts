@@ -7,7 +7,7 @@ import type { Found } from '../homework/result.ts'
 /** The minimum score for each level, in percent. */
 export type Thresholds = { readonly [L in Exclude<MarkLevel, 'not-yet'>]: number }
 
-export const USUAL_THRESHOLDS: Thresholds = { minimum: 50, target: 75, excellent: 90 }
+export const DEFAULT_THRESHOLDS: Thresholds = { minimum: 50, target: 75, excellent: 90 }
 
 /**
  * Grades a round by decision quality, which does not depend on chance. Stopping after one good decision does not help,

@@ -6,14 +6,14 @@ import type { HandedPiece, MarkLevel } from '../../wire/work.ts'
 export type Points = { readonly [L in MarkLevel]: number }
 
 /** Out of 100, which Moodle assumes for a column created by an import. */
-export const USUAL_POINTS: Points = { 'not-yet': 0, minimum: 60, target: 80, excellent: 100 }
+export const DEFAULT_POINTS: Points = { 'not-yet': 0, minimum: 60, target: 80, excellent: 100 }
 
 export const POINTS_MAX = 1_000
 
 /** Parses a number from 0 to `max`, with a decimal point or comma and up to two decimals. Returns null if invalid. */
-export function readPoints(typed: string, most = POINTS_MAX): number | null {
+export function readPoints(typed: string, max = POINTS_MAX): number | null {
   const points = /^\s*\d{1,4}([.,]\d{1,2})?\s*$/.test(typed) ? Number(typed.replace(',', '.')) : null
-  return points !== null && points <= most ? points : null
+  return points !== null && points <= max ? points : null
 }
 
 export const pointsPossible = (points: Points): number => Math.max(...Object.values(points))

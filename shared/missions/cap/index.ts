@@ -36,7 +36,7 @@ const base: Omit<
 > = {
   id: 'cap',
   version: 1,
-  nodes: { min: 3, usual: 5, max: 7 },
+  nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
   state,
@@ -74,11 +74,11 @@ const base: Omit<
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
 export function capIn(words: CapWords): Mission<Cap> {
-  const price = (name: keyof Prices, most: number): Choice => ({
+  const price = (name: keyof Prices, max: number): Choice => ({
     label: words.prices[name],
-    least: 0,
-    most: () => most,
-    usual: () => USUAL_PRICES[name],
+    min: 0,
+    max: () => max,
+    defaultValue: () => USUAL_PRICES[name],
   })
   return {
     ...base,

@@ -10,7 +10,7 @@ import type { Action, Cap, Message, Request, Self } from './types.ts'
 export type Step = Exclude<Extract<Action, { request: number }>['kind'], 'show-all'>
 
 /** With less time than this a loan would seldom come before the customer leaves, in ms. */
-const LOAN_MS_LEAST = 7_000
+const LOAN_MS_MIN = 7_000
 /** A node that waits for something stops so long before its customer leaves, in ms. */
 const LAST_MS = 3_000
 
@@ -60,7 +60,7 @@ export function waitsUntilMs(self: Self, request: Request): ClockMs | null {
 const isWaiting = (self: Self, request: Request): boolean => self.clockMs < (waitsUntilMs(self, request) ?? -Infinity)
 
 const canBorrow = (self: Self, request: Request): boolean =>
-  request.deadlineAtMs - self.clockMs >= LOAN_MS_LEAST &&
+  request.deadlineAtMs - self.clockMs >= LOAN_MS_MIN &&
   lendersFor(self, request).reduce((sum, peer) => sum + partOf(self.disk.lists, peer), 0) >= lackOf(self, request)
 
 function withdrawalStep(self: Self, request: Request): Step | null {

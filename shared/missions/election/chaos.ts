@@ -1,6 +1,6 @@
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
-import { most, usualLimits } from '../usual/limits.ts'
+import { max, usualLimits } from '../usual/limits.ts'
 import { onLeader } from '../voting/on-leader.ts'
 
 /**
@@ -9,9 +9,9 @@ import { onLeader } from '../voting/on-leader.ts'
  */
 export const chaosLimits: ChaosLimits = {
   ...usualLimits,
-  latency: { ...most(60_000), params: { extraMs: [500, 25_000], spreadMs: [0, 5_000] } },
-  rate: { ...most(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
-  'slow-node': { ...most(60_000), params: { workMs: [100, 8_000] } },
+  latency: { ...max(60_000), params: { extraMs: [500, 25_000], spreadMs: [0, 5_000] } },
+  rate: { ...max(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
+  'slow-node': { ...max(60_000), params: { workMs: [100, 8_000] } },
 }
 
 /**

@@ -36,7 +36,7 @@ const base: Omit<
 > = {
   id: 'election',
   version: 5,
-  nodes: { min: 3, usual: 5, max: 7 },
+  nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
   state,

@@ -6,7 +6,7 @@ import { GROWTH, PLACES, hasKey, hasWaited, isBank, isInLine, waiting } from './
 import type { Action, ExactlyOnce, Self } from './types.ts'
 
 /** A first wait shorter than this repeats charges that are only on their way; a longer one leaves one try. In ms. */
-const FIRST_WAIT_MS = { least: 10_000, most: 25_000 }
+const FIRST_WAIT_MS = { min: 10_000, most: 25_000 }
 
 /** Whether a node that plays well could do this, with what it knows. */
 export function isSound(self: Self, action: Action): boolean {
@@ -36,7 +36,7 @@ export function isSound(self: Self, action: Action): boolean {
       return atDesk !== undefined && hasKey(self.disk.book, atDesk.key) === (action.kind === 'repeat')
     case 'set-backoff':
       return (
-        action.firstWaitMs >= FIRST_WAIT_MS.least && action.firstWaitMs <= FIRST_WAIT_MS.most && action.growth >= GROWTH
+        action.firstWaitMs >= FIRST_WAIT_MS.min && action.firstWaitMs <= FIRST_WAIT_MS.most && action.growth >= GROWTH
       )
     case 'set-places':
       return action.places >= PLACES / 2 && action.places <= PLACES

@@ -1,9 +1,9 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { most, usualLimits } from '../usual/limits.ts'
+import { max, usualLimits } from '../usual/limits.ts'
 
 /** What random plans may do here: everything but lies and bent clocks, by which the desk would work faster. */
-export const chaosLimits: ChaosLimits = { ...usualLimits, loss: { ...usualLimits.loss, ...most(90_000) } }
+export const chaosLimits: ChaosLimits = { ...usualLimits, loss: { ...usualLimits.loss, ...max(90_000) } }
 
 /**
  * The network copies some of the first charges, and loses the first answers: so nearly every till soon has a silence

@@ -36,7 +36,7 @@ const longestLine: Metric = {
     if (fact.kind === 'crashed') lineFolds.crashed(state, fact)
     state.most = Math.max(state.most, behindDesk(state))
   },
-  value: ({ bank, most }: Longest) => (bank === null ? null : most),
+  value: ({ bank, most: max }: Longest) => (bank === null ? null : max),
   objective: { atMost: PLACES },
 }
 

@@ -32,7 +32,7 @@ const base: Omit<
 > = {
   id: 'exactly-once',
   version: 1,
-  nodes: { min: 3, usual: 5, max: 7 },
+  nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   cast: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
   ...usualPace,

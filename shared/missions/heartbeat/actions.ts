@@ -75,7 +75,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['acti
   },
   'set-timeout': {
     key: 3,
-    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, TIMEOUT_MS.most, 15_000, 1_000) },
+    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.min, TIMEOUT_MS.most, 15_000, 1_000) },
     label: () => say.waitOne,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.forOne : say.forPeer(to)),
     now: (self, to) => (to === null || knownOf(self, to) === undefined ? {} : { timeoutMs: waitMs(self, to) }),
@@ -88,7 +88,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['acti
   },
   'set-all': {
     key: 4,
-    fields: { timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, TIMEOUT_MS.most, 15_000, 1_000) },
+    fields: { timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.min, TIMEOUT_MS.most, 15_000, 1_000) },
     label: () => say.waitAll,
     consequence: () => say.forAll,
     now: self => ({ timeoutMs: Math.max(...self.peers.map(id => waitMs(self, id))) }),
@@ -101,7 +101,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['acti
   },
   'set-interval': {
     key: 5,
-    fields: { intervalMs: integer(say.interval, 'ms', INTERVAL_MS.least, INTERVAL_MS.most, 6_000, 1_000) },
+    fields: { intervalMs: integer(say.interval, 'ms', INTERVAL_MS.min, INTERVAL_MS.most, 6_000, 1_000) },
     label: () => say.beatEvery,
     consequence: self => say.every(seconds(self.disk.intervalMs)),
     now: self => ({ intervalMs: self.disk.intervalMs }),
@@ -112,7 +112,7 @@ export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['acti
     },
   },
   tune: {
-    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.least, 2 * TIMEOUT_MS.most, 15_000) },
+    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.min, 2 * TIMEOUT_MS.most, 15_000) },
     label: () => say.tune,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.forOne : say.forPeer(to)),
     // The rule's own verb. By hand it only gives back what was taken, and a slider has a button for that.

@@ -1,6 +1,6 @@
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
-import { most, usualLimits } from '../usual/limits.ts'
+import { max, usualLimits } from '../usual/limits.ts'
 
 const { 'slow-node': _slowNode, ...withQuickNodes } = usualLimits
 
@@ -10,8 +10,8 @@ const { 'slow-node': _slowNode, ...withQuickNodes } = usualLimits
  */
 export const chaosLimits: ChaosLimits = {
   ...withQuickNodes,
-  latency: { ...usualLimits.latency, ...most(90_000) },
-  rate: { ...most(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
+  latency: { ...usualLimits.latency, ...max(90_000) },
+  rate: { ...max(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
 }
 
 /**

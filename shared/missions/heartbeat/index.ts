@@ -27,7 +27,7 @@ const base: Omit<
 > = {
   id: 'heartbeat',
   version: 7,
-  nodes: { min: 3, usual: 5, max: 7 },
+  nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
   state,

@@ -18,7 +18,7 @@ const sameForAll = (timeoutMs: (self: Parameters<HeartbeatRule['when']>[0]) => n
 export const misconceptions: { readonly [id: string]: Misconception<Heartbeat> } = {
   impatient: {
     idea: english.ideas.impatient,
-    replaces: { 'short-timeout': sameForAll(() => TIMEOUT_MS.least), tune: null },
+    replaces: { 'short-timeout': sameForAll(() => TIMEOUT_MS.min), tune: null },
     breaks: ['suspicion-earned'],
     heldBy: 'one',
   },

@@ -59,5 +59,5 @@ export type Self = AnySelf<Heartbeat>
 /** Gaps that a node keeps of each peer. */
 export const GAPS_KEPT = 8
 /** Timeouts that can be set, in ms. */
-export const TIMEOUT_MS = { least: 10_000, most: 40_000 } as const
-export const INTERVAL_MS = { least: 2_000, most: 12_000 } as const
+export const TIMEOUT_MS = { min: 10_000, most: 40_000 } as const
+export const INTERVAL_MS = { min: 2_000, most: 12_000 } as const

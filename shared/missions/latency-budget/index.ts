@@ -33,8 +33,8 @@ const base: Omit<
 > = {
   id: 'latency-budget',
   version: 1,
-  nodes: { min: 3, usual: 5, max: 7 },
-  usualLevel: 'L3',
+  nodes: { min: 3, defaultCount: 5, max: 7 },
+  defaultLevel: 'L3',
   timings,
   parTimings: wellSet,
   ...usualPace,

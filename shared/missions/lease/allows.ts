@@ -10,7 +10,7 @@ const HURRY_MS = 3_000
 /** The ring shows whole seconds, in ms. */
 const ROUNDING_MS = 1_000
 /** A shorter lease leaves no time for one write; a longer one lets a sleeper block all for over a minute. In ms. */
-const LEASE_MS = { least: 24_000, most: 60_000 }
+const LEASE_MS = { min: 24_000, most: 60_000 }
 /** A holder who wants more of its lease left gives most leases back unused, in ms. */
 const MARGIN_MS_MAX = 24_000
 
@@ -64,7 +64,7 @@ export function isSound(self: Self, action: Action): boolean {
     case 'set-margin':
       return action.marginMs >= enoughMs && action.marginMs <= MARGIN_MS_MAX
     case 'set-lease':
-      return action.leaseMs >= LEASE_MS.least && action.leaseMs <= LEASE_MS.most
+      return action.leaseMs >= LEASE_MS.min && action.leaseMs <= LEASE_MS.most
     case 'set-slack':
       return action.slack === 0
     case 'finish':

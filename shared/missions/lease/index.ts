@@ -34,7 +34,7 @@ const base: Omit<
 > = {
   id: 'lease',
   version: 1,
-  nodes: { min: 4, usual: 5, max: 7 },
+  nodes: { min: 4, defaultCount: 5, max: 7 },
   timings,
   cast,
   locking,

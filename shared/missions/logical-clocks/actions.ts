@@ -146,7 +146,7 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
     },
     'set-repeat': {
       key: 7,
-      fields: { repeatMs: integer(say.every, 'ms', REPEAT_MS.least, REPEAT_MS.most, 8_000, 1_000) },
+      fields: { repeatMs: integer(say.every, 'ms', REPEAT_MS.min, REPEAT_MS.most, 8_000, 1_000) },
       label: () => say.repeatEvery,
       consequence: self => say.nowEvery(Math.round(self.disk.repeatMs / 1_000)),
       now: self => ({ repeatMs: self.disk.repeatMs }),

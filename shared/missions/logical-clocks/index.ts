@@ -30,7 +30,7 @@ const base: Omit<
 > = {
   id: 'logical-clocks',
   version: 7,
-  nodes: { min: 3, usual: 5, max: 7 },
+  nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
   state,

@@ -8,7 +8,7 @@ export type Relation = 'before' | 'after' | 'concurrent'
 export const RELATIONS: readonly Relation[] = ['before', 'after', 'concurrent']
 
 /** How often a node may send again, in ms: from before an answer can be there to as long as a customer waits. */
-export const REPEAT_MS = { least: 2_000, most: 40_000 } as const
+export const REPEAT_MS = { min: 2_000, most: 40_000 } as const
 
 /** A Lamport clock, then a vector: one number for each node, in the order of their names. */
 export type Stamp = readonly [clock: number, ...vector: number[]]

@@ -19,7 +19,7 @@ import {
 import type { Action, Gate, Paxos, Self } from './types.ts'
 
 /** A rest shorter than this cuts into tries that go well; a longer one leaves a customer a single try. In ms. */
-const SOUND_REST_MS = { least: 12_000, most: 40_000 }
+const SOUND_REST_MS = { min: 12_000, most: 40_000 }
 
 /** Whether the promises allow a gate, and the node knows that somebody wants it. */
 function isSoundGate(self: Self, flight: number, gate: Gate): boolean {
@@ -54,7 +54,7 @@ export function isSound(self: Self, action: Action): boolean {
     case 'tell':
       return true
     case 'set-rest':
-      return action.restMs >= SOUND_REST_MS.least && action.restMs <= SOUND_REST_MS.most
+      return action.restMs >= SOUND_REST_MS.min && action.restMs <= SOUND_REST_MS.most
     default:
       return unreachable(action)
   }

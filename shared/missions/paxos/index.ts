@@ -35,7 +35,7 @@ const base: Omit<
 > = {
   id: 'paxos',
   version: 2,
-  nodes: { min: 3, usual: 5, max: 7 },
+  nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
   state,

@@ -42,7 +42,7 @@ const base: Omit<
 > = {
   id: 'quorum-store',
   version: 7,
-  nodes: { min: 3, usual: 5, max: 7 },
+  nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
   state,
@@ -104,8 +104,8 @@ export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
     actions: actionsIn(words.keys),
     refusals: words.refusals,
     choices: {
-      read: { label: words.keys.read, least: 1, most: nodes => nodes, usual: majorityOf },
-      write: { label: words.keys.write, least: 1, most: nodes => nodes, usual: majorityOf },
+      read: { label: words.keys.read, min: 1, max: nodes => nodes, defaultValue: majorityOf },
+      write: { label: words.keys.write, min: 1, max: nodes => nodes, defaultValue: majorityOf },
     },
     timerNames: words.timers,
     behind: { unit: words.behind, of: versionsOf },

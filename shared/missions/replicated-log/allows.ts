@@ -18,7 +18,7 @@ import {
 import type { Action, ReplicatedLog, Self } from './types.ts'
 
 /** A timeout should outlast two heartbeats, and end while customers still wait. The latter in ms. */
-const TIMEOUT = { beatsLeast: 2, msMost: 30_000 }
+const TIMEOUT = { beatsMin: 2, msMax: 30_000 }
 
 /** Whether a node that plays well could do this, with what it knows. */
 export function isSound(self: Self, action: Action): boolean {
@@ -54,7 +54,7 @@ export function isSound(self: Self, action: Action): boolean {
     case 'redirect':
       return action.to === self.memory.leader
     case 'set-timing':
-      return action.timeoutMs >= TIMEOUT.beatsLeast * action.beatMs && action.timeoutMs <= TIMEOUT.msMost
+      return action.timeoutMs >= TIMEOUT.beatsMin * action.beatMs && action.timeoutMs <= TIMEOUT.msMax
     case 'ask-again':
     case 'beat':
     case 'catch-up':

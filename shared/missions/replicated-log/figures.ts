@@ -47,7 +47,7 @@ const behind: Metric = {
     state.commit = Math.max(state.commit, action.index)
     state.most = Math.max(state.most, state.commit - Math.min(...Object.values(state.of)))
   },
-  value: ({ commit, most }: Lengths) => (commit === 0 ? null : most),
+  value: ({ commit, most: max }: Lengths) => (commit === 0 ? null : max),
   objective: null,
 }
 

@@ -37,7 +37,7 @@ const base: Omit<
 > = {
   id: 'replicated-log',
   version: 1,
-  nodes: { min: 3, usual: 5, max: 7 },
+  nodes: { min: 3, defaultCount: 5, max: 7 },
   timings,
   ...usualPace,
   state,

@@ -10,8 +10,7 @@ export const workload: Workload<ReplicatedLog> = {
   gapMs: () => [22_000, 34_000],
   deadlineMs: 40_000,
   operation(client, number, rng) {
-    const draw = (purpose: string, least: number, most: number): number =>
-      rng.between(purpose, String(number), least, most)
+    const draw = (purpose: string, min: number, max: number): number => rng.between(purpose, String(number), min, max)
     const named = { customer: client + 1, number, key: draw('key', 0, 2) === 0 ? 'y' : 'x' }
     return draw('read', 1, 100) <= READ_PERCENT
       ? { kind: 'read', ...named }

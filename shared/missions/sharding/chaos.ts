@@ -1,9 +1,9 @@
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { ChaosLimits } from '../../sim/model/scenario.ts'
-import { most, usualLimits } from '../usual/limits.ts'
+import { max, usualLimits } from '../usual/limits.ts'
 
 /** What random plans may do here: everything but lies and bent clocks, which would make a desk work faster. */
-export const chaosLimits: ChaosLimits = { ...usualLimits, loss: { ...usualLimits.loss, ...most(90_000) } }
+export const chaosLimits: ChaosLimits = { ...usualLimits, loss: { ...usualLimits.loss, ...max(90_000) } }
 
 const loss = { do: 'fault', type: 'loss', params: { from: ['all'], to: ['all'], share: 20 } } as const
 

@@ -32,7 +32,7 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
     version: 2,
     title: words.title,
     lesson: words.lesson,
-    nodes: { min: 3, usual: 5, max: 7 },
+    nodes: { min: 3, defaultCount: 5, max: 7 },
     // B begins with most ranges, in a cluster of any size.
     practiceSeat: 1,
     timings,

@@ -4,7 +4,7 @@ import { hashOnce, hashText } from './hash.ts'
 import type { Rng } from '../model/scenario.ts'
 
 /** A generator that always returns the minimum, for evaluating a rule or an initial state without real draws. */
-export const LEAST: Rng = { between: (_purpose, _key, least) => least }
+export const MIN_RNG: Rng = { between: (_purpose, _key, min) => min }
 
 /**
  * Creates the random number generator of a node or a client. Draws are keyed by `name`, so generators are independent.
@@ -18,7 +18,7 @@ export function createRng(seed: Seed, name: string): Rng {
     return hash
   }
   return {
-    between: (purpose, key, least, most) =>
-      spread(drawHashed(seed, purposes.get(purpose) ?? hashOf(purpose), hashOnce(key), 0), least, most),
+    between: (purpose, key, min, max) =>
+      spread(drawHashed(seed, purposes.get(purpose) ?? hashOf(purpose), hashOnce(key), 0), min, max),
   }
 }

@@ -34,11 +34,11 @@ export function isSame(one: unknown, other: unknown): boolean {
 
 /** Returns the lengths of the common prefix and the common suffix of two lists. The two never overlap. */
 function ends(before: readonly unknown[], now: readonly unknown[]): { head: number; tail: number } {
-  const least = Math.min(before.length, now.length)
+  const min = Math.min(before.length, now.length)
   let head = 0
   let tail = 0
-  while (head < least && isSame(before[head], now[head])) head++
-  while (tail < least - head && isSame(before[before.length - 1 - tail], now[now.length - 1 - tail])) tail++
+  while (head < min && isSame(before[head], now[head])) head++
+  while (tail < min - head && isSame(before[before.length - 1 - tail], now[now.length - 1 - tail])) tail++
   return { head, tail }
 }
 

@@ -118,7 +118,7 @@ export interface Fault {
   fields: FaultFields
   /** The presets for the fault palette. */
   presets: readonly Preset[]
-  durationMsUsual: number
+  defaultDurationMs: number
   /** The maximum duration. If `canLastUntilHealed` is set, the fault may instead have no end time. */
   durationMsMax: number
   untilHealed: boolean

@@ -9,7 +9,7 @@ export type Field =
   | { type: 'letter'; of: readonly string[] }
   | { type: 'request' }
   | { type: 'peer' }
-  | { type: 'integer'; least: number; most: number; step: number; unit: string; label: string; usual: number }
+  | { type: 'integer'; min: number; max: number; step: number; unit: string; label: string; defaultValue: number }
   /** `names` gives display names for options whose values are not suitable for display. */
   | { type: 'choice'; options: readonly string[]; label: string; names?: { readonly [option: string]: string } }
   /** A Lamport clock followed by a vector clock with one entry per node: `[clock, A, B, ...]`. */
@@ -30,17 +30,17 @@ export const choice = (label: string, options: readonly string[]): Field => ({ t
 export const integer = (
   label: string,
   unit: string,
-  least: number,
-  most: number,
-  usual: number,
+  min: number,
+  max: number,
+  defaultValue: number,
   step = 1,
-): Extract<Field, { type: 'integer' }> => ({ type: 'integer', least, most, step, unit, label, usual })
+): Extract<Field, { type: 'integer' }> => ({ type: 'integer', min, max, step, unit, label, defaultValue })
 
 /** Formats a timestamp for display, e.g. `4 [2 1 0]`. */
 export const stampText = ([clock, ...vector]: readonly number[]): string => `${clock} [${vector.join(' ')}]`
 
 /** Maximum value of any component of a timestamp. */
-const STAMP_MOST = 1_000_000_000
+const TIMESTAMP_MAX = 1_000_000_000
 /** Length to which a refusal truncates an untrusted name. */
 export const NAME_LENGTH_MAX = 40
 
@@ -48,8 +48,8 @@ export const NAME_LENGTH_MAX = 40
 export type Parsed = { ok: true; value: { [name: string]: Json } } | { ok: false; refusal: ActionRefusal }
 
 /** Returns whether `value` is an integer within the inclusive bounds. */
-export const isWhole = (value: Json | undefined, { least, most }: { least: number; most: number }): boolean =>
-  typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most
+export const isWhole = (value: Json | undefined, { min, max }: { min: number; max: number }): boolean =>
+  typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
 
 function wrong(field: Field, name: string, value: Json | undefined, self: Self): ActionRefusal | null {
   const unless = (isRight: boolean, expected: Expected): ActionRefusal | null =>
@@ -65,15 +65,15 @@ function wrong(field: Field, name: string, value: Json | undefined, self: Self):
     case 'peer':
       return unless(self.peers.includes(value as NodeId), { code: 'one-of', options: [...self.peers] })
     case 'integer':
-      return unless(isWhole(value, field), { code: 'whole', least: field.least, most: field.most, unit: field.unit })
+      return unless(isWhole(value, field), { code: 'whole', least: field.min, most: field.max, unit: field.unit })
     case 'choice':
       return unless(field.options.includes(value as string), { code: 'one-of', options: field.options })
     case 'stamp':
       return unless(
         Array.isArray(value) &&
           value.length === self.peers.length + 2 &&
-          value.every(one => Number.isInteger(one) && Number(one) >= 0 && Number(one) <= STAMP_MOST),
-        { code: 'stamp', numbers: self.peers.length + 2, most: STAMP_MOST },
+          value.every(one => Number.isInteger(one) && Number(one) >= 0 && Number(one) <= TIMESTAMP_MAX),
+        { code: 'stamp', numbers: self.peers.length + 2, most: TIMESTAMP_MAX },
       )
     case 'durable':
       return unless(typeof value === 'boolean', { code: 'boolean' })

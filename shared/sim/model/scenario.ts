@@ -44,7 +44,7 @@ import type { ActionRefusal, Sentences } from './refusals.ts'
  */
 export interface Rng {
   /** Returns an integer from `min` to `max`, inclusive. `key` identifies the occasion, e.g. `term 3`. */
-  between(purpose: string, key: string, least: number, most: number): number
+  between(purpose: string, key: string, min: number, max: number): number
 }
 
 /** The only interface through which an action has effects outside its node. */
@@ -183,7 +183,7 @@ export interface Workload<S extends Shape> {
   /** Returns the number of clients at the round's help level. Students who do more by hand can serve fewer. */
   clientCount(nodes: number, level: Level): number
   /** Returns the range of the think time between the end of one request and the start of the next. */
-  gapMs(level: Level): readonly [least: number, most: number]
+  gapMs(level: Level): readonly [min: number, max: number]
   /** Returns the latest time of a client's first request, at least 1,000. Absent or null: the longest think time. */
   firstByMs?(client: number): number | null
   deadlineMs: number
@@ -226,9 +226,9 @@ type Outcome = 'served' | 'refused' | 'unknown'
  */
 export interface ChaosLimits {
   readonly [fault: string]: {
-    durationMs?: readonly [least: number, most: number]
+    durationMs?: readonly [min: number, max: number]
     /** A range for an integer parameter, or the allowed options for a choice. */
-    params?: { readonly [name: string]: readonly [least: number, most: number] | readonly string[] }
+    params?: { readonly [name: string]: readonly [min: number, max: number] | readonly string[] }
   }
 }
 
@@ -284,9 +284,9 @@ export interface Locking {
 /** A cluster-wide parameter that is chosen before the round. */
 export interface Choice {
   label: string
-  least: number
-  most(nodes: number): number
-  usual(nodes: number): number
+  min: number
+  max(nodes: number): number
+  defaultValue(nodes: number): number
 }
 
 /** The text for each of a mission's refusal codes. A mission cannot reuse a code of `ActionRefusal`. */
@@ -300,7 +300,7 @@ export interface Mission<S extends Shape = Shape> {
   title: string
   version: number
   lesson: Lesson
-  nodes: { min: number; usual: number; max: number }
+  nodes: { min: number; defaultCount: number; max: number }
   /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
   leading?: Leading
   /** Lock holder tracking. Absent in a mission without a lock. */
@@ -320,7 +320,7 @@ export interface Mission<S extends Shape = Shape> {
   /** Start positions, by id. */
   positions?: { readonly [id: string]: Position<S> }
   /** The default help level. L2 if absent. */
-  usualLevel?: Level
+  defaultLevel?: Level
   /** The seat with the most decisions, which a student plays in solo practice. Default: the first. */
   practiceSeat?: number
   /** Cluster-wide parameters, by their names in the timings. */

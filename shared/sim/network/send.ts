@@ -92,7 +92,6 @@ function garbled(run: Run, seat: number, message: string, body: Shape['message']
   const rng = run.nodeRngs[seat]
   assert(garble !== undefined && rng !== undefined, `mission ${run.mission.id} allows no lies`)
   return garble.call(run.mission, cloneJson(body) as never, {
-    between: (purpose, key, least, most) =>
-      rng.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, least, most),
+    between: (purpose, key, min, max) => rng.between(`garble ${purpose}`, `${message} ${copyKey} ${key}`, min, max),
   })
 }

@@ -24,8 +24,8 @@ export const clientRng = (run: Run, client: number): Rng => run.clientRngs[clien
 export function rest(run: Run, client: number): void {
   const state = run.world.clients[client] as SimulatedClient
   state.open = null
-  const [least, most] = run.mission.workload.gapMs(run.world.settings.level)
-  schedule(run, run.world.nowMs + clientRng(run, client).between('rest', String(state.n), least, most), {
+  const [min, max] = run.mission.workload.gapMs(run.world.settings.level)
+  schedule(run, run.world.nowMs + clientRng(run, client).between('rest', String(state.n), min, max), {
     kind: 'ask',
     client,
   })

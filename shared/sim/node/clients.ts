@@ -36,8 +36,8 @@ export function ask(run: Run, client: number): void {
   const turn = isFaithful ? state.turn : state.turn++
   const next = asked[turn % asked.length] ?? 0
   const staged = n === 1 ? positionOf(run.mission, run.world.settings.position)?.firstRequests?.[client] : undefined
-  const usual = isFaithful && state.knows !== null ? state.knows : next
-  const seat = staged === undefined ? usual : (run.seatOf.get(staged.node) ?? usual)
+  const defaultSeat = isFaithful && state.knows !== null ? state.knows : next
+  const seat = staged === undefined ? defaultSeat : (run.seatOf.get(staged.node) ?? defaultSeat)
   const now = run.world.nowMs
   const { workload } = run.mission
   const crowd = createRng(run.world.seed, 'crowd')

@@ -72,11 +72,11 @@ export const sessionPlan = z.strictObject({
   steps: z.array(step).min(1).max(STEPS_MAX),
 }) satisfies z.ZodType<SessionPlan>
 
-const place = (most: number) =>
+const place = (length: number) =>
   z
     .int()
     .min(0)
-    .max(most - 1)
+    .max(length - 1)
 
 /** Schemas for the variants of `SessionCommand`. */
 export const sessionCommands = [

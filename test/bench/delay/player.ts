@@ -3,8 +3,8 @@ import type { Seen } from '#shared/seat/visibility.ts'
 import type { Heard } from './bare-page.ts'
 
 /** Range of a student's think time before each click. */
-const LOOKS_MS_LEAST = 400
-const LOOKS_MS_MOST = 2_500
+const THINK_MS_MIN = 400
+const THINK_MS_MAX = 2_500
 
 /** An action and the delay before it is sent. */
 export interface Click {
@@ -89,6 +89,6 @@ export class Player {
   }
 
   #click(action: Click['action']): Click {
-    return { afterMs: LOOKS_MS_LEAST + this.#chance() * (LOOKS_MS_MOST - LOOKS_MS_LEAST), action }
+    return { afterMs: THINK_MS_MIN + this.#chance() * (THINK_MS_MAX - THINK_MS_MIN), action }
   }
 }

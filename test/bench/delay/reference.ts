@@ -13,8 +13,8 @@ import type { Delivery } from './match.ts'
 export const REFERENCE = '--reference'
 
 const EVERY_MS = 25
-const LEAST_MS = 1_500
-const MOST_MS = 6_000
+const DELAY_MS_MIN = 1_500
+const DELAY_MS_MAX = 6_000
 /** A sequence number and a delay, each a big-endian uint32. */
 const WORD_BYTES = 8
 
@@ -24,7 +24,7 @@ export function refer(): void {
     socket.setNoDelay(true)
     let n = 0
     const timer = setInterval(() => {
-      const delayMs = LEAST_MS + Math.floor(Math.random() * (MOST_MS - LEAST_MS + 1))
+      const delayMs = DELAY_MS_MIN + Math.floor(Math.random() * (DELAY_MS_MAX - DELAY_MS_MIN + 1))
       const word = Buffer.alloc(WORD_BYTES)
       word.writeUInt32BE(++n, 0)
       word.writeUInt32BE(delayMs, 4)

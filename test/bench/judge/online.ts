@@ -12,7 +12,7 @@ export interface OnlineCost {
   medianUs: number
   p99Us: number
   p999Us: number
-  mostUs: number
+  maxUs: number
   meanUs: number
   /** Peak state size in the first ten minutes of the round, and in the first hour. */
   keptKb10: number
@@ -63,7 +63,7 @@ export function measureOnline(title: string, sort: Traffic): OnlineCost {
     medianUs: share(0.5),
     p99Us: share(0.99),
     p999Us: share(0.999),
-    mostUs: share(1),
+    maxUs: share(1),
     meanUs: counted.reduce((sum, one) => sum + one, 0) / counted.length,
     keptKb10,
     keptKb60,

@@ -3,7 +3,7 @@ import { grouped } from '#shared/consistency/grouped.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { Meter, STEPS_USUAL } from '#shared/consistency/verdict.ts'
+import { Meter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import { largeHistory } from '../../shared/consistency/large.ts'
 import { loadHistory } from '../../shared/consistency/load.ts'
 import { operationsOf, traffic } from '../../shared/consistency/online/events.ts'
@@ -81,7 +81,7 @@ export function madeKeyValue(): { right: Known; wrong: Known } {
  */
 export function judgeAll(known: readonly Known[]): number {
   for (const { name, history, linearizable } of known) {
-    const { verdict } = checkHistory(history, 'linearizable', { steps: STEPS_USUAL })
+    const { verdict } = checkHistory(history, 'linearizable', { steps: DEFAULT_STEPS })
     if (verdict !== (linearizable ? 'fine' : 'violated')) throw new Error(`${name} is ${verdict}`)
   }
   return known.length
@@ -98,7 +98,7 @@ export function decideAll(known: readonly Known[]): number {
     linearizable,
   } of known) {
     const model = models[type]!.make(init)
-    const meter = new Meter({ steps: STEPS_USUAL })
+    const meter = new Meter({ steps: DEFAULT_STEPS })
     const parts = [...grouped(operations, one => model.partition(one)).values()]
     if (parts.every(part => isLinearizable(model, part, meter) === 'fine') !== linearizable)
       throw new Error(`${name} was decided wrongly`)

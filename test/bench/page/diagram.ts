@@ -22,7 +22,7 @@ export interface Moved {
   frames: number
   worstGapMs: number
   /** Median and maximum redraw time during the gesture. */
-  drawMs: { p50: number; most: number }
+  drawMs: { p50: number; max: number }
   messages: string
 }
 export interface DiagramCost {
@@ -61,7 +61,7 @@ async function watched(page: Page, move: () => Promise<void>): Promise<Moved> {
   return {
     frames: perSecond,
     worstGapMs,
-    drawMs: { p50: median(costs), most: Math.max(0, ...costs) },
+    drawMs: { p50: median(costs), max: Math.max(0, ...costs) },
     messages: await drawn(page, 'messages'),
   }
 }

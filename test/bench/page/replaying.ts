@@ -147,10 +147,10 @@ export async function futures(browser: Browser, url: string, id: string, rules: 
   const points = (count: number): Promise<number> =>
     page
       .evaluate(
-        least =>
+        min =>
           new Promise<void>(settle => {
             const look = (): void => {
-              if ((document.querySelector('.future-path')?.getAttribute('d')?.split('L').length ?? 0) >= least) settle()
+              if ((document.querySelector('.future-path')?.getAttribute('d')?.split('L').length ?? 0) >= min) settle()
               else setTimeout(look, 10)
             }
             look()

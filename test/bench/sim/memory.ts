@@ -25,10 +25,10 @@ export function playHour(): Sample[] {
  * Returns the peak resident memory, the heap growth from the first sample to the last, and whether both are within
  * limits.
  */
-export function judgeMemory(taken: readonly Sample[]): { rssMbMost: number; growthMb: number; ok: boolean } {
-  const rssMbMost = Math.max(...taken.map(one => one.rss)) / MEGABYTE
+export function judgeMemory(taken: readonly Sample[]): { rssMbMax: number; growthMb: number; ok: boolean } {
+  const rssMbMax = Math.max(...taken.map(one => one.rss)) / MEGABYTE
   const growthMb = ((taken.at(-1)?.heapUsed ?? NaN) - (taken[0]?.heapUsed ?? NaN)) / MEGABYTE
-  return { rssMbMost, growthMb, ok: rssMbMost < RSS_MB_MAX && growthMb < GROWTH_MB_MAX }
+  return { rssMbMax, growthMb, ok: rssMbMax < RSS_MB_MAX && growthMb < GROWTH_MB_MAX }
 }
 
 /** Formats one line per sample. */

@@ -8,7 +8,7 @@ const WORDS = 'no new heartbeat for 18 s, twice Donaudampfschifffahrtsgesellscha
 test('draws every arrow with its full label, between its ends and without overlaps', () => {
   for (let seed = 1; seed <= 100; seed++) {
     let draws = 0
-    const pick = (most: number): number => drawBetween(seed, 'machine', draws++, 0, 0, most)
+    const pick = (max: number): number => drawBetween(seed, 'machine', draws++, 0, 0, max)
     const states = ['a', 'b', 'c', 'd', 'e', 'f'].map((name, place) => (place < 3 || pick(2) > 0 ? name : ''))
     const typed = Array.from({ length: pick(ARROWS_MAX) }, () => ({
       from: pick(5),

@@ -240,10 +240,10 @@ describe('gzipped recording', () => {
     expect(await unpacked(bomb as unknown as Blob, 2_000_000)).toEqual({ ok: false, why: 'tooLarge' })
     expect(pulled).toBeLessThan(parts.length)
     await expect.poll(() => cancelled).toBe(true)
-    const most = RECORDING_CHARS_MAX / 1_000_000
+    const maxMb = RECORDING_CHARS_MAX / 1_000_000
     expect(await loaded(new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))).toEqual({
       state: 'failed',
-      words: `This file holds more than ${most} MB once it is unpacked. No recording does, so it was not opened.`,
+      words: `This file holds more than ${maxMb} MB once it is unpacked. No recording does, so it was not opened.`,
       retry: false,
     })
   })

@@ -76,11 +76,11 @@ const CARRY_NOTHING = [
   'lamp-wash',
 ]
 
-function tooLow(theme: Theme, pairs: typeof TEXT, least: number): string[] {
+function tooLow(theme: Theme, pairs: typeof TEXT, min: number): string[] {
   return pairs.flatMap(([front, backs]) =>
     backs.flatMap(back => {
       const ratio = contrast(theme[front] ?? '', theme[back] ?? '')
-      return ratio >= least ? [] : [`${front} on ${back}: ${ratio.toFixed(2)}`]
+      return ratio >= min ? [] : [`${front} on ${back}: ${ratio.toFixed(2)}`]
     }),
   )
 }

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { WARNED_MS_LEAST } from '#client/model/student/selection.ts'
+import { CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
 import type { Exercise, WantedExercise } from '#shared/classroom/exercises.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
@@ -38,7 +38,7 @@ export async function beginAndSuspect(page: Page, name: string): Promise<void> {
   await page.locator('[data-node="B"]').press('Enter')
   await press(page, /^Suspect/)
   // If a heartbeat from B has arrived, the first press only shows a warning.
-  await page.waitForTimeout(WARNED_MS_LEAST)
+  await page.waitForTimeout(CONFIRM_MS_MIN)
   await page.locator('.key-warned').evaluateAll(keys => keys.forEach(key => (key as HTMLElement).click()))
   await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { WARNED_MS_LEAST } from '#client/model/student/selection.ts'
+import { CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
 import { needs } from '../../needs.ts'
 import { drawCut, site } from '../browser.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
@@ -93,7 +93,7 @@ describe.skipIf(needs('chromium'))('a full class session', () => {
     await lead.filter({ hasText: '2 of 3 votes' }).click()
     await candidate.page.getByText('You have 2 of 3 votes. Press again to lead anyway.').first().waitFor()
     // Two presses in quick succession count as one.
-    await candidate.page.waitForTimeout(WARNED_MS_LEAST)
+    await candidate.page.waitForTimeout(CONFIRM_MS_MIN)
     await lead.click()
     await instructor.locator('.feed .breach', { hasText: 'quorum-to-lead' }).waitFor()
     const sentence = `${candidate.node} led term 1 with 2 of 5 votes: ${candidate.node} and ${voter.node}. It takes 3.`

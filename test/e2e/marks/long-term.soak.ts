@@ -24,7 +24,7 @@ describe.skipIf(needs('chromium'))('a term of 40 students and 30 rounds of 8 clu
     await timed('the table with its marks', open)
     await timed('240 recordings', () => page.getByText('Working out par').waitFor())
     await timed(`${PARS_TIMED} pars`, () =>
-      page.waitForFunction(least => (document.querySelector('progress')?.value ?? 0) >= least, PARS_TIMED),
+      page.waitForFunction(min => (document.querySelector('progress')?.value ?? 0) >= min, PARS_TIMED),
     )
     timesMs['sorting meanwhile'] = await page.evaluate(async () => {
       const fromMs = performance.now()

@@ -166,7 +166,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     )
     expect(said.digestOk).toBe(true)
     expect(said.facts).toBe(
-      instructor.all('facts').reduce((most, { facts }) => Math.max(most, (facts.at(-1)?.n ?? -1) + 1), 0),
+      instructor.all('facts').reduce((max, { facts }) => Math.max(max, (facts.at(-1)?.n ?? -1) + 1), 0),
     )
     const page = await own.visit(`/replay/${recording?.id}`)
     await page.locator('.replay-digest').waitFor()

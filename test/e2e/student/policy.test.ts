@@ -31,8 +31,8 @@ describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
     const wait = ada.getByRole('slider', { name: 'All timeouts' })
     await wait.focus()
     await ada.keyboard.press('Home')
-    const least = (await wait.getAttribute('aria-valuetext')) ?? ''
-    await plate(ada, 'Timeouts').getByText(least, { exact: true }).waitFor()
+    const minText = (await wait.getAttribute('aria-valuetext')) ?? ''
+    await plate(ada, 'Timeouts').getByText(minText, { exact: true }).waitFor()
     // Bo's heartbeat interval exceeds Ada's timeout, so she keeps suspecting him whatever the network does.
     const mistakes = now(ada, 'False alarms a minute')
     const before = await mistakes.textContent()
@@ -42,7 +42,7 @@ describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
     await expect.poll(() => mistakes.textContent(), { timeout: 30_000 }).not.toBe(before)
     await fits(ada)
     // Her value stays until she returns control to the rule.
-    expect(await wait.getAttribute('aria-valuetext')).toBe(least)
+    expect(await wait.getAttribute('aria-valuetext')).toBe(minText)
     const handBack = ada.getByRole('button', { name: 'All timeouts: let its rule set it again' })
     expect((await handBack.boundingBox())?.height ?? 0).toBeGreaterThanOrEqual(41)
     await handBack.click()
@@ -50,7 +50,7 @@ describe.skipIf(needs('chromium'))('tuning parameters at L3', () => {
       .locator('.open-slider', { hasText: 'All timeouts' })
       .locator('.open-slider-value', { hasText: 'by its rule' })
       .waitFor()
-    await expect.poll(() => wait.getAttribute('aria-valuetext')).not.toBe(least)
+    await expect.poll(() => wait.getAttribute('aria-valuetext')).not.toBe(minText)
     await ada.context().setOffline(true)
     await ada.locator('.open-slider.is-refused').first().waitFor()
     expect(await interval.getAttribute('aria-disabled')).toBe('true')

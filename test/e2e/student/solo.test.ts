@@ -3,7 +3,7 @@ import { needs } from '../../needs.ts'
 import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import { barriers } from '../../shots/axe.ts'
 import { site } from '../browser.ts'
-import { WARNED_MS_LEAST } from '#client/model/student/selection.ts'
+import { CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
 
 describe.skipIf(needs('chromium'))('solo practice', () => {
   const at = site('solo')
@@ -48,7 +48,7 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
     // Suspect a peer by hand, as in a class.
     await page.locator('[data-node="B"]').press('Enter')
     await page.getByRole('button', { name: /^Suspect/ }).click()
-    await page.waitForTimeout(WARNED_MS_LEAST)
+    await page.waitForTimeout(CONFIRM_MS_MIN)
     await page.getByRole('button', { name: /^Suspect/ }).click()
     await page.locator('.stage-label', { hasText: 'suspected' }).first().waitFor({ state: 'attached' })
     const clock = page.locator('.round-timer b')

@@ -45,8 +45,8 @@ describe('a class with a full roster', () => {
     if (one !== undefined) session.leave(one.who, one.page)
   }
   const names = (): string[] => session.record.students.map(({ name }) => name)
-  const fill = async (network: string, most = STUDENTS_MAX): Promise<void> => {
-    while (names().length < most) await join(`Name ${names().length}`, network)
+  const fill = async (network: string, max = STUDENTS_MAX): Promise<void> => {
+    while (names().length < max) await join(`Name ${names().length}`, network)
   }
 
   test('evicts no connected student when all share one address', async () => {
@@ -127,9 +127,9 @@ describe('a class with a full roster', () => {
   })
 
   test('shows every student in the lobby, even if they do not fit the chosen cluster size', async () => {
-    for (const most of [61, STUDENTS_MAX]) {
-      await fill(SCHOOL, most)
-      expect(lobbyClusters(session).flatMap(({ seats }) => seats.filter(who => who !== null))).toHaveLength(most)
+    for (const max of [61, STUDENTS_MAX]) {
+      await fill(SCHOOL, max)
+      expect(lobbyClusters(session).flatMap(({ seats }) => seats.filter(who => who !== null))).toHaveLength(max)
     }
   })
 

@@ -127,8 +127,7 @@ test('a restored cluster starts its faults at the same random times', () => {
 
 test("a cluster killed at any point of the mission's plan keeps its facts and runs each fault once", () => {
   for (let seed = 1; seed <= 60; seed++) {
-    const draw = (what: string, n: number, least: number, most: number): number =>
-      drawBetween(seed, what, n, 0, least, most)
+    const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
     // With even seeds, the cluster is killed within 40 ms of a planned fault, while the disk is slow.
     const planned = plannedOf(seed)[(seed >> 1) % mission.chaos.length] ?? 0
     const killedMs = seed % 2 === 0 ? planned + draw('near', 0, -40, 40) : draw('kill', 0, 1_000, 290_000)
@@ -229,8 +228,7 @@ const own: OwnPlan = { steps, name: 'own', seed: 5 }
 test('a cluster killed at any point of two conditional plans keeps its facts and runs each step once', () => {
   const names = ['own', 'p7'].flatMap(name => ['crash', 'cut', 'last', 'slow'].map(step => `${name}.${step}`))
   for (let seed = 1; seed <= 30; seed++) {
-    const draw = (what: string, n: number, least: number, most: number): number =>
-      drawBetween(seed, what, n, 0, least, most)
+    const draw = (what: string, n: number, min: number, max: number): number => drawBetween(seed, what, n, 0, min, max)
     const killedMs = draw('kill', 0, 1_000, 200_000)
     const live = (life: Life, untilMs: () => boolean, ms: (n: number) => number): void => {
       for (let n = 0; !untilMs(); n++) {

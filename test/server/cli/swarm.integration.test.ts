@@ -113,7 +113,7 @@ describe('multi-seed results', () => {
 const planOf = (rules: string, seed: number): RoundPlan => ({
   seed,
   rules,
-  nodes: election.nodes.usual,
+  nodes: election.nodes.defaultCount,
   durationMs: 300_000,
   chaos: 'monkey',
   level: 'L2',

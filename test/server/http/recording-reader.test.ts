@@ -5,12 +5,12 @@ import { memoryStore } from '../store/memory.ts'
 test('reads one recording at a time, merges concurrent lookups and isolates failures', async () => {
   const asked: string[] = []
   let reading = 0
-  let most = 0
+  let maxActiveReads = 0
   const reader = new RecordingReader({
     ...memoryStore(),
     readRecording: async id => {
       asked.push(id)
-      most = Math.max(most, ++reading)
+      maxActiveReads = Math.max(maxActiveReads, ++reading)
       await Promise.resolve()
       reading--
       if (id === 'bad') throw new Error('unreadable')
@@ -18,7 +18,7 @@ test('reads one recording at a time, merges concurrent lookups and isolates fail
     },
   })
   const all = await Promise.allSettled(['a', 'b', 'a', 'bad', 'c', 'bad', 'a'].map(id => reader.read(id)))
-  expect([asked, most]).toEqual([['a', 'b', 'bad', 'c'], 1])
+  expect([asked, maxActiveReads]).toEqual([['a', 'b', 'bad', 'c'], 1])
   expect(all.map(({ status }) => status === 'fulfilled')).toEqual([true, true, true, false, true, false, true])
   await reader.read('a')
   expect(asked).toHaveLength(5)

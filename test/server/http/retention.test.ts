@@ -40,8 +40,8 @@ describe('class retention', () => {
       keepDays: 12,
       keepWorkDays: 12,
     })
-    const usual = await keeping(served.url, code, secret)
-    expect([usual.status, usual.body, daysTo(usual)]).toEqual([
+    const defaultRetention = await keeping(served.url, code, secret)
+    expect([defaultRetention.status, defaultRetention.body, daysTo(defaultRetention)]).toEqual([
       200,
       {
         keepDays: 12,

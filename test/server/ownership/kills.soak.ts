@@ -20,24 +20,24 @@ afterAll(() => {
 })
 
 /** Returns a generator with a fixed seed. The exact timing of each kill still depends on the machine. */
-function draws(): (most: number) => number {
+function draws(): (max: number) => number {
   let state = 20_261
-  return most => {
+  return max => {
     state = (state * 48_271) % 2_147_483_647
-    return state % most
+    return state % max
   }
 }
 
 test(`${KILLS} SIGKILLs lose or duplicate no acknowledged click, move no seat, and each restart takes at most 3 s`, async () => {
   const { servingMs, backMs, ...result } = await survive(programs, KILLS, draws())
-  const most = (times: readonly number[]): number => Math.round(Math.max(...times))
+  const max = (times: readonly number[]): number => Math.round(Math.max(...times))
   const median = (times: readonly number[]): number =>
     Math.round(times.toSorted((a, b) => a - b)[times.length >> 1] ?? NaN)
   console.log(
-    `${KILLS} kills, ${result.rounds} rounds, ${result.acknowledged} clicks acknowledged, ${result.lost.length} lost, ${result.twice.length} twice; serving after ${median(servingMs)} ms, at most ${most(servingMs)}; everybody back after ${median(backMs)}, at most ${most(backMs)}`,
+    `${KILLS} kills, ${result.rounds} rounds, ${result.acknowledged} clicks acknowledged, ${result.lost.length} lost, ${result.twice.length} twice; serving after ${median(servingMs)} ms, at most ${max(servingMs)}; everybody back after ${median(backMs)}, at most ${max(backMs)}`,
   )
   expect(result).toMatchObject({ lost: [], twice: [], moved: [], broken: [] })
   expect(result.acknowledged).toBeGreaterThan(KILLS * 10)
   expect(result.rounds).toBeGreaterThan(1)
-  expect(most(servingMs)).toBeLessThanOrEqual(SERVING_MS_MAX)
+  expect(max(servingMs)).toBeLessThanOrEqual(SERVING_MS_MAX)
 })

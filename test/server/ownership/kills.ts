@@ -107,7 +107,7 @@ export class Clicker {
 }
 
 /** Kills the server `kills` times. `draw(n)` must return a seeded random integer in [0, n). */
-export async function survive(programs: Programs, kills: number, draw: (most: number) => number): Promise<Survived> {
+export async function survive(programs: Programs, kills: number, draw: (max: number) => number): Promise<Survived> {
   let value = FIRST_VALUE
   let opened: OpenedClass | null = null
   let rounds = 0

@@ -35,7 +35,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
       programs,
       await database.emptyUrl(),
       4,
-      most => most >> 1,
+      max => max >> 1,
     )
     expect(result).toEqual({ kills: 4, lost: [], twice: [], damaged: [], broken: [] })
     expect(Math.max(...backMs)).toBeLessThanOrEqual(BACK_MS_MAX)

@@ -30,7 +30,7 @@ test(`${KILLS} kills or stalls of one of two servers: failover within 10 s and n
     programs,
     await database.emptyUrl(),
     KILLS,
-    most => (state = (state * 48_271) % 2_147_483_647) % most,
+    max => (state = (state * 48_271) % 2_147_483_647) % max,
   )
   const sorted = backMs.toSorted((a, b) => a - b).map(Math.round)
   console.log(

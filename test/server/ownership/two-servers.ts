@@ -60,7 +60,7 @@ export async function surviveTwo(
   programs: Programs,
   databaseUrl: string,
   kills: number,
-  draw: (most: number) => number,
+  draw: (max: number) => number,
 ): Promise<SurvivedTwo> {
   const env = { DATABASE_URL: databaseUrl, LOG_LEVEL: 'debug' }
   const address = new Address()

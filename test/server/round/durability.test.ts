@@ -30,11 +30,11 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-function createRng(seed: number): (most: number) => number {
+function createRng(seed: number): (max: number) => number {
   let state = (seed * 2_654_435_761) % 2_147_483_647 || 1
-  return most => {
+  return max => {
     state = (state * 48_271) % 2_147_483_647
-    return state % most
+    return state % max
   }
 }
 
@@ -45,7 +45,7 @@ type Honesty = 'honest' | 'says so before it is'
  * survive a kill.
  */
 function slowStore(
-  draw: (most: number) => number,
+  draw: (max: number) => number,
   honesty: Honesty,
   stored: readonly StoredRecord[] = [],
 ): { store: Store; durable: StoredRecord[]; underWay(): readonly NewRecord[] } {
@@ -260,7 +260,7 @@ describe('durability of a round', () => {
   })
 
   test('never advances past the durable watermark, and skips the time spent waiting for the disk', async () => {
-    const { store } = slowStore(most => Math.min(5, most - 1), 'honest')
+    const { store } = slowStore(max => Math.min(5, max - 1), 'honest')
     let disk = Promise.resolve()
     let works = (): void => {}
     const log = new ClassLog(
@@ -306,7 +306,7 @@ describe('durability of a round', () => {
   })
 
   test('applies a fault and ends a round that was paused right after an action', async () => {
-    const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
+    const { store, durable } = slowStore(max => Math.min(5, max - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []
     const round = roundOn(log, [], 7, shown)
@@ -336,7 +336,7 @@ describe('durability of a round', () => {
   })
 
   test('lets a pause override an earlier resume that is still being persisted', async () => {
-    const { store } = slowStore(most => Math.min(50, most - 1), 'honest')
+    const { store } = slowStore(max => Math.min(50, max - 1), 'honest')
     const round = roundOn(new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} }), [], 7, [])
     const asked = [round.run(null), round.pause(null)]
     await vi.advanceTimersByTimeAsync(1_000)
@@ -350,7 +350,7 @@ describe('durability of a round', () => {
   })
 
   test("runs each fault of the mission's plan once and on time, until a halt cancels the plan", async () => {
-    const { store, durable } = slowStore(most => Math.min(5, most - 1), 'honest')
+    const { store, durable } = slowStore(max => Math.min(5, max - 1), 'honest')
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []
     // With this seed no fault has to wait for a leader.

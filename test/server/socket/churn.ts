@@ -40,11 +40,11 @@ export interface Churned {
 }
 
 /** Returns a generator of random integers in [0, max), with a fixed seed. */
-function draws(): (most: number) => number {
+function draws(): (max: number) => number {
   let state = 20_261
-  return most => {
+  return max => {
     state = (state * 48_271) % 2_147_483_647
-    return state % most
+    return state % max
   }
 }
 

@@ -8,9 +8,9 @@ const sdk = new Packr()
 const bytes = (...all: number[]): Uint8Array => Uint8Array.from(all)
 
 /** Counts the values nested in `value`, including each occurrence of a shared one. Stops just above `max`. */
-function placesIn(value: unknown, most: number): number {
+function placesIn(value: unknown, max: number): number {
   let places = 0
-  for (const open = [value]; open.length > 0 && places <= most; places++) {
+  for (const open = [value]; open.length > 0 && places <= max; places++) {
     const one = open.pop()
     if (typeof one === 'object' && one !== null) open.push(...(Object.values(one) as unknown[]))
   }

@@ -42,7 +42,7 @@ const knownTo = (facts: readonly Fact[], node: NodeId, untilMs: number): Set<Fac
 describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id => {
   const facts = factsOf(id, 11)
   const knowledge = new Knowledge(facts, ids)
-  const draw = (what: string, n: number, most: number): number => drawBetween(11, what, n, 0, 0, most)
+  const draw = (what: string, n: number, max: number): number => drawBetween(11, what, n, 0, 0, max)
   const untilOf = (ms: number): FactNo => facts.findLastIndex(fact => fact.atMs <= ms)
 
   test(`agrees with graph reachability for ${TRIPLES} random (event, node, time) triples`, () => {

@@ -77,8 +77,8 @@ export function play(
   )
   const events: { seat: number; event: NodeEvent }[] = []
   const rng: Rng = {
-    between: (_purpose, key, least, most) =>
-      least + ([...key].reduce((sum, one) => sum + one.charCodeAt(0), seed) % (most - least + 1)),
+    between: (_purpose, key, min, max) =>
+      min + ([...key].reduce((sum, one) => sum + one.charCodeAt(0), seed) % (max - min + 1)),
   }
   const watch = watchQuality(mission, () => sim)
   const leaders = watchLeaders(mission)

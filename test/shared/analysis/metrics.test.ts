@@ -102,7 +102,7 @@ describe('time series metrics', () => {
     )
     const cursor = cursorOf(replayed)
     const { nodes } = replayed.recording.header
-    let most = 0
+    let max = 0
     for (let atMs = 10_000; atMs < 300_000; atMs += 10_000) {
       const { queueNow } = metricsOf(
         folded(
@@ -118,9 +118,9 @@ describe('time series metrics', () => {
         nodes.map(node => queueNow[node]),
         `at ${atMs} ms`,
       ).toEqual(held)
-      most = Math.max(most, ...held)
+      max = Math.max(max, ...held)
     }
-    expect(most).toBeGreaterThan(1)
+    expect(max).toBeGreaterThan(1)
   })
 
   test.each(['quorum-store', 'logical-clocks'])(

@@ -87,8 +87,8 @@ describe('availability', () => {
   test('counts a reply before the deadline', () =>
     expect(score(wait, replied(3_000, 2_000))).toMatchObject({ inTime: 100, served: 1 }))
   test('never rounds up to 100%', () => {
-    const most = Array.from({ length: 300 }, (_, n) => replied(n, 1, `c0/${n + 2}`))
-    expect(score(...most, wait, gone)).toMatchObject({ inTime: 99, served: 300, missed: 1 })
+    const servedReplies = Array.from({ length: 300 }, (_, n) => replied(n, 1, `c0/${n + 2}`))
+    expect(score(...servedReplies, wait, gone)).toMatchObject({ inTime: 99, served: 300, missed: 1 })
   })
   test.each(['sorry', 'perhaps'])('does not count the error reply "%s" as served', kind => {
     const said = (atMs: number): Fact => ({ ...replied(atMs, atMs - 1_000), reply: { kind } }) as Fact

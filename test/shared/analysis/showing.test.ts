@@ -60,14 +60,14 @@ test('the longest leaderless period matches sampling every 100 ms', () => {
     for (const fact of facts) watch.take(fact)
     let at = 0
     let run = 0
-    let most = 0
+    let max = 0
     for (let ms = 0; ms <= endMs; ms += 100) {
       for (let fact = facts[at]; fact !== undefined && fact.atMs <= ms; fact = facts[++at]) leaders.take(fact)
       run = leaders.now().length === 0 ? run + 100 : 0
-      most = Math.max(most, run)
+      max = Math.max(max, run)
     }
     const found = watch.longest(endMs)
-    expect(Math.abs((found?.toMs ?? 0) - (found?.fromMs ?? 0) - most)).toBeLessThanOrEqual(200)
+    expect(Math.abs((found?.toMs ?? 0) - (found?.fromMs ?? 0) - max)).toBeLessThanOrEqual(200)
   }
   expect(watchLeaderless(scenarios['quorum-store']!).longest(endMs)).toBeNull()
 })

@@ -42,8 +42,8 @@ function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Mission
       wrong.push(`${type} is not over in time`)
       continue
     }
-    const [least, most] = limit.durationMs ?? [0, Infinity]
-    if (durationMs < least || durationMs > most) wrong.push(`${type} lasts ${durationMs} ms`)
+    const [min, max] = limit.durationMs ?? [0, Infinity]
+    if (durationMs < min || durationMs > max) wrong.push(`${type} lasts ${durationMs} ms`)
     for (const [name, range] of Object.entries(limit.params ?? {})) {
       const value = params[name]
       const fits =
@@ -127,7 +127,7 @@ describe('generateRandomPlan', () => {
         const facts: Fact[] = []
         const { sim, inputs } = playRound(
           mission,
-          { seed, nodes: mission.nodes.usual, durationMs: 240_000, rules: 'good', chaos: 'monkey' },
+          { seed, nodes: mission.nodes.defaultCount, durationMs: 240_000, rules: 'good', chaos: 'monkey' },
           fact => facts.push(fact),
         )
         const planned = inputs.flatMap(input => (input.kind === 'fault' ? [input.id] : []))

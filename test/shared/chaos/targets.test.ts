@@ -10,7 +10,7 @@ const list = (value: unknown): string[] => value as string[]
 test('removes the only node at one end of a link fault from the other end, selecting the same links', () => {
   let overlapped = 0
   for (let seed = 1; seed <= 100; seed++) {
-    const pick = (what: string, least: number, most: number): number => drawBetween(seed, what, 0, 0, least, most)
+    const pick = (what: string, min: number, max: number): number => drawBetween(seed, what, 0, 0, min, max)
     for (const [from, to] of [
       ['any', 'half'],
       ['half', 'any'],
@@ -30,7 +30,7 @@ test('removes the only node at one end of a link fault from the other end, selec
 
 test('resolves a role selector to its nodes, and accepts it only in a mission with that role', () => {
   const roles = { A: 'till', B: 'till', C: 'bank', D: 'till', E: 'till' }
-  const pick = (_what: string, _least: number, most: number): number => most
+  const pick = (_what: string, _min: number, max: number): number => max
   expect(resolve(oneWay, { from: ['bank'], to: ['any-till'] }, { ids, leader: 'A', roles, pick })).toEqual({
     from: ['C'],
     to: ['E'],

@@ -63,7 +63,7 @@ function valueOf(field: FaultField): fc.Arbitrary<Json> {
     case 'node':
       return fc.constantFrom('A', 'E', 'leader', 'any')
     case 'integer':
-      return fc.integer({ min: field.least, max: field.most })
+      return fc.integer({ min: field.min, max: field.max })
     case 'choice':
       return fc.constantFrom(...field.options)
   }

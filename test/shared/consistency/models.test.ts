@@ -86,7 +86,7 @@ describe('models satisfy the Model contract', () => {
       expect(kind.refuseInit(init)).toBeNull()
       expect(untruths(type, kind.make(init))).toEqual([])
     }
-    expect(kind.refuseInit(kind.usualInit)).toBeNull()
+    expect(kind.refuseInit(kind.defaultInit)).toBeNull()
   })
 
   const lies: [string, (model: Model) => Partial<Model>, string][] = [
@@ -120,7 +120,7 @@ describe('models satisfy the Model contract', () => {
   let draws = 0
   const random = (): number => draws++
   test.each(lies)('detects a faulty %s', (type, lie, untruth) => {
-    const model = kindOf(type).make(kindOf(type).usualInit)
+    const model = kindOf(type).make(kindOf(type).defaultInit)
     expect(untruths(type, { ...model, ...lie(model) })).toContain(untruth)
   })
 })

@@ -11,7 +11,7 @@ import { startOnline, verdictOf } from '#shared/consistency/online/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
 import type { ReadOptions } from '#shared/consistency/read/index.ts'
-import { Meter, STEPS_USUAL } from '#shared/consistency/verdict.ts'
+import { Meter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import { needs } from '../../needs.ts'
 import { program } from '../../server/cli/run.ts'
 import { loadHistory } from './load.ts'
@@ -63,7 +63,9 @@ describe.skipIf(needs('histories'))(OUTSIDE_HISTORIES, () => {
     for (const file of files.filter(({ name }) => name.startsWith('knossos'))) {
       const options = { model: file.model.type, init: JSON.stringify(file.model.init) }
       const history = parse(file.name, printed(parse(file.name, file.text)), options)
-      expect(checkHistory(history, 'linearizable', { steps: STEPS_USUAL }).verdict, file.name).toBe(knownVerdict(file))
+      expect(checkHistory(history, 'linearizable', { steps: DEFAULT_STEPS }).verdict, file.name).toBe(
+        knownVerdict(file),
+      )
     }
   })
 

@@ -132,17 +132,17 @@ function reach(
   start: number,
   first: Operation | null,
   read: Operation,
-): readonly [least: number, most: number] {
-  let least = start
-  let most = start
+): readonly [min: number, max: number] {
+  let min = start
+  let max = start
   for (const one of operations) {
     if (one.call > read.ret! || (first !== null && endOf(one) < first.call)) continue
     const by = riseOf(one)
     const must = endOf(one) < read.call && (first === null || one.call > first.ret!)
-    least += must ? by : Math.min(0, by)
-    most += must ? by : Math.max(0, by)
+    min += must ? by : Math.min(0, by)
+    max += must ? by : Math.max(0, by)
   }
-  return [least, most]
+  return [min, max]
 }
 
 /** Returns the history's `f` operations that appear as completed in the witness. */
@@ -177,7 +177,7 @@ function turns(
 function leftOver(told: Told, one: Operation, words: Words): boolean {
   const { operations } = told
   const items = shown(told, 'enqueue')
-  const [, , , value, most] = words
+  const [, , , value, max] = words
   const takers = operations.filter(
     other =>
       other !== one &&
@@ -188,7 +188,7 @@ function leftOver(told: Told, one: Operation, words: Words): boolean {
   const later = operations.filter(({ f, arg }) => f === 'enqueue' && text(arg) === value)
   return (
     items.length > takers.length &&
-    takers.length <= (most === undefined ? 0 : times(most)) &&
+    takers.length <= (max === undefined ? 0 : times(max)) &&
     items.every(({ ret }) => (value === undefined ? ret! < one.call : later.every(({ call }) => ret! < call)))
   )
 }
@@ -457,7 +457,7 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   ],
   [
     `The lock was (?:(locked|free) at the start and )?(acquir|releas)ed ${T}, by .*, but (?:nobody can have (?:acquir|releas)ed it|can have been (?:acquir|releas)ed only ${T}) (by then|between)`,
-    (told, [, state, f, many, most, when]) => {
+    (told, [, state, f, many, max, when]) => {
       const done = shown(told, `${f}e`)
       const begin = Math.min(...done.map(({ call }) => call))
       const end = Math.max(...done.map(endOf))
@@ -466,7 +466,7 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
       ).length
       return (
         done.length === times(many!) &&
-        back <= (most === undefined ? 0 : times(most)) &&
+        back <= (max === undefined ? 0 : times(max)) &&
         (state === undefined || told.init === (state === 'locked'))
       )
     },
@@ -475,18 +475,18 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
     '(client \\d+ read -?\\d+), but .*, it can have been no (less|more) than (-?\\d+)',
     (told, [, a, side, bound]) =>
       meant(told, a!).some(read => {
-        const [least, most] = reach(told, Number(told.init), null, read)
+        const [min, max] = reach(told, Number(told.init), null, read)
         return side === 'less'
-          ? least >= Number(bound) && Number(read.result) < Number(bound)
-          : most <= Number(bound) && Number(read.result) > Number(bound)
+          ? min >= Number(bound) && Number(read.result) < Number(bound)
+          : max <= Number(bound) && Number(read.result) > Number(bound)
       }),
   ],
   [
     '(client \\d+ read -?\\d+), and after that (client \\d+ read -?\\d+), but .*, it can have been no (less|more) than (-?\\d+)',
     (told, [, a, b, side, bound]) =>
       inTurn(meant(told, a!), meant(told, b!), (first, read) => {
-        const [least, most] = reach(told, Number(first.result), first, read)
-        return side === 'less' ? least >= Number(bound) : most <= Number(bound)
+        const [min, max] = reach(told, Number(first.result), first, read)
+        return side === 'less' ? min >= Number(bound) : max <= Number(bound)
       }),
   ],
   [
@@ -508,7 +508,7 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   ],
   [
     `${V} was dequeued ${T}, by .*, but was in the queue only ${T} by then`,
-    (told, [, v, many, most]) => {
+    (told, [, v, many, max]) => {
       const taking = shown(told, 'dequeue').filter(({ result }) => text(result) === v)
       const end = Math.max(...taking.map(endOf))
       const waited = (told.init as readonly Json[]).filter(value => text(value) === v).length
@@ -516,7 +516,7 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
         taking.length === times(many!) &&
         waited +
           told.operations.filter(({ f, arg, call }) => f === 'enqueue' && text(arg) === v && call < end).length <=
-          times(most!)
+          times(max!)
       )
     },
   ],

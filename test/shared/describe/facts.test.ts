@@ -14,11 +14,15 @@ function factsByKind(id: string): Map<string, Fact[]> {
   const kinds = new Map<string, Fact[]>()
   for (const rules of ['good', ...Object.keys(mission.misconceptions)]) {
     for (let seed = 1; seed <= draws({ test: 2, soak: 6 }); seed++) {
-      playRound(mission, { seed, nodes: mission.nodes.usual, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {
-        const list = kinds.get(fact.kind) ?? []
-        if (list.length < 400) list.push(fact)
-        kinds.set(fact.kind, list)
-      })
+      playRound(
+        mission,
+        { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules, chaos: 'monkey' },
+        fact => {
+          const list = kinds.get(fact.kind) ?? []
+          if (list.length < 400) list.push(fact)
+          kinds.set(fact.kind, list)
+        },
+      )
     }
   }
   return kinds

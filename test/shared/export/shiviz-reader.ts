@@ -46,7 +46,10 @@ export function logComplaints(events: readonly Event[]): string[] {
   for (const [at, { node, clock }] of events.entries()) {
     for (const [other, count] of Object.entries(clock)) {
       const known = nth.get(`${other} ${other === node ? count - 1 : count}`)
-      if (known !== undefined && Object.entries(known.clock).some(([third, most]) => (clock[third] ?? 0) < most))
+      if (
+        known !== undefined &&
+        Object.entries(known.clock).some(([third, thirdCount]) => (clock[third] ?? 0) < thirdCount)
+      )
         complaints.push(`event ${at} of ${node} knows event ${count} of ${other}, and not all that it knew`)
     }
   }

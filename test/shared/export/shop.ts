@@ -74,7 +74,7 @@ const requested = (
   n: number,
 ): (typeof self.requests)[number] | undefined => self.requests.find(one => one.n === n)
 
-const usualWish: Workload<Shop>['operation'] = (client, n, rng) => {
+const defaultOperation: Workload<Shop>['operation'] = (client, n, rng) => {
   const key = rng.between('key', String(n), 0, 1) === 0 ? 'x' : 'y'
   const draw = rng.between('what', String(n), 1, 10)
   const value = client * 1_000 + n
@@ -140,7 +140,7 @@ const own: Pick<
     deadlineMs: 3_000,
     redirectMs: 50,
     stickyPercent: 50,
-    operation: usualWish,
+    operation: defaultOperation,
   },
   history: {
     model: 'cas-register',
@@ -185,7 +185,7 @@ export function shopWith(change: {
 }): Mission {
   const { history } = shop
   if (history === undefined) throw new Error('the shop has lost its history')
-  const operation = (change.operation ?? usualWish) as unknown as Mission['workload']['operation']
+  const operation = (change.operation ?? defaultOperation) as unknown as Mission['workload']['operation']
   const held = change.init === undefined ? {} : { x: change.init, y: change.init }
   const state = (): { disk: Shop['disk']; memory: Shop['memory'] } => ({
     disk: { value: 0, held: { ...held } },
@@ -220,7 +220,7 @@ export function wildRound(mission: Mission, seed: Seed, durationMs = 30_000, nod
   const { settings, facts } = playWild(mission, seed, {
     nodes,
     durationMs,
-    gapMsMost: 1_500,
+    gapMsMax: 1_500,
     clicks: 'legal',
     faults: true,
     level: 'L3',

@@ -23,11 +23,11 @@ interface Blow {
 
 const between = { from: [...IDS], to: [...IDS] }
 /** Returns a fault of this type with random valid parameters. */
-function anyBlow(id: string, type: string, next: (least: number, most: number) => number): Blow {
+function anyBlow(id: string, type: string, next: (min: number, max: number) => number): Blow {
   const fault = registry[type]
-  const some = (least: number, most: number): string[] => {
+  const some = (min: number, max: number): string[] => {
     const pool = [...IDS]
-    return Array.from({ length: next(least, most) }, () => pool.splice(next(0, pool.length - 1), 1)[0] ?? '')
+    return Array.from({ length: next(min, max) }, () => pool.splice(next(0, pool.length - 1), 1)[0] ?? '')
   }
   for (;;) {
     const params = Object.fromEntries(
@@ -38,7 +38,7 @@ function anyBlow(id: string, type: string, next: (least: number, most: number) =
           case 'node':
             return [name, IDS[next(0, NODES - 1)] ?? '']
           case 'integer':
-            return [name, next(field.least, Math.min(field.most, field.least + 20_000))]
+            return [name, next(field.min, Math.min(field.max, field.min + 20_000))]
           case 'choice':
             return [name, field.options[next(0, field.options.length - 1)] ?? '']
         }

@@ -48,7 +48,7 @@ describe.each(Object.entries(registry))('%s', (id, fault: Fault) => {
   test('has complete sentences, presets and a valid default duration', () => {
     for (const text of [fault.sentence(definition.sample), fault.composes]) expect(text).toMatch(/^[A-Z0-9].*\.$/)
     expect(fault.sentence(definition.sample)).not.toMatch(/undefined|NaN|null/)
-    expect(fault.durationMsUsual).toBeLessThanOrEqual(fault.durationMsMax)
+    expect(fault.defaultDurationMs).toBeLessThanOrEqual(fault.durationMsMax)
     expect(fault.presets.length).toBeGreaterThan(0)
   })
 })

@@ -38,8 +38,7 @@ function examples(fault: Fault, { sample }: Definition): { params: FaultParams; 
   const cast = (ids: readonly NodeId[], leader: NodeId) => ({
     ids,
     leader,
-    pick: (what: string, least: number, most: number) =>
-      drawBetween(ids.indexOf(leader), what, ids.length, 0, least, most),
+    pick: (what: string, min: number, max: number) => drawBetween(ids.indexOf(leader), what, ids.length, 0, min, max),
   })
   return [
     { params: sample, ids: IDS },
@@ -154,7 +153,7 @@ function wrongFor(field: FaultField): Json[] {
     case 'node':
       return ['Z', '', ['A'], null]
     case 'integer':
-      return [field.least - 1, field.most + 1, field.least + 0.5, String(field.least), null]
+      return [field.min - 1, field.max + 1, field.min + 0.5, String(field.min), null]
     case 'choice':
       return ['', 'something else', 0, null]
   }
@@ -163,7 +162,7 @@ function wrongFor(field: FaultField): Json[] {
 /** Checks that each invalid parameter or duration is refused with a sentence and has no effect. */
 export function ensureRefuses(registry: FaultRegistry, type: string, { sample }: Definition): void {
   const fault = faultOf(registry, type)
-  const { durationMsUsual, durationMsMax } = fault
+  const { defaultDurationMs, durationMsMax } = fault
   const params: Json[] = [null, [], 'all', { ...sample, more: 1 }]
   for (const [name, field] of Object.entries(fault.fields)) {
     params.push(
@@ -173,7 +172,7 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
   }
   const durations = [0, -1, 0.5, durationMsMax + 1, ...(fault.untilHealed ? [] : [null])]
   for (const [what, durationMs] of [
-    ...params.map(one => [one, durationMsUsual] as const),
+    ...params.map(one => [one, defaultDurationMs] as const),
     ...durations.map(ms => [sample as Json, ms] as const),
   ]) {
     const one = bench({ registry, nodes: NODES })
@@ -188,7 +187,7 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
     ensure(/^[A-Za-z].* .*\.$/.test(said.join()) && !/\(.*\)/.test(said.join()), `${asked} is refused in a sentence`)
     ensureEqual(one.sim.world.faults, [], `${asked} does not act`)
   }
-  for (const durationMs of [1, durationMsUsual, durationMsMax, ...(fault.untilHealed ? [null] : [])]) {
+  for (const durationMs of [1, defaultDurationMs, durationMsMax, ...(fault.untilHealed ? [null] : [])]) {
     const one = bench({ registry, nodes: NODES })
     one.fault(100, 'f', type, sample, durationMs)
     ensureEqual(one.of('fault-started').length, 1, `${type} for ${durationMs} ms is not refused`)

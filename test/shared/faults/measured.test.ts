@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { withPlanted } from './defined/definition.ts'
 import { definitions } from './defined/index.ts'
-import { Deviation, ensureDistribution, normalAtMost } from './statistics.ts'
+import { Deviation, ensureDistribution, normalCdf } from './statistics.ts'
 
 /** Tests every fault against its reference definition, and every check against mutants with one defect each. */
 
@@ -27,7 +27,7 @@ test('normalAtMost matches known quantiles of the normal distribution to nine di
     [5, 0.999999713348428],
     [-5, 2.86651571879e-7],
   ] as const) {
-    expect(Math.abs(normalAtMost(z) - share)).toBeLessThan(1e-9)
+    expect(Math.abs(normalCdf(z) - share)).toBeLessThan(1e-9)
   }
 })
 

@@ -3,14 +3,14 @@ import { registry } from '#shared/faults/index.ts'
 import { inSpanish } from '#shared/faults/spanish.ts'
 import type { Fault, FaultField, Preset } from '#shared/sim/model/fault.ts'
 import { resolve } from '#shared/chaos/targets.ts'
-import { choicesFor, usualValues } from '#client/model/faults/form.ts'
+import { choicesFor, defaultFormValues } from '#client/model/faults/form.ts'
 import { englishIn, putIn } from '../../english.ts'
 import { definitions } from './defined/index.ts'
 
 /** Text that is the same in both languages: a distribution and a preposition. */
 const SAME = new Set(['normal', 'A'])
 /** Node names that are not words in either language. */
-const cast = { ids: ['B', 'C', 'D', 'F', 'G'], leader: 'D', pick: (_what: string, least: number) => least }
+const cast = { ids: ['B', 'C', 'D', 'F', 'G'], leader: 'D', pick: (_what: string, min: number) => min }
 
 /** Returns a field without its display text. */
 function takes(field: FaultField): object {
@@ -30,8 +30,8 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
 
   test('has the same effects, field constraints and preset parameters', () => {
     for (const part of ['link', 'node', 'clock', 'needs', 'phaseMs'] as const) expect(there[part]).toBe(fault[part])
-    expect([there.durationMsUsual, there.durationMsMax, there.untilHealed]).toEqual([
-      fault.durationMsUsual,
+    expect([there.defaultDurationMs, there.durationMsMax, there.untilHealed]).toEqual([
+      fault.defaultDurationMs,
       fault.durationMsMax,
       fault.untilHealed,
     ])
@@ -70,7 +70,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
 
   test('gives the same form values in both languages', () => {
     const sent = (one: Fault): unknown[] => [
-      usualValues(one),
+      defaultFormValues(one),
       ...choicesFor({ [type]: one }, 'B', cast.ids).map(({ title: _title, ...rest }) => rest),
     ]
     expect(sent(there)).toEqual(sent(fault))

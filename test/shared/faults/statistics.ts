@@ -42,12 +42,12 @@ export function ensureShare(hits: number, draws: number, wanted: number, what: s
 const KOLMOGOROV = 1.9495
 
 /** Checks with the Kolmogorov-Smirnov test that integer samples follow the distribution function `cdf`. */
-export function ensureDistribution(drawn: readonly number[], atMost: (k: number) => number, what: string): void {
+export function ensureDistribution(drawn: readonly number[], cdf: (k: number) => number, what: string): void {
   const sorted = Float64Array.from(drawn).sort()
   let worst = 0
   let worstAt = 0
   const look = (k: number, share: number): void => {
-    const off = Math.abs(share - atMost(k))
+    const off = Math.abs(share - cdf(k))
     if (off > worst) {
       worst = off
       worstAt = k
@@ -70,7 +70,7 @@ export function ensureDistribution(drawn: readonly number[], atMost: (k: number)
  * Returns the standard normal distribution function at z, using its series near the middle and the continued fraction
  * of Mills' ratio in the tails.
  */
-export function normalAtMost(z: number): number {
+export function normalCdf(z: number): number {
   const density = Math.exp((-z * z) / 2) / Math.sqrt(2 * Math.PI)
   if (Math.abs(z) < 3) {
     let term = z

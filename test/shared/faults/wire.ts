@@ -87,7 +87,7 @@ export function cutBy(registry: FaultRegistry, acting: Acting, nodes: number): s
 }
 
 /** Returns a generator of integers from `min` to `max`. The same label gives the same sequence. */
-export function numbers(what: string): (least: number, most: number) => number {
+export function numbers(what: string): (min: number, max: number) => number {
   let n = 0
-  return (least, most) => drawBetween(11, `test ${what}`, n++, 0, least, most)
+  return (min, max) => drawBetween(11, `test ${what}`, n++, 0, min, max)
 }

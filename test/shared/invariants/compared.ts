@@ -106,10 +106,10 @@ const nodeOf = (chance: Chance): NodeId => ids[chance(0, 3)] as NodeId
 const oneOf = <T>(chance: Chance, list: readonly T[]): T => list[chance(0, list.length - 1)] as T
 const many = <E>(
   chance: Chance,
-  most: number,
+  max: number,
   make: (at: number, atMs: SimMs) => { node: NodeId; event: E } | null,
 ): Timed<E>[] =>
-  Array.from({ length: chance(1, most) }, (_, at) => ({ at, atMs: 1_000 * (at + 1) })).flatMap(({ at, atMs }) => {
+  Array.from({ length: chance(1, max) }, (_, at) => ({ at, atMs: 1_000 * (at + 1) })).flatMap(({ at, atMs }) => {
     const one = make(at, atMs)
     return one === null ? [] : [{ ...one, atMs }]
   })
@@ -117,12 +117,12 @@ const many = <E>(
 /** Generates random causally related events with correct Lamport and vector timestamps. `create` may corrupt them. */
 function stamps<E>(
   chance: Chance,
-  most: number,
+  max: number,
   make: (name: string, node: NodeId, after: string[], vector: number[], clock: number) => E,
 ): Timed<E>[] {
   const vectors = new Map<string, number[]>()
   const clocks = new Map<string, number>()
-  return many(chance, most, at => {
+  return many(chance, max, at => {
     const node = nodeOf(chance)
     const name = `e${at}`
     const named = Array.from({ length: at }, (_, n) => `e${n}`)

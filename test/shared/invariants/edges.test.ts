@@ -400,9 +400,9 @@ describe('merge-laws', () => {
 describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', name => {
   /** Asserts that the events cause as many violations with this name as with the name x. */
   const counts = <E>(invariant: unknown, eventsOf: (name: string) => readonly E[]): void => {
-    const usual = said(invariant, eventsOf('x'), { at: [0, 0, 0, 0] }).length
-    expect(usual).toBeGreaterThan(0)
-    expect(said(invariant, eventsOf(name), { at: [0, 0, 0, 0] })).toHaveLength(usual)
+    const baseline = said(invariant, eventsOf('x'), { at: [0, 0, 0, 0] }).length
+    expect(baseline).toBeGreaterThan(0)
+    expect(said(invariant, eventsOf(name), { at: [0, 0, 0, 0] })).toHaveLength(baseline)
   }
   test('a lock', () =>
     counts(oneHolder(shown<Holding>()), lock =>

@@ -94,7 +94,7 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     title: 'Puppets',
     version: 1,
     lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },
-    nodes: { min: 1, usual: 3, max: 9 },
+    nodes: { min: 1, defaultCount: 3, max: 9 },
     refusals: {},
     timings: () => timings,
     speed: () => 1,

@@ -57,7 +57,7 @@ describe.each(Object.keys(scenarios))('numbers of %s', id => {
     for (const one of ids) {
       const sim = atL3(mission)
       const dial = dials(mission, sim).find(each => each.id === one) as Dial
-      const wanted = Math.min(dial.most, Math.max(dial.least, dial.now > dial.least ? dial.least : dial.most))
+      const wanted = Math.min(dial.max, Math.max(dial.min, dial.now > dial.min ? dial.min : dial.max))
       expect(wanted).not.toBe(dial.now)
       move(sim, dial, wanted)
       sim.runUntil(2 * MINUTE_MS)

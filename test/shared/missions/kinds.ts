@@ -13,12 +13,12 @@ const OF_CLIENTS: readonly Kind[] = ['asked', 'requested', 'unreached', 'replied
 export function possible(mission: Mission, kinds: readonly Kind[]): Kind[] {
   const settings = botSettings(mission, {
     seed: 1,
-    nodes: mission.nodes.usual,
+    nodes: mission.nodes.defaultCount,
     durationMs: 60_000,
     rules: 'good',
     chaos: 'none',
   })
   const keeps = createWorld(mission, 1, settings).nodes.some(({ self }) => Object.keys(self.disk).length > 0)
-  const asks = mission.workload.clientCount(mission.nodes.usual, 'L2') > 0
+  const asks = mission.workload.clientCount(mission.nodes.defaultCount, 'L2') > 0
   return kinds.filter(kind => (asks || !OF_CLIENTS.includes(kind)) && (keeps || kind !== 'stored'))
 }

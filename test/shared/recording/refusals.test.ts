@@ -53,7 +53,7 @@ function reckless(mission: Mission): { inputs: Input[]; refused: FactOf<'refused
         case 'peer':
           return node.self.peers[0]
         case 'integer':
-          return field.most
+          return field.max
         case 'choice':
           return field.options[0]
         case 'stamp':

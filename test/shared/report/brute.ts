@@ -65,18 +65,18 @@ export function overTime(
   facts: readonly Fact[],
   endMs: number,
   value: (soFar: readonly Fact[]) => number,
-): { most: number; mean: number } {
+): { max: number; mean: number } {
   let area = 0
-  let most = 0
+  let max = 0
   let from = 0
   let last = value([])
   for (const [at, fact] of facts.entries()) {
     area += last * (fact.atMs - from)
     from = fact.atMs
     last = value(facts.slice(0, at + 1))
-    most = Math.max(most, last)
+    max = Math.max(max, last)
   }
-  return { most, mean: (area + last * (endMs - from)) / endMs }
+  return { max, mean: (area + last * (endMs - from)) / endMs }
 }
 
 /** Counts a node's unhandled messages and pending requests since its last crash. */

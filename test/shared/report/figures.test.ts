@@ -80,19 +80,19 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     const queues = header.nodes.map(node => overTime(near(node), endMs, soFar => waitingAt(node, soFar)))
     const mean = (all: { mean: number }[]): number => all.reduce((sum, one) => sum + one.mean, 0) / all.length
     for (const [seat, queue] of queues.entries()) {
-      expect(seats[seat]?.queue.most).toBe(queue.most)
+      expect(seats[seat]?.queue.max).toBe(queue.max)
       expect(seats[seat]?.queue.mean).toBeCloseTo(queue.mean, 9)
     }
-    expect(metrics.queue.most).toBe(Math.max(...queues.map(({ most }) => most)))
+    expect(metrics.queue.max).toBe(Math.max(...queues.map(({ max }) => max)))
     expect(metrics.queue.mean).toBeCloseTo(mean(queues), 9)
     const counted = scenarios[id]?.behind !== undefined
     const lags = counted
       ? header.nodes.map(node => overTime(facts, endMs, soFar => behindAt(node, replayed, soFar)))
       : []
     expect(seats.map(({ behind }) => behind !== null)).toEqual(seats.map(() => counted))
-    expect(metrics.behind?.most ?? -Infinity).toBe(Math.max(...lags.map(({ most }) => most)))
+    expect(metrics.behind?.max ?? -Infinity).toBe(Math.max(...lags.map(({ max }) => max)))
     for (const [seat, lag] of lags.entries()) {
-      expect(seats[seat]?.behind?.most).toBe(lag.most)
+      expect(seats[seat]?.behind?.max).toBe(lag.max)
       expect(seats[seat]?.behind?.mean).toBeCloseTo(lag.mean, 9)
       expect(metrics.behind?.mean).toBeCloseTo(mean(lags), 9)
     }

@@ -167,11 +167,11 @@ describe('aggregateMetrics', () => {
       reports.reduce((sum, { metrics, endMs }) => sum + metrics.queue.mean * endMs, 0) / 660_000,
       12,
     )
-    expect([together.queue.most, together.skewMs, together.missedBeats, together.behind?.most]).toEqual([
-      Math.max(...reports.map(({ metrics }) => metrics.queue.most)),
+    expect([together.queue.max, together.skewMs, together.missedBeats, together.behind?.max]).toEqual([
+      Math.max(...reports.map(({ metrics }) => metrics.queue.max)),
       Math.max(...reports.map(({ metrics }) => metrics.skewMs)),
       Math.max(...reports.map(({ metrics }) => metrics.missedBeats ?? 0)),
-      Math.max(...reports.map(({ metrics }) => metrics.behind?.most ?? 0)),
+      Math.max(...reports.map(({ metrics }) => metrics.behind?.max ?? 0)),
     ])
   })
 
@@ -277,7 +277,7 @@ test('the JSON format is stable', () => {
           : typeof value
   const eager = reportOf(replay(play(mission, { seed: 1, level: 'L1', who: 'double-voter' }).recording), mission)
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)
-  const spread = { most: 'number', mean: 'number' }
+  const spread = { max: 'number', mean: 'number' }
   expect(shape(eager)).toEqual({
     format: 'string',
     scenario: 'string',

@@ -34,7 +34,7 @@ export interface Sitting {
   /** A start position, which sets the number of nodes and the fault plan. */
   position?: string
   /** The range of reaction times in whole seconds. Defaults to 2 to 5. */
-  keyS?: readonly [least: number, most: number]
+  keyS?: readonly [min: number, max: number]
   onFact?(fact: Fact, sim: Simulation): void
 }
 

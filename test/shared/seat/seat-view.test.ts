@@ -55,7 +55,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
       const { settings, inputs } = playWild(mission, seed, {
         nodes: mission.nodes.min + (seed % 3),
         durationMs: 120_000,
-        gapMsMost: 2_000,
+        gapMsMax: 2_000,
         clicks: 'any',
         faults: true,
         level: 'L2',

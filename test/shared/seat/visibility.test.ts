@@ -72,9 +72,9 @@ describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
     const wrong: string[] = []
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { facts } = playWild(mission, seed, {
-        nodes: mission.nodes.usual,
+        nodes: mission.nodes.defaultCount,
         durationMs: Math.max(60_000, mission.workload.deadlineMs + 20_000),
-        gapMsMost: 1_500,
+        gapMsMax: 1_500,
         clicks: 'any',
         faults: true,
         level: 'L2',
@@ -95,9 +95,9 @@ describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
 
   test('the check detects an extra field and a fact of another node', () => {
     const { facts } = playWild(mission, 1, {
-      nodes: mission.nodes.usual,
+      nodes: mission.nodes.defaultCount,
       durationMs: 60_000,
-      gapMsMost: 1_500,
+      gapMsMax: 1_500,
       clicks: 'any',
       faults: true,
       level: 'L2',
@@ -114,7 +114,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
     const { facts } = playWild(mission, 7, {
       nodes: mission.nodes.min,
       durationMs: 120_000,
-      gapMsMost: 1_000,
+      gapMsMax: 1_000,
       clicks: 'legal',
       faults: true,
       level: 'L2',
@@ -130,7 +130,7 @@ describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
     playWild(
       mission,
       9,
-      { nodes: mission.nodes.min, durationMs: 60_000, gapMsMost: 1_000, clicks: 'any', faults: true, level: 'L1' },
+      { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 1_000, clicks: 'any', faults: true, level: 'L1' },
       sim => () => {
         for (const { self } of sim.world.nodes) {
           expect(Object.keys(self).toSorted()).toEqual([

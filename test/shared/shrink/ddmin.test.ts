@@ -26,10 +26,10 @@ describe('delta debugging', () => {
     fc.assert(
       fc.property(lists, ({ length, needs }) => {
         const fails = (some: readonly number[]): boolean => needs.some(need => need.every(item => some.includes(item)))
-        const least = ddmin(numbers(length), fails)
-        expect(fails(least)).toBe(true)
-        expect(isPart(least, numbers(length))).toBe(true)
-        for (let at = 0; at < least.length; at++) expect(fails(least.toSpliced(at, 1))).toBe(false)
+        const minimal = ddmin(numbers(length), fails)
+        expect(fails(minimal)).toBe(true)
+        expect(isPart(minimal, numbers(length))).toBe(true)
+        for (let at = 0; at < minimal.length; at++) expect(fails(minimal.toSpliced(at, 1))).toBe(false)
       }),
       runs({ test: 500, soak: 5_000 }),
     )
@@ -41,9 +41,9 @@ describe('delta debugging', () => {
         const fails = (some: readonly number[]): boolean =>
           some.length === length ||
           some.reduce((hash, item) => (hash * 31 + item) % 1_009, Math.abs(salt) % 1_009) % 5 === 0
-        const least = ddmin(numbers(length), fails)
-        expect(fails(least)).toBe(true)
-        for (let at = 0; at < least.length; at++) expect(fails(least.toSpliced(at, 1))).toBe(false)
+        const minimal = ddmin(numbers(length), fails)
+        expect(fails(minimal)).toBe(true)
+        for (let at = 0; at < minimal.length; at++) expect(fails(minimal.toSpliced(at, 1))).toBe(false)
       }),
       runs({ test: 500, soak: 5_000 }),
     )

@@ -19,7 +19,7 @@ export function failuresOf(mission: Mission, rules: string): Failure[] {
 }
 
 /** Returns a run with random faults for this seed. */
-export function monkeyRound(mission: Mission, rules: string, seed: Seed, nodes = mission.nodes.usual): Round {
+export function monkeyRound(mission: Mission, rules: string, seed: Seed, nodes = mission.nodes.defaultCount): Round {
   const { settings, inputs } = playRound(
     mission,
     { seed, nodes, durationMs: 300_000, rules, chaos: 'monkey' },
@@ -94,7 +94,7 @@ export function wrongsOf(
   return [
     ...(unshown === null ? [] : [`its recording ${unshown}`]),
     ...(shownIn(mission, round, failure) === null ? ['it does not fail so'] : []),
-    ...sizes.flatMap(([what, most, value]) => (value <= most ? [] : [`${value} ${what}, more than ${most}`])),
+    ...sizes.flatMap(([what, max, value]) => (value <= max ? [] : [`${value} ${what}, more than ${max}`])),
     ...(before.inputs === from.inputs.length &&
     before.nodes === from.settings.nodes &&
     before.ms === was.ms &&

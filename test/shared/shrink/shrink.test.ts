@@ -138,7 +138,7 @@ test('shrinks runs with random student actions, seat changes and level changes',
     const { settings, inputs, facts } = playWild(election, seed, {
       nodes: 5,
       durationMs: 120_000,
-      gapMsMost: 900,
+      gapMsMax: 900,
       clicks: 'legal',
       faults: true,
       level: 'L0',

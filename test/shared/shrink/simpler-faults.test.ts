@@ -19,7 +19,7 @@ function valueOf(field: FaultField): fc.Arbitrary<Json> {
     case 'node':
       return fc.constantFrom(...ids)
     case 'integer':
-      return fc.integer({ min: field.least, max: field.most })
+      return fc.integer({ min: field.min, max: field.max })
     case 'choice':
       return fc.constantFrom(...field.options)
   }
@@ -70,6 +70,6 @@ test.each<[string, { [name: string]: Json }, { [name: string]: Json }]>([
   ],
   ['loss', { from: ['A'], to: ['B'], share: 1 }, { from: ['A'], to: ['B'], share: 100 }],
   ['clock-drift', { nodes: ['A', 'B', 'C'], msPerSecond: -50 }, { nodes: ['C'], msPerSecond: -50 }],
-])('%s simplifies to its minimal parameters', (type, params, least) => {
-  expect(simplest({ kind: 'fault', atMs: 0, id: 'x', type, params, durationMs: 1_000 }).params).toEqual(least)
+])('%s simplifies to its minimal parameters', (type, params, expected) => {
+  expect(simplest({ kind: 'fault', atMs: 0, id: 'x', type, params, durationMs: 1_000 }).params).toEqual(expected)
 })

@@ -27,7 +27,7 @@ describe('happened-before', () => {
         const { facts } = playWild(mission, seed, {
           nodes: 4,
           durationMs: 30_000,
-          gapMsMost: 1_000,
+          gapMsMax: 1_000,
           clicks: 'any',
           faults: true,
           level: 'L2',
@@ -52,7 +52,7 @@ describe('happened-before', () => {
         const { facts } = playWild(mission, seed, {
           nodes: 5,
           durationMs: 30_000,
-          gapMsMost: 800,
+          gapMsMax: 800,
           clicks: 'any',
           faults: true,
           level: 'L1',

@@ -52,7 +52,7 @@ export const probe: Mission<Probe> = {
   title: 'Probe',
   version: 1,
   lesson: { brief: '', ruleCard: { title: '', rules: [] }, runbook: [], questions: [], glossary: {} },
-  nodes: { min: 2, usual: 3, max: 9 },
+  nodes: { min: 2, defaultCount: 3, max: 9 },
   refusals: { 'page-full': ({ value }) => `The page is full: it has ${value}.` },
   timings: () => ({}),
   speed: () => 1,

@@ -15,10 +15,10 @@ import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 
 /** A seeded generator of integers from `min` to `max`. */
-export type Chance = (least: number, most: number) => number
+export type Chance = (min: number, max: number) => number
 export function chanceOf(seed: Seed, purpose: string): Chance {
   let n = 0
-  return (least, most) => drawBetween(seed, `test ${purpose}`, n++, 0, least, most)
+  return (min, max) => drawBetween(seed, `test ${purpose}`, n++, 0, min, max)
 }
 const one = <T>(chance: Chance, list: readonly T[]): T => {
   const found = list[chance(0, list.length - 1)]
@@ -58,7 +58,7 @@ function sampleField(field: Field, node: NodeWorld, chance: Chance): Json | unde
     case 'peer':
       return one(chance, node.self.peers)
     case 'integer':
-      return chance(field.least, field.most)
+      return chance(field.min, field.max)
     case 'choice':
       return one(chance, field.options)
     case 'stamp':
@@ -121,7 +121,7 @@ function sampleParam(field: FaultField, ids: readonly NodeId[], chance: Chance):
     case 'node':
       return one(chance, ids)
     case 'integer':
-      return chance(field.least, field.most)
+      return chance(field.min, field.max)
     case 'choice':
       return one(chance, field.options)
   }
@@ -148,7 +148,7 @@ function anyFault(
 export interface WildOptions {
   nodes: number
   durationMs: number
-  gapMsMost: number
+  gapMsMax: number
   clicks: 'legal' | 'any'
   faults: boolean
   level: Level
@@ -171,7 +171,7 @@ function wildSettings(mission: Mission, seed: Seed, options: WildOptions): Setti
 }
 
 function nextInput(mission: Mission, sim: Simulation, chance: Chance, options: WildOptions, n: number): Input | null {
-  const atMs = sim.world.nowMs + chance(0, options.gapMsMost)
+  const atMs = sim.world.nowMs + chance(0, options.gapMsMax)
   sim.runUntil(atMs)
   const seat = chance(0, sim.ids.length - 1)
   const node = sim.world.nodes[seat]

@@ -5,18 +5,18 @@ export interface NumberFieldProps {
   label: string
   hint?: string
   value: number | null
-  least?: number
+  min?: number
   /** Must be all nines, such as 999: it limits only the number of digits. */
-  most: number
+  max: number
   onInput: (value: number | null) => void
 }
 
 /** An integer field that ignores non-digits. The value is null while the field is empty or below `min`. */
-export function NumberField({ label, hint, value, least = 0, most, onInput }: NumberFieldProps) {
-  const digitsMax = String(most).length
+export function NumberField({ label, hint, value, min = 0, max, onInput }: NumberFieldProps) {
+  const digitsMax = String(max).length
   const take = ({ currentTarget: field }: { currentTarget: HTMLInputElement }): void => {
     const digits = field.value.replaceAll(/\D/g, '').slice(0, digitsMax)
-    const number = digits === '' || Number(digits) < least ? null : Number(digits)
+    const number = digits === '' || Number(digits) < min ? null : Number(digits)
     // If the number is unchanged there is no re-render, so remove stray characters here.
     if (field.value !== String(number ?? '')) field.value = String(number ?? '')
     onInput(number)

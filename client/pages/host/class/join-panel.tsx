@@ -7,7 +7,7 @@ import { pathTo } from '../../../link/page/paths.ts'
 import { KeyNotKept } from '../../../components/class/held-list.tsx'
 
 /** Maximum number of alternative addresses listed, in case the first is unreachable. */
-const othersMost = 2
+const OTHER_ORIGINS_MAX = 2
 
 /** Shows the join address, class code and QR code, large enough to project. */
 export function JoinPanel({ session }: { session: Session }) {
@@ -34,7 +34,7 @@ export function JoinPanel({ session }: { session: Session }) {
       )}
       {others.length > 0 && (
         <p class="join-local" role="note">
-          {texts.join.others(others.slice(0, othersMost).map(bare).join(', '))}
+          {texts.join.others(others.slice(0, OTHER_ORIGINS_MAX).map(bare).join(', '))}
         </p>
       )}
       <p class="join-local">

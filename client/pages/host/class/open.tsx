@@ -17,7 +17,7 @@ const titleLengthMax = 60
 
 /** Start page: opens a new class or returns to an existing one. */
 export function OpenClass() {
-  const [title, setTitle] = useState<string>(texts.open.usual)
+  const [title, setTitle] = useState<string>(texts.open.defaultName)
   const [busy, setBusy] = useState(false)
   const [failure, setFailure] = useState<string | null>(null)
   const submit = async (): Promise<void> => {
@@ -25,8 +25,8 @@ export function OpenClass() {
     setBusy(true)
     setFailure(null)
     try {
-      const opened = await openClass(title.trim() === '' ? texts.open.usual : title.trim())
-      const isKept = holdClass({ ...opened, title: title.trim() === '' ? texts.open.usual : title.trim() })
+      const opened = await openClass(title.trim() === '' ? texts.open.defaultName : title.trim())
+      const isKept = holdClass({ ...opened, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
       location.hash = isKept ? opened.code : `${opened.code}.${opened.secret}`
     } catch (error) {
       setFailure(error instanceof Error ? error.message : String(error))

@@ -12,7 +12,7 @@ import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.judge
 /** Maximum number of violations shown at once. The heading has the total, and the debrief lists more. */
-const feedMost = 8
+const FEED_ITEMS_MAX = 8
 
 /**
  * Side panel with the invariant statuses of the selected cluster, the violations of all clusters with their witnesses,
@@ -23,7 +23,7 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
   followFacts(session)
   const [shown, setShown] = useState<FeedItem | null>(null)
   const place = useRef<HTMLElement>(null)
-  const feed = seen?.feed(feedMost) ?? []
+  const feed = seen?.feed(FEED_ITEMS_MAX) ?? []
   const total = seen?.clusters.reduce((sum, one) => sum + one.score().violations, 0) ?? 0
   const heard = useRef(total)
   useEffect(() => {

@@ -3,7 +3,7 @@ import { faults } from '../../../localized/faults.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { castOf, durationFor, paramsFor, usualValues } from '../../../model/faults/form.ts'
+import { castOf, durationFor, paramsFor, defaultFormValues } from '../../../model/faults/form.ts'
 import type { FormValue, FormValues } from '../../../model/faults/form.ts'
 import type { StageAim } from '../../../stage/scene.ts'
 import { leaderOf, selectedCluster } from '../state/session.ts'
@@ -31,7 +31,7 @@ function newDraw(): number {
 export const chooseFault = (type: string | null): void => {
   chosenFault.value = type
 }
-export const formOf = (type: string, fault: Fault): FormValues => forms.value[type] ?? usualValues(fault)
+export const formOf = (type: string, fault: Fault): FormValues => forms.value[type] ?? defaultFormValues(fault)
 export function fillIn(type: string, fault: Fault, name: string, value: FormValue): void {
   forms.value = { ...forms.value, [type]: { ...formOf(type, fault), [name]: value } }
 }
@@ -39,7 +39,7 @@ export function fillIn(type: string, fault: Fault, name: string, value: FormValu
 /** Returns the duration selected for a fault type, or null for "until healed". */
 export function durationOf(type: string, fault: Fault): number | null {
   const chosen = durations.value[type]
-  return chosen === undefined ? fault.durationMsUsual : durationFor(fault, chosen)
+  return chosen === undefined ? fault.defaultDurationMs : durationFor(fault, chosen)
 }
 export const setDuration = (type: string, ms: number | null): void => {
   durations.value = { ...durations.value, [type]: ms }

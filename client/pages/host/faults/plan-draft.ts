@@ -15,7 +15,7 @@ import type { Session } from '../state/session.ts'
 
 /** Edits within this wall-clock interval are sent as one change. */
 const restMs = 450
-const undoMost = 20
+const UNDO_DEPTH_MAX = 20
 
 interface Draft {
   cluster: number
@@ -79,7 +79,7 @@ function edit(session: Session, lobby: LobbyView, cluster: ClusterSeen, next: re
   before.value = [
     ...before.value,
     { cluster: cluster.cluster, coming: comingIn(cluster, lobby.durationMs), atMs: nowOf(cluster) },
-  ].slice(-undoMost)
+  ].slice(-UNDO_DEPTH_MAX)
   change(session, lobby, cluster, next)
 }
 

@@ -14,7 +14,7 @@ import { showAddress } from '../../../link/page/history-entry.ts'
 /** Client-side state and file handling for fault plans. The server holds the plan that the next rounds will run. */
 
 const storageKey = 'netsplit-host-plan'
-const seedsMost = 100_000
+const SEED_MAX = 100_000
 
 function firstRuns(): boolean {
   try {
@@ -56,7 +56,7 @@ export const isMonkey = (plan: ChaosPlan): boolean => plan.title === monkeyTitle
  * Returns a new random plan within the mission's limits. In a long round, the server extends it using the same seed.
  */
 export function monkey(mission: Mission, clusterSize: number): ChaosPlan {
-  const seed = 1 + Math.floor(Math.random() * seedsMost)
+  const seed = 1 + Math.floor(Math.random() * SEED_MAX)
   return {
     format: PLAN_FORMAT,
     title: monkeyTitle(seed),

@@ -26,9 +26,9 @@ import { clockText, inSeconds, lengthText } from '#shared/i18n/format.ts'
 const tickEveryMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)
 /** Window height up to which only one row of bands fits. */
 const lowPx = 690
-const rowsMost = 3
+const ROWS_MAX = 3
 /** Maximum number of bands for faults that have started. Older ones are in the replay. */
-const bandsMost = 24
+const BANDS_MAX = 24
 const VIOLATIONS_MAX = 40
 
 interface ScriptProps {
@@ -194,7 +194,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
       <Timeline
         label={texts.plans.faultsOf(cluster.name)}
         durationMs={lobby.durationMs}
-        rowsMost={low ? 1 : rowsMost - (file === null && !editing ? 0 : 1)}
+        rowsMax={low ? 1 : ROWS_MAX - (file === null && !editing ? 0 : 1)}
         cursorMs={nowMs}
         bands={[
           ...ranBands(cluster, nowMs, lobby.durationMs),
@@ -233,7 +233,7 @@ const shortName = (type: string): string => faultName(type) ?? faults[type]?.tit
 /** Returns the bands of faults that have started, each up to its actual or planned end. */
 function ranBands(cluster: ClusterSeen, nowMs: number, endMs: number): TimelineBand[] {
   return cluster.above.faults
-    .slice(-bandsMost)
+    .slice(-BANDS_MAX)
     .filter(fault => fault.startedMs <= nowMs)
     .map((fault): TimelineBand => {
       const type = faults[fault.type]

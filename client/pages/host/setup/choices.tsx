@@ -17,9 +17,9 @@ export function Choices({
   chosen: { readonly [name: string]: number }
   onChoose: (chosen: { readonly [name: string]: number }) => void
 }) {
-  const choose = (name: string, value: number, usual: number): void => {
+  const choose = (name: string, value: number, defaultValue: number): void => {
     const { [name]: _before, ...rest } = chosen
-    onChoose(value === usual ? rest : { ...rest, [name]: value })
+    onChoose(value === defaultValue ? rest : { ...rest, [name]: value })
   }
   return (
     <details class="setup-numbers">
@@ -30,16 +30,14 @@ export function Choices({
             <span>{choice.label}</span>
             <select
               class="field"
-              value={chosen[name] ?? choice.usual(nodes)}
-              onChange={event => choose(name, Number(event.currentTarget.value), choice.usual(nodes))}
+              value={chosen[name] ?? choice.defaultValue(nodes)}
+              onChange={event => choose(name, Number(event.currentTarget.value), choice.defaultValue(nodes))}
             >
-              {Array.from({ length: choice.most(nodes) - choice.least + 1 }, (_, at) => choice.least + at).map(
-                value => (
-                  <option key={value} value={value}>
-                    {value}
-                  </option>
-                ),
-              )}
+              {Array.from({ length: choice.max(nodes) - choice.min + 1 }, (_, at) => choice.min + at).map(value => (
+                <option key={value} value={value}>
+                  {value}
+                </option>
+              ))}
             </select>
           </label>
         ))}

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks'
 import { missionNow } from '../../../localized/missions.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { chosenSteps } from '#shared/chaos/repeat-plan.ts'
-import { MINUTES_USUAL, minutesMost, simulatedMs } from '#shared/classroom/round-length.ts'
+import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from '#shared/classroom/round-length.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { Button, FilePick, Segmented } from '../../../components/index.ts'
@@ -59,7 +59,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
     const { min = 3, max = 7 } = next?.nodes ?? {}
     const size = (wish.clusterSize =
       positionOf(next, wish.position)?.nodes ?? Math.max(min, Math.min(max, wish.clusterSize)))
-    if (next !== null) wish.minutes = Math.min(wish.minutes, minutesMost(next, wish.level))
+    if (next !== null) wish.minutes = Math.min(wish.minutes, maxRoundMinutes(next, wish.level))
     // Parameters chosen for another mission or cluster size may be invalid here.
     if (missionId !== lobby.missionId || size !== lobby.clusterSize) wish.chosen = {}
     // The command carries all fields. Until the lobby reflects it, further changes build on this value and not on the
@@ -75,8 +75,8 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
       void session.command({ kind: 'plan', plan: monkey(next, size) })
   }
   const only = positionOf(mission, lobby.position)?.nodes
-  const least = only ?? mission?.nodes.min ?? 3
-  const sizes = Array.from({ length: (only ?? mission?.nodes.max ?? 7) - least + 1 }, (_, index) => least + index)
+  const minSize = only ?? mission?.nodes.min ?? 3
+  const sizes = Array.from({ length: (only ?? mission?.nodes.max ?? 7) - minSize + 1 }, (_, index) => minSize + index)
   return (
     <div class="setup">
       <MissionField
@@ -84,13 +84,13 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
         current={lobby.missionId}
         onChoose={(missionId, position) => {
           const next = missionNow(missionId)
-          const { usualLevel } = next ?? {}
+          const { defaultLevel } = next ?? {}
           const { minutes } = positionOf(next, position) ?? {}
           setUp({
             scenario: missionId,
             position,
             ...(minutes === undefined ? {} : { minutes }),
-            ...(usualLevel === undefined ? {} : { level: usualLevel }),
+            ...(defaultLevel === undefined ? {} : { level: defaultLevel }),
           })
         }}
       />
@@ -100,7 +100,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
           mission={mission}
           value={lobby.position}
           words={words.position}
-          onChange={(id, position) => setUp({ position: id, minutes: position?.minutes ?? MINUTES_USUAL })}
+          onChange={(id, position) => setUp({ position: id, minutes: position?.minutes ?? ROUND_MINUTES_DEFAULT })}
         />
       )}
       <div class="setup-field">
@@ -144,7 +144,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
             onChange={event => setUp({ minutes: Number(event.currentTarget.value) })}
           >
             {[...new Set([...roundMinutes, lobby.minutes])]
-              .filter(minutes => mission === null || minutes <= minutesMost(mission, lobby.level))
+              .filter(minutes => mission === null || minutes <= maxRoundMinutes(mission, lobby.level))
               .map(minutes => (
                 <option key={minutes} value={minutes}>
                   {directTexts.minutes.option(minutes)}

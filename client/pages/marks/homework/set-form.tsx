@@ -26,11 +26,11 @@ const WEEK_MS = 7 * 86_400_000
 type Choice = Pick<WantedExercise, 'level' | 'sheets' | 'role'> & { mission: Mission }
 
 /** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
-function usualChoice(id: string, done: ReadonlySet<string>): Choice {
+function defaultChoice(id: string, done: ReadonlySet<string>): Choice {
   const mission = allMissions[id] ?? fail(`there is no mission ${id}`)
   return {
     mission,
-    level: mission.usualLevel ?? 'L2',
+    level: mission.defaultLevel ?? 'L2',
     sheets: sheetsAfter(id)
       .filter(sheet => !done.has(sheet))
       .slice(0, 1),
@@ -40,7 +40,7 @@ function usualChoice(id: string, done: ReadonlySet<string>): Choice {
 /** Form that assigns an exercise. Calls `onAssigned` with its id after the class's work has been refreshed. */
 export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (id: string) => void }) {
   const done = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
-  const [choice, setChoice] = useState(() => usualChoice(stops[0]?.id ?? '', done))
+  const [choice, setChoice] = useState(() => defaultChoice(stops[0]?.id ?? '', done))
   const [minutes, setMinutes] = useState(3)
   const [seedText, setSeedText] = useState(() => String(freshSeed()))
   const [day, setDay] = useState(() => dayOf(Date.now() + WEEK_MS))
@@ -57,7 +57,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
     const told = await setExercise(access, {
       mission: mission.id,
       level,
-      nodes: mission.nodes.usual,
+      nodes: mission.nodes.defaultCount,
       minutes,
       seed,
       role: roleIn(choice),
@@ -85,7 +85,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
           <select
             class="field"
             value={mission.id}
-            onChange={event => setChoice(usualChoice(event.currentTarget.value, done))}
+            onChange={event => setChoice(defaultChoice(event.currentTarget.value, done))}
           >
             {stops.map(stop => (
               <option value={stop.id}>

@@ -1,9 +1,9 @@
 import { config, z } from 'zod'
 import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import type { Choices } from '#shared/lesson/term/gradebook/match.ts'
-import { USUAL_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
+import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import type { Thresholds } from '#shared/lesson/term/homework-levels.ts'
-import { POINTS_MAX, USUAL_POINTS } from '#shared/lesson/term/points.ts'
+import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import type { Points } from '#shared/lesson/term/points.ts'
 import type { Range } from '#shared/report/par.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
@@ -43,11 +43,11 @@ const shape = z.object({
     .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seat) }))
     .catch({}),
   pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),
-  points: z.record(z.enum(MARK_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(USUAL_POINTS),
+  points: z.record(z.enum(MARK_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(DEFAULT_POINTS),
   thresholds: z
     .object({ minimum: z.number(), target: z.number(), excellent: z.number() })
     .nullable()
-    .catch(USUAL_THRESHOLDS),
+    .catch(DEFAULT_THRESHOLDS),
   choices: z.record(z.string(), z.string()).catch({}),
 })
 

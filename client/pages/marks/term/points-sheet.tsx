@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { USUAL_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
-import { POINTS_MAX, readPoints, USUAL_POINTS } from '#shared/lesson/term/points.ts'
+import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
+import { POINTS_MAX, readPoints, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { MARK_LEVELS } from '#shared/wire/work.ts'
 import type { MarkLevel } from '#shared/wire/work.ts'
 import { Button, Sheet } from '../../../components/index.ts'
@@ -12,7 +12,7 @@ const texts = all.points
 
 interface NumbersProps<L extends MarkLevel> {
   values: { readonly [level in L]: number }
-  most: number
+  max: number
   labelOf: (level: string) => string
   onChange: (values: NumbersProps<L>['values']) => void
 }
@@ -21,12 +21,12 @@ interface NumbersProps<L extends MarkLevel> {
  * Shows a number input for each grade level. Valid input takes effect immediately; invalid input stays in its field and
  * is flagged.
  */
-function Numbers<L extends MarkLevel>({ values, most, labelOf, onChange }: NumbersProps<L>) {
+function Numbers<L extends MarkLevel>({ values, max, labelOf, onChange }: NumbersProps<L>) {
   const [typed, setTyped] = useState<{ [level in MarkLevel]?: string }>({})
   const levels = MARK_LEVELS.filter((level): level is L => level in values)
-  const isWrong = (level: L): boolean => readPoints(typed[level] ?? '0', most) === null
+  const isWrong = (level: L): boolean => readPoints(typed[level] ?? '0', max) === null
   const type = (level: L, text: string): void => {
-    const read = readPoints(text, most)
+    const read = readPoints(text, max)
     setTyped({ ...typed, [level]: text })
     if (read !== null) onChange({ ...values, [level]: read })
   }
@@ -43,7 +43,7 @@ function Numbers<L extends MarkLevel>({ values, most, labelOf, onChange }: Numbe
           />
         </label>
       ))}
-      {levels.some(isWrong) && <p role="alert">{texts.wrong(most)}</p>}
+      {levels.some(isWrong) && <p role="alert">{texts.wrong(max)}</p>}
     </div>
   )
 }
@@ -59,7 +59,7 @@ export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }
   const [resets, setResets] = useState(0)
   const reset = (): void => {
     setResets(resets + 1)
-    onChange({ points: USUAL_POINTS, thresholds: USUAL_THRESHOLDS })
+    onChange({ points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS })
   }
   return (
     <Sheet title={texts.title} closeWords={all.close} onClose={onClose}>
@@ -69,7 +69,7 @@ export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }
       <Numbers
         key={`points ${resets}`}
         values={points}
-        most={POINTS_MAX}
+        max={POINTS_MAX}
         labelOf={level => level}
         onChange={next => onChange({ points: next, thresholds })}
       />
@@ -77,7 +77,7 @@ export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }
         <input
           type="checkbox"
           checked={thresholds !== null}
-          onChange={event => onChange({ points, thresholds: event.currentTarget.checked ? USUAL_THRESHOLDS : null })}
+          onChange={event => onChange({ points, thresholds: event.currentTarget.checked ? DEFAULT_THRESHOLDS : null })}
         />
         {texts.byQuality}
       </label>
@@ -86,7 +86,7 @@ export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }
           <Numbers
             key={`thresholds ${resets}`}
             values={thresholds}
-            most={100}
+            max={100}
             labelOf={texts.from}
             onChange={next => onChange({ points, thresholds: next })}
           />
@@ -94,7 +94,7 @@ export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }
         </>
       )}
       <div class="term-line">
-        <Button onClick={reset}>{texts.usual}</Button>
+        <Button onClick={reset}>{texts.restoreDefaults}</Button>
         <small>{texts.kept}</small>
       </div>
     </Sheet>

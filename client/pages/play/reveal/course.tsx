@@ -7,9 +7,9 @@ import type { Debrief } from '#shared/reveal/reveal.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
 /** Minimum range of the y axis, in points, so that a single client request appears as a small step. */
-const SPAN_LEAST = 6
+const SCORE_SPAN_MIN = 6
 /** Minimum distance between numbered markers, in percent of the width, so that they do not overlap. */
-const APART_LEAST = 2.4
+const MARKER_GAP_MIN = 2.4
 
 /** Plots the cluster's score relative to par over time, with the numbered moments on the curve. */
 export function Course({
@@ -22,12 +22,12 @@ export function Course({
   moments: readonly Moment[]
 }) {
   const over = [0, ...earned.course.map((total, step) => total - (par?.course[step] ?? total))]
-  const high = Math.max(SPAN_LEAST / 2, ...over)
-  const low = Math.min(-SPAN_LEAST / 2, ...over)
+  const high = Math.max(SCORE_SPAN_MIN / 2, ...over)
+  const low = Math.min(-SCORE_SPAN_MIN / 2, ...over)
   const xOf = (ms: number): number => Math.min(100, (100 * ms) / Math.max(1, endMs))
   const yOf = (points = 0): number => (100 * (high - points)) / (high - low)
   const placeOf = (at: number): number =>
-    Math.min(...moments.slice(at).map(({ atMs }, later) => xOf(atMs) - later * APART_LEAST))
+    Math.min(...moments.slice(at).map(({ atMs }, later) => xOf(atMs) - later * MARKER_GAP_MIN))
   const tickMs = 60_000 * Math.max(1, Math.ceil(endMs / 360_000))
   // Omit long-lasting faults, which would hide the short ones.
   const events = faults.filter(({ atMs, durationMs }) => (durationMs ?? endMs - atMs) <= 90_000)

@@ -107,10 +107,10 @@ export async function warmUp(mission: Mission, signal: AbortSignal): Promise<voi
   const settings = settingsFor(
     mission,
     1,
-    mission.nodes.usual,
+    mission.nodes.defaultCount,
     WARM_UP_MS,
     'L2',
-    nodeIds(mission.nodes.usual).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
+    nodeIds(mission.nodes.defaultCount).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
   )
   const recording = playableIn(
     encodeRecording({

@@ -13,10 +13,10 @@ import { latinKey } from '../../../model/student/digit-key.ts'
 function startOf(
   { now }: Choice,
   name: string,
-  { least, most, step, usual }: Extract<Asked['field'], { type: 'integer' }>,
+  { min, max, step, defaultValue }: Extract<Asked['field'], { type: 'integer' }>,
 ): number {
   const value = now[name]
-  return value === undefined ? usual : Math.max(least, Math.min(most, Math.round(value / step) * step))
+  return value === undefined ? defaultValue : Math.max(min, Math.min(max, Math.round(value / step) * step))
 }
 
 /** Input for a logical timestamp: one box for the Lamport clock and one for each entry of the vector clock. */
@@ -92,8 +92,8 @@ function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; pee
       return (
         <Slider
           label={field.label}
-          min={field.least}
-          max={field.most}
+          min={field.min}
+          max={field.max}
           step={field.step}
           value={value}
           text={valueText(value, field.unit)}

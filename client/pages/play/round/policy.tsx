@@ -51,8 +51,8 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
               <OpenSlider
                 key={dial.id}
                 label={dial.label}
-                min={dial.least}
-                max={dial.most}
+                min={dial.min}
+                max={dial.max}
                 step={dial.step}
                 value={value}
                 text={valueText(value, dial.unit)}

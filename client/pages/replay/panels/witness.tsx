@@ -9,7 +9,7 @@ import { layoutNodes } from '../../../stage/layout.ts'
 import type { Spot, StagePacket } from '../../../stage/scene.ts'
 
 const markPx = 20
-const ringPxMost = 21
+const RING_PX_MAX = 21
 const ringPerRadius = 0.8
 
 /**
@@ -36,7 +36,7 @@ export function Witness({
   const ids = round.replayed.recording.header.nodes
   const nodes = useMemo(() => round.above.nodesAt(0, [], {}), [round])
   const spots = layoutNodes({ viewport: 'above', nodes, bare }, size.width, size.height)
-  const ringPx = Math.min(ringPxMost, ringPerRadius * Math.min(...Object.values(spots).map(({ r }) => r)))
+  const ringPx = Math.min(RING_PX_MAX, ringPerRadius * Math.min(...Object.values(spots).map(({ r }) => r)))
   const packets = useMemo(() => walk.steps.map(step => packetOf(step.fact, round)), [walk, round])
 
   // The rings follow their packets on every frame; the markers are static.

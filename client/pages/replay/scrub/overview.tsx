@@ -11,13 +11,13 @@ const BARS_PX = 14
 
 /** Returns an SVG path for a histogram that is `widthPx` wide and `BARS_PX` high. */
 function barsOf(bars: readonly number[], widthPx: number): string {
-  const most = Math.max(1, ...bars)
+  const maxCount = Math.max(1, ...bars)
   const step = widthPx / Math.max(1, bars.length)
   return bars
     .map((count, at) =>
       count === 0
         ? ''
-        : `M${(at * step).toFixed(1)} ${BARS_PX}V${(BARS_PX - (count / most) * BARS_PX).toFixed(1)}h${Math.max(1, step - 1).toFixed(1)}V${BARS_PX}z`,
+        : `M${(at * step).toFixed(1)} ${BARS_PX}V${(BARS_PX - (count / maxCount) * BARS_PX).toFixed(1)}h${Math.max(1, step - 1).toFixed(1)}V${BARS_PX}z`,
     )
     .join('')
 }

@@ -102,7 +102,7 @@ export function Scrub({
         cursorMs={nowMs}
         ticks={isLong ? ticksOf(part) : round.ticks}
         marks={marks}
-        rowsMost={BAND_ROWS_MAX}
+        rowsMax={BAND_ROWS_MAX}
         onSeek={onSeek}
         violations={round.violations.map((violation, at) => ({
           key: String(at),

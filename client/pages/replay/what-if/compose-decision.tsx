@@ -98,8 +98,8 @@ function ValuesForm({
           <Slider
             key={name}
             label={field.label}
-            min={field.least}
-            max={field.most}
+            min={field.min}
+            max={field.max}
             step={field.step}
             value={Number(values[name])}
             text={valueText(Number(values[name]), field.unit)}

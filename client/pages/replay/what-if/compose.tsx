@@ -15,7 +15,14 @@ import {
   withPart,
   withoutFaults,
 } from '../../../model/what-if/composed.ts'
-import { castOf, durationFor, durationsOf, paramsFor, usualValues, lastsText } from '../../../model/faults/form.ts'
+import {
+  castOf,
+  durationFor,
+  durationsOf,
+  paramsFor,
+  defaultFormValues,
+  lastsText,
+} from '../../../model/faults/form.ts'
 import type { FormValues } from '../../../model/faults/form.ts'
 import { faultName, grouped } from '../../../model/faults/groups.ts'
 import { neverAllowed, previewOf } from '../../../model/faults/preview.ts'
@@ -28,7 +35,7 @@ import { clockText } from '#shared/i18n/format.ts'
 
 const texts = all.compose
 /** Initial duration of an added fault. */
-const USUAL_MS = 30_000
+const DEFAULT_DURATION_MS = 30_000
 
 export interface ComposeProps {
   round: Round
@@ -114,8 +121,8 @@ function FaultPart({
   )
   const [type, setType] = useState('partition')
   const fault = faults[type] ?? offered[0]?.entries[0]?.[1]
-  const [values, setValues] = useState<FormValues>(fault === undefined ? {} : usualValues(fault))
-  const [wantedMs, setWantedMs] = useState<number | null>(USUAL_MS)
+  const [values, setValues] = useState<FormValues>(fault === undefined ? {} : defaultFormValues(fault))
+  const [wantedMs, setWantedMs] = useState<number | null>(DEFAULT_DURATION_MS)
   if (fault === undefined) return null
   const params = paramsFor(fault, values, castOf(nodes, leader, 0))
   const preview = previewOf(fault, params, nodes, round.mission)
@@ -123,7 +130,7 @@ function FaultPart({
   const choose = (next: string): void => {
     setType(next)
     const chosen = faults[next]
-    if (chosen !== undefined) setValues(usualValues(chosen))
+    if (chosen !== undefined) setValues(defaultFormValues(chosen))
   }
   return (
     <form

@@ -79,7 +79,7 @@ export function WhatIfPanel({
   const before = shares.get(AS_PLAYED)
   const isOther = chosen !== undefined && asPlayed !== undefined && chosen !== asPlayed
   // With too few futures, differences are noise.
-  const [most] =
+  const [largestDifference] =
     isOther && own !== undefined && before !== undefined && Math.min(own.of, before.of) >= FIRST_FUTURES
       ? invariantDifferences(before, own)
       : []
@@ -114,9 +114,10 @@ export function WhatIfPanel({
             )
           })}
         </div>
-        {(most !== undefined || partsMs !== null) && (
+        {(largestDifference !== undefined || partsMs !== null) && (
           <p class="what-if-why">
-            {most !== undefined && texts.differs(most.invariant, most.other, most.asPlayed)}{' '}
+            {largestDifference !== undefined &&
+              texts.differs(largestDifference.invariant, largestDifference.other, largestDifference.asPlayed)}{' '}
             {partsMs !== null && (
               <button type="button" class="link" onClick={() => onSeek(partsMs)}>
                 {texts.partsAt(clockText(partsMs, 'm:ss'))}

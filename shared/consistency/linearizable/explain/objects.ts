@@ -133,14 +133,14 @@ const reads = (scene: Scene): readonly Operation[] =>
 export const countTooLow: Shape = {
   find(scene) {
     return firstOf(reads(scene), read => {
-      const { least } = reach(read, scene.operations, scene.before, scene.from)
-      return Number(read.result) >= least
+      const { min } = reach(read, scene.operations, scene.before, scene.from)
+      return Number(read.result) >= min
         ? null
         : {
             cast: [read],
             sentence: words =>
               capital(
-                `${didWords(read, words)}${atWords(read)}, but after all that was over before, it can have been no less than ${least}.`,
+                `${didWords(read, words)}${atWords(read)}, but after all that was over before, it can have been no less than ${min}.`,
               ),
           }
     })
@@ -150,14 +150,14 @@ export const countTooLow: Shape = {
 export const countTooHigh: Shape = {
   find(scene) {
     return firstOf(reads(scene), read => {
-      const { most } = reach(read, scene.operations, scene.before, scene.from)
-      return Number(read.result) <= most
+      const { max } = reach(read, scene.operations, scene.before, scene.from)
+      return Number(read.result) <= max
         ? null
         : {
             cast: [read],
             sentence: words =>
               capital(
-                `${didWords(read, words)}${atWords(read)}, but with all that had begun by then, it can have been no more than ${most}.`,
+                `${didWords(read, words)}${atWords(read)}, but with all that had begun by then, it can have been no more than ${max}.`,
               ),
           }
     })
@@ -171,20 +171,20 @@ export const countJump: Shape = {
       firstOf(reads(scene), later => {
         if (!scene.before(earlier, later)) return null
         const between = scene.operations.filter(one => !scene.before(one, earlier) && !scene.before(later, one))
-        const { least, most } = reach(
+        const { min, max } = reach(
           later,
           between.map(one => (scene.before(earlier, one) ? one : { ...one, status: 'info' as const })),
           scene.before,
           [Number(earlier.result)],
         )
         const count = Number(later.result)
-        return count >= least && count <= most
+        return count >= min && count <= max
           ? null
           : {
               cast: [earlier, later],
               sentence: words =>
                 capital(
-                  `${didWords(earlier, words)}${overWords(earlier)}, and after that ${didWords(later, words)}${atWords(later)}, but with what can have come between, it can have been no ${count < least ? `less than ${least}` : `more than ${most}`}.`,
+                  `${didWords(earlier, words)}${overWords(earlier)}, and after that ${didWords(later, words)}${atWords(later)}, but with what can have come between, it can have been no ${count < min ? `less than ${min}` : `more than ${max}`}.`,
                 ),
             }
       }),
@@ -199,7 +199,7 @@ const enqueues = ({ operations }: Scene, value: Json): readonly Operation[] =>
 /** Returns the largest count of `value` in any initial state. */
 const waiting = ({ from }: Scene, value: Json): number =>
   from.reduce<number>(
-    (most, state) => Math.max(most, (state as readonly Json[]).filter(one => sameJson(one, value)).length),
+    (max, state) => Math.max(max, (state as readonly Json[]).filter(one => sameJson(one, value)).length),
     0,
   )
 

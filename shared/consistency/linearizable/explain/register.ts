@@ -267,10 +267,10 @@ interface Turns {
 }
 
 /** Returns the chain that requires the most writes of `value`. Takes quadratic time. */
-function mostTurns(scene: Scene, value: Json): Turns | null {
+function longestAlternation(scene: Scene, value: Json): Turns | null {
   const there = new Map<Operation, Turns>()
   const gone = new Map<Operation, Turns>()
-  let most: Turns | null = null
+  let longest: Turns | null = null
   const better = (a: Turns | undefined, b: Turns): Turns => (a === undefined || b.came > a.came ? b : a)
   /** Returns the best extension to `op` of a preceding chain in `others`, or `start` if none is better. */
   const onTo = (one: Operation, others: ReadonlyMap<Operation, Turns>, start: Turns, comes: number): Turns => {
@@ -293,16 +293,16 @@ function mostTurns(scene: Scene, value: Json): Turns | null {
       else gone.set(one, better(gone.get(one), onTo(one, there, { came: 0, chain: [one] }, 0)))
     }
     const turns = there.get(one)
-    if (turns !== undefined) most = better(most ?? undefined, turns)
+    if (turns !== undefined) longest = better(longest ?? undefined, turns)
   }
-  return most
+  return longest
 }
 
 /** A value disappeared and reappeared more often than it can have been written. */
 export const cameBack: Shape = {
   find(scene) {
     return firstOf(valuesMet(scene), value => {
-      const turns = mostTurns(scene, value)
+      const turns = longestAlternation(scene, value)
       if (turns === null) return null
       const { came, chain } = turns
       const first = chain[0]!

@@ -99,9 +99,9 @@ export class BitReader {
   }
 
   /** Reads a `natural`, such as a length, and rejects it if it exceeds `max`. */
-  count(most: number, order = 0): number {
+  count(max: number, order = 0): number {
     const count = this.natural(order)
-    if (count > most) throw new Unreadable(`${count} are more than ${most}`)
+    if (count > max) throw new Unreadable(`${count} are more than ${max}`)
     return count
   }
 

@@ -41,7 +41,7 @@ function writeField(out: BitWriter, field: Field, value: Json, nodes: readonly N
       return out.oneOf(options.indexOf(value), options.length)
     }
     case 'integer': {
-      const distance = numberOf(value) - field.usual
+      const distance = numberOf(value) - field.defaultValue
       const isOnStep = distance % field.step === 0
       out.flag(isOnStep)
       return out.signed(isOnStep ? distance / field.step : distance, STEPS_ORDER)
@@ -68,7 +68,7 @@ function readField(from: BitReader, field: Field, nodes: readonly NodeId[], late
     case 'choice':
       return from.oneOf(field.options)
     case 'integer':
-      return field.usual + (from.flag() ? field.step : 1) * from.signed(STEPS_ORDER)
+      return field.defaultValue + (from.flag() ? field.step : 1) * from.signed(STEPS_ORDER)
     case 'stamp':
       return Array.from({ length: nodes.length + 1 }, () => from.natural(STAMP_ORDER))
     case 'durable':

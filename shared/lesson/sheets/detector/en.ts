@@ -65,7 +65,7 @@ export const words = {
   whenHint: 'When? What does your node see?',
   ofArrow: (field: string, arrow: number) => `${field}, arrow ${arrow}`,
   addArrow: 'One more arrow',
-  arrowsFull: (most: number) => `There is room for ${most} arrows.`,
+  arrowsFull: (max: number) => `There is room for ${max} arrows.`,
   removeArrow: 'Remove',
   drawnHere: 'Type your states. The page draws them here.',
   drawHere: 'Draw two to six states, and the arrows between them.',

@@ -63,7 +63,7 @@ export const words: DetectorWords = {
   whenHint: '¿Cuándo? ¿Qué ve tu nodo?',
   ofArrow: (field, arrow) => `${field}, flecha ${arrow}`,
   addArrow: 'Una flecha más',
-  arrowsFull: most => `Caben ${most} flechas.`,
+  arrowsFull: max => `Caben ${max} flechas.`,
   removeArrow: 'Quitar',
   drawnHere: 'Escribe tus estados. La página los dibuja aquí.',
   drawHere: 'Dibuja de dos a seis estados, y las flechas entre ellos.',

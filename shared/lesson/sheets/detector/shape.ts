@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { nodeId, timeMs, typed, whole } from '../shapes.ts'
 
-export const STATES = { least: 3, most: 6 } as const
+export const STATES = { min: 3, max: 6 } as const
 export const ARROWS_MAX = 12
 export const STATE_CHARS_MAX = 20
 export const WHEN_CHARS_MAX = 80
@@ -38,8 +38,8 @@ export type Given = z.infer<typeof givenShape>
 
 /** `from` and `to` are indices into `states`, or null if not chosen. */
 const arrowShape = z.strictObject({
-  from: whole(STATES.most - 1).nullable(),
-  to: whole(STATES.most - 1).nullable(),
+  from: whole(STATES.max - 1).nullable(),
+  to: whole(STATES.max - 1).nullable(),
   when: typed(WHEN_CHARS_MAX),
 })
 export type Arrow = z.infer<typeof arrowShape>
@@ -47,7 +47,7 @@ export const EMPTY_ARROW: Arrow = { from: null, to: null, when: '' }
 
 export const answersShape = z.strictObject({
   /** A state with an empty name is unused. */
-  states: z.array(typed(STATE_CHARS_MAX)).length(STATES.most),
+  states: z.array(typed(STATE_CHARS_MAX)).length(STATES.max),
   arrows: z.array(arrowShape).max(ARROWS_MAX),
 })
 export type Answers = z.infer<typeof answersShape>

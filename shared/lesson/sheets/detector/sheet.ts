@@ -45,8 +45,8 @@ export const detector: Worksheet<Given, Answers, DetectorWords> = {
   },
   given: beliefAndTruth,
   blank: () => ({
-    states: Array.from({ length: STATES.most }, () => ''),
-    arrows: Array.from({ length: STATES.least }, () => ({ ...EMPTY_ARROW })),
+    states: Array.from({ length: STATES.max }, () => ''),
+    arrows: Array.from({ length: STATES.min }, () => ({ ...EMPTY_ARROW })),
   }),
   count(_given, machine) {
     const arrows = wholeArrows(machine)
@@ -54,7 +54,7 @@ export const detector: Worksheet<Given, Answers, DetectorWords> = {
     const reasons = arrows.filter(({ when }) => isWritten(when)).length
     return [
       atLeast('ways', waysOf(machine), 2, 'minimum'),
-      atLeast('states', states, STATES.least, 'target'),
+      atLeast('states', states, STATES.min, 'target'),
       atLeast('loose', states - looseStates(machine).length, Math.max(1, states), 'target'),
       atLeast('reasons', reasons, Math.max(1, arrows.length), 'target'),
       atLeast('time', Number(arrows.some(({ when }) => namesATime(when))), 1, 'target'),

@@ -7,14 +7,14 @@ import type { OwnRound } from '../worksheet.ts'
 import type { Given } from './shape.ts'
 
 /** Returns the median latency of replies of this kind, or null if there are none. */
-function usualMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {
+function medianLatencyMs({ facts }: OwnRound, kind: 'value' | 'stored'): number | null {
   const times = newSteps()
   for (const fact of facts) if (fact.kind === 'replied' && fact.reply.kind === kind) addTime(times, fact.tookMs)
   return percentileMs(times, 50)
 }
 
 function copiesOf(round: OwnRound): Given | null {
-  const [readMs, writeMs] = [usualMs(round, 'value'), usualMs(round, 'stored')]
+  const [readMs, writeMs] = [medianLatencyMs(round, 'value'), medianLatencyMs(round, 'stored')]
   const [worst] = cutsOf(round).toSorted((a, b) => b.far.length - a.far.length)
   if (readMs === null && writeMs === null) return null
   const cut = worst === undefined ? null : { atMs: worst.fromMs, outOfReach: worst.far.length }

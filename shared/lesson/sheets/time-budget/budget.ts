@@ -32,11 +32,11 @@ export function sumsOf(steps: readonly BudgetStep[]): Sums {
   const limitMs = isLacking('limitMs') ? null : begun.reduce((sum, step) => sum + (step.limitMs ?? 0), 0)
   if (isLacking('lateOneIn')) return { limitMs, lateShare: null, worst: [] }
   const shares = steps.map(lateShareOf)
-  const most = Math.max(...shares)
+  const max = Math.max(...shares)
   return {
     limitMs,
     lateShare: shares.reduce((sum, share) => sum + share, 0),
-    worst: shares.flatMap((share, place) => (most - share < ROUNDING ? [place] : [])),
+    worst: shares.flatMap((share, place) => (max - share < ROUNDING ? [place] : [])),
   }
 }
 

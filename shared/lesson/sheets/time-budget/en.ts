@@ -60,7 +60,7 @@ export const words = {
   tooOftenLate: (oneIn: number) =>
     `Too many requests are late. It fits if each step is late for only 1 call in ${oneIn}. A higher limit makes a step late less often.`,
   addStep: 'One more step',
-  stepsFull: (most: number) => `A budget has at most ${most} steps.`,
+  stepsFull: (max: number) => `A budget has at most ${max} steps.`,
   change: 'One change to the worst step',
   changeHint: 'What do you change, and what does it cost?',
   budget: (sumMs: number, objectiveMs: number) =>

@@ -58,7 +58,7 @@ export const words: TimeBudgetWords = {
   tooOftenLate: oneIn =>
     `Se retrasan demasiadas peticiones. Cuadra si cada paso se retrasa solo en 1 llamada de cada ${oneIn}. Con un límite más alto, un paso se retrasa menos veces.`,
   addStep: 'Un paso más',
-  stepsFull: most => `Un presupuesto tiene ${most} pasos como mucho.`,
+  stepsFull: max => `Un presupuesto tiene ${max} pasos como mucho.`,
   change: 'Un cambio en el peor paso',
   changeHint: '¿Qué cambias, y qué cuesta?',
   budget: (sumMs, objectiveMs) =>

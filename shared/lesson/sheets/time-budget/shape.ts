@@ -3,7 +3,7 @@ import { nodeId, timeMs, typed, whole } from '../shapes.ts'
 
 /** Maximum number of peer exchanges traced back from a reply. Earlier time counts as waiting. */
 export const EXCHANGES_MAX = 3
-export const STEPS = { least: 3, most: 8 } as const
+export const STEPS = { min: 3, max: 8 } as const
 export const NAME_CHARS_MAX = 40
 export const CHANGE_CHARS_MAX = 200
 export const NUMBER_MAX = 999_999
@@ -45,9 +45,9 @@ export const EMPTY_STEP: BudgetStep = { name: '', limitMs: null, lateOneIn: null
 
 export const answersShape = z.strictObject({
   objectiveMs: whole(NUMBER_MAX).min(1).nullable(),
-  steps: z.array(budgetStepShape).min(STEPS.least).max(STEPS.most),
+  steps: z.array(budgetStepShape).min(STEPS.min).max(STEPS.max),
   /** The index of the step that is late most often. */
-  worst: whole(STEPS.most - 1).nullable(),
+  worst: whole(STEPS.max - 1).nullable(),
   change: typed(CHANGE_CHARS_MAX),
 })
 export type Answers = z.infer<typeof answersShape>

@@ -26,7 +26,7 @@ export const timeBudget: Worksheet<Given, Answers, TimeBudgetWords> = {
   given: slowestRequest,
   blank: () => ({
     objectiveMs: null,
-    steps: Array.from({ length: STEPS.least }, () => ({ ...EMPTY_STEP })),
+    steps: Array.from({ length: STEPS.min }, () => ({ ...EMPTY_STEP })),
     worst: null,
     change: '',
   }),
@@ -34,7 +34,7 @@ export const timeBudget: Worksheet<Given, Answers, TimeBudgetWords> = {
     const sums = sumsOf(steps)
     const limited = steps.filter(({ name, limitMs }) => isWritten(name) && limitMs !== null)
     return [
-      atLeast('steps', limited.length, STEPS.least, 'minimum'),
+      atLeast('steps', limited.length, STEPS.min, 'minimum'),
       atLeast('change', Number(isWritten(change)), 1, 'minimum'),
       {
         code: 'limits',

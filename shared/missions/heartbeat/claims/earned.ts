@@ -28,13 +28,13 @@ const folds = joined<State>(
       const heard = state.watch.news[change.observer]?.[change.peer]
       const { earnedMs = 0, beatIntervalMs = 0 } = cluster.timings
       const intervalMs = state.watch.intervalMs[change.peer] ?? beatIntervalMs
-      const least = earnedMs - Math.max(0, beatIntervalMs - intervalMs)
-      if (heard !== undefined && fact.atMs - heard.atMs < least) {
+      const min = earnedMs - Math.max(0, beatIntervalMs - intervalMs)
+      if (heard !== undefined && fact.atMs - heard.atMs < min) {
         judge.reportViolation(`${change.observer} ${change.peer} ${fact.n}`, inOrder(heard.fact, fact.n), {
           node: change.observer,
           peer: change.peer,
           afterMs: fact.atMs - heard.atMs,
-          leastMs: least,
+          leastMs: min,
         })
       }
     },

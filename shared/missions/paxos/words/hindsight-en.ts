@@ -58,7 +58,7 @@ export const debrief = {
     noYes: ['No', 'Yes'],
   },
   did,
-  rests: (least: string, most: string): string => `You set a rest of ${least} to ${most}.`,
+  rests: (min: string, max: string): string => `You set a rest of ${min} to ${max}.`,
   was: {
     chosen: (gate: Gate): string => `${capital(gate)} was chosen.`,
     anyGate: (nodes: readonly string[]): string => `${who(nodes)} had accepted a gate.`,

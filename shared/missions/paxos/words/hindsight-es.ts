@@ -55,7 +55,7 @@ export const debrief: DebriefWords = {
     noYes: ['No', 'Sí'],
   },
   did,
-  rests: (least, most) => `Fijaste un descanso de ${least} a ${most}.`,
+  rests: (min, max) => `Fijaste un descanso de ${min} a ${max}.`,
   was: {
     chosen: gate => `Se había elegido ${gates[gate]}.`,
     anyGate: nodes => `${who(nodes, 'había')} aceptado una puerta.`,

@@ -56,7 +56,7 @@ export type Panel =
       kind: 'waits'
       title: string
       legend: { earlier: string; now: string; limit: string }
-      mostMs: number
+      maxMs: number
       rows: readonly { label: string; earlierMs: readonly number[]; nowMs: number; limitMs: number }[]
     }
   /** Intervals stacked on one time axis, such as the uncertainty of clocks. */

@@ -39,18 +39,18 @@ export const slowDownloads: Attack = {
           if (n === 0 || at % 2 === 0) line.write(at % 2 === 0 ? question : question.repeat(ASKED))
         await rest(ASK_EVERY_MS)
       }
-      let mostMb = 0
+      let peakMb = 0
       for (let held = Infinity; held > before.lines; await rest(LOOK_EVERY_MS)) {
         const now = await victim.health()
         held = now.lines
-        mostMb = Math.max(mostMb, now.heapMb - before.heapMb)
-        foiled(mostMb < HELD_MB_MAX, `the server held ${mostMb.toFixed(0)} MB for them`)
+        peakMb = Math.max(peakMb, now.heapMb - before.heapMb)
+        foiled(peakMb < HELD_MB_MAX, `the server held ${peakMb.toFixed(0)} MB for them`)
         foiled(
           performance.now() - beganMs < CUT_MS_MAX,
           `${held - before.lines} were still served after ${CUT_MS_MAX / 1_000} s`,
         )
       }
-      return `all ${LINES} were cut off within ${((performance.now() - beganMs) / 1_000).toFixed(0)} s; the server held ${mostMb.toFixed(0)} MB for them`
+      return `all ${LINES} were cut off within ${((performance.now() - beganMs) / 1_000).toFixed(0)} s; the server held ${peakMb.toFixed(0)} MB for them`
     } finally {
       for (const line of lines) line.destroy()
     }

@@ -35,10 +35,10 @@ export const leftRunning: Attack = {
       await instructor.leave()
       left.push(opened)
     }
-    let mostMb = 0
+    let peakMb = 0
     for (let ms = 0; ms < PAUSED_MS_MAX; ms += LOOK_EVERY_MS) {
       await rest(LOOK_EVERY_MS)
-      mostMb = Math.max(mostMb, (await first.health()).heapMb)
+      peakMb = Math.max(peakMb, (await first.health()).heapMb)
     }
     const keptMb = (await first.health()).heapMb - before.heapMb
     foiled(keptMb < KEPT_MB_MAX, `rounds without anybody kept ${keptMb.toFixed(0)} MB`)
@@ -56,6 +56,6 @@ export const leftRunning: Attack = {
     await until('the lesson', () => Boolean(teacher.lobby.whyPaused))
     await done(teacher.command({ kind: 'resume' }))
     const told = instructors.filter(({ lobby }) => lobby.readback === 'no-room').length
-    return `the server held ${mostMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${told} of ${CLASSES} were told to wait`
+    return `the server held ${peakMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${told} of ${CLASSES} were told to wait`
   },
 }

@@ -11,7 +11,7 @@ const asked = new URLSearchParams(location.search)
 const viewport = asked.get('viewport') === 'student' ? 'student' : 'above'
 const renderer = asked.get('renderer') === 'webgl' ? 'webgl' : 'canvas'
 const ids = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
-const packetsMost = 60
+const PACKET_COUNT = 60
 const flightMs = 1_500
 const families = ['beat', 'ask', 'answer', 'order'] as const
 
@@ -60,7 +60,7 @@ function scene(): StageScene {
     viewport,
     nowMs,
     nodes: burning,
-    packets: Array.from({ length: packetsMost }, (_, n) => packetAt(n, nowMs)),
+    packets: Array.from({ length: PACKET_COUNT }, (_, n) => packetAt(n, nowMs)),
     cuts: [],
   }
 }

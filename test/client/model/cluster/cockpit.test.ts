@@ -11,7 +11,7 @@ import {
   durationsOf,
   paramsFor,
   presetsFor,
-  usualValues,
+  defaultFormValues,
   wordsOf,
 } from '#client/model/faults/form.ts'
 import { neverAllowed, previewOf } from '#client/model/faults/preview.ts'
@@ -264,7 +264,7 @@ describe('fault form', () => {
         for (const leader of ['A', 'C'])
           for (let drawn = 0; drawn < 20; drawn++) {
             const nodes = 'ABCDEFG'.slice(0, size).split('')
-            for (const values of [usualValues(fault), ...fault.presets.map(preset => preset.params)]) {
+            for (const values of [defaultFormValues(fault), ...fault.presets.map(preset => preset.params)]) {
               const params = paramsFor(fault, values, castOf(nodes, leader, drawn))
               expect(wrongParams(fault, params, nodes)).toBeNull()
               expect(previewOf(fault, params, nodes, open).refusal).toBeNull()
@@ -276,9 +276,9 @@ describe('fault form', () => {
     for (const ms of durationsOf(fault)) expect(wrongDuration(fault, ms)).toBeNull()
     for (const wanted of [5_000, 45_000, 900_000, null])
       expect(wrongDuration(fault, durationFor(fault, wanted))).toBeNull()
-    for (const ms of [fault.durationMsUsual, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
+    for (const ms of [fault.defaultDurationMs, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
       expect(durationFor(fault, ms)).toBe(ms)
-    expect(durationsOf(fault)).toContain(fault.durationMsUsual)
+    expect(durationsOf(fault)).toContain(fault.defaultDurationMs)
   })
   test('resolves a random selector the same for one seed and differently for others', () => {
     const chosen = (drawn: number, cluster = 0) =>

@@ -3,7 +3,7 @@ import { LINES_MAX, NO_FILTER, chartOf, shows } from '#client/model/diagram/char
 import type { Chart, Filter } from '#client/model/diagram/chart.ts'
 import { lamportClocks } from '#client/model/diagram/axis.ts'
 import { intervals } from '#client/model/diagram/intervals.ts'
-import { linesOf, usualMsMax } from '#client/model/diagram/lines.ts'
+import { linesOf, healthyLatencyMsMax } from '#client/model/diagram/lines.ts'
 import { isLineLit, isLit, litBy } from '#client/model/diagram/lit.ts'
 import { matchBeside, matching, searchTexts } from '#client/model/diagram/search.ts'
 import { downOf, tearsOf } from '#client/model/diagram/spans.ts'
@@ -219,7 +219,8 @@ describe('message lines', () => {
                   (copy === 0 &&
                     (kept ||
                       overtaken ||
-                      leg.packet.arriveMs - leg.packet.departMs > usualMsMax(recording.header.settings.latency))),
+                      leg.packet.arriveMs - leg.packet.departMs >
+                        healthyLatencyMsMax(recording.header.settings.latency))),
             ).toBe(true)
           }
         }

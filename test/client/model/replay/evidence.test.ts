@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
 import type { InstructorModel } from '#client/model/cluster/cockpit.ts'
-import { evidence, NAMED_MOST } from '#client/model/replay/evidence.ts'
+import { evidence, LISTED_CLUSTERS_MAX } from '#client/model/replay/evidence.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -77,7 +77,7 @@ test('counts an invariant as held only where it was exercised', () => {
 test("lists a metric's values, highest first, for a limited number of clusters", () => {
   const clusters = clustersOf(['good', 'in-step', 'good', 'good', 'good'])
   expect(say('leaderless', clusters)).toMatch(
-    new RegExp(`^Without a leader: 100 in Cluster 1(, \\d+ in Cluster \\d){${NAMED_MOST - 1}}, 2 more\\.$`),
+    new RegExp(`^Without a leader: 100 in Cluster 1(, \\d+ in Cluster \\d){${LISTED_CLUSTERS_MAX - 1}}, 2 more\\.$`),
   )
 })
 

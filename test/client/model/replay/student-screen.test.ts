@@ -216,7 +216,7 @@ describe('replayed student screen', () => {
       },
       'a clock that follows when it is put back': ({ page }) => {
         const { anew } = page
-        page.anew = moment => anew({ ...moment, clockLeastMs: 0 })
+        page.anew = moment => anew({ ...moment, clockMinMs: 0 })
       },
       'a step that is lost': ({ page }) => {
         const { send } = page

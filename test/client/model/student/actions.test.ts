@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { refusalWords } from '#shared/describe/refusals.ts'
-import { deskOf, keyAt, KEYS_MAX, usualPeer } from '#client/model/student/actions.ts'
+import { deskOf, keyAt, KEYS_MAX, defaultTargetPeer } from '#client/model/student/actions.ts'
 import type { Choice, Desk, Picked } from '#client/model/student/desk.ts'
-import { STEADY_MS, WARNED_MS_LEAST, WARNED_MS_MOST, makeHands } from '#client/model/student/selection.ts'
+import { STEADY_MS, CONFIRM_MS_MIN, CONFIRM_MS_MAX, makeHands } from '#client/model/student/selection.ts'
 import { nodeClock } from '#client/model/student/node-clock.ts'
 import { nowLine } from '#client/model/student/now-line.ts'
 import { predictionOf } from '#shared/seat/prediction.ts'
@@ -37,7 +37,7 @@ function selfWith(
   clockMs = 60_000,
   term = 1,
 ): Self {
-  const rng = { between: (_purpose: string, _key: string, least: number) => least }
+  const rng = { between: (_purpose: string, _key: string, min: number) => min }
   const { disk, memory } = election.state('A', ['B', 'C', 'D', 'E'], 10_000, election.timings('L2'), false, rng)
   return {
     id: 'A',
@@ -266,7 +266,7 @@ describe('buildActionPanel', () => {
     })
     expect(redirect(null)?.action).toMatchObject({ to: 'C' })
     expect(redirect('D')?.action).toMatchObject({ to: 'D' })
-    expect(usualPeer(mission.view(self), 'nobody')).toBe('C')
+    expect(defaultTargetPeer(mission.view(self), 'nobody')).toBe('C')
   })
 
   test('shows a countdown in the status line but omits it from the spoken text', () => {
@@ -342,13 +342,13 @@ describe('InputController', () => {
     const { hands, state, acts } = setUp()
     const warned = choice({ warning: 'You voted already. Press again to vote twice.' })
     hands.press(warned)
-    state.nowMs += WARNED_MS_LEAST - 1
+    state.nowMs += CONFIRM_MS_MIN - 1
     hands.press(warned)
     expect(acts).toEqual([])
-    state.nowMs += WARNED_MS_MOST
+    state.nowMs += CONFIRM_MS_MAX
     hands.press(warned)
     expect(acts).toEqual([])
-    state.nowMs += WARNED_MS_LEAST
+    state.nowMs += CONFIRM_MS_MIN
     hands.press(warned)
     expect(acts.length).toBe(1)
   })
@@ -422,7 +422,7 @@ describe('InputController', () => {
       asks: [
         {
           name: 'timeoutMs',
-          field: { type: 'integer', least: 1, most: 9, step: 1, unit: 'ms', label: 'Wait', usual: 5 },
+          field: { type: 'integer', min: 1, max: 9, step: 1, unit: 'ms', label: 'Wait', defaultValue: 5 },
         },
       ],
     })

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { deskOf, keyAt } from '#client/model/student/actions.ts'
 import type { Action, Choice, Desk } from '#client/model/student/desk.ts'
 import { nowLine } from '#client/model/student/now-line.ts'
-import { STEADY_MS, WARNED_MS_LEAST, makeHands } from '#client/model/student/selection.ts'
+import { STEADY_MS, CONFIRM_MS_MIN, makeHands } from '#client/model/student/selection.ts'
 import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -95,9 +95,9 @@ test('confirming a warning about B does not apply to C', () => {
   hands.aim('B')
   hands.press(keyOf(show(10_000), 'suspect'))
   hands.aim('C')
-  hands.press(keyOf(show(10_000 + WARNED_MS_LEAST), 'suspect'))
+  hands.press(keyOf(show(10_000 + CONFIRM_MS_MIN), 'suspect'))
   expect(sent).toEqual([])
-  hands.press(keyOf(show(10_000 + 2 * WARNED_MS_LEAST), 'suspect'))
+  hands.press(keyOf(show(10_000 + 2 * CONFIRM_MS_MIN), 'suspect'))
   expect(sent).toEqual([{ kind: 'suspect', peer: 'C' }])
 })
 

@@ -53,7 +53,7 @@ describe('sliders at L3', () => {
 
   test('start at the current value and end at the highest allowed one', () => {
     expect(
-      deskAt('quorum-store', 5_000).dials.map(({ id, label, least, most, now }) => [id, label, least, most, now]),
+      deskAt('quorum-store', 5_000).dials.map(({ id, label, min, max, now }) => [id, label, min, max, now]),
     ).toEqual([
       ['set-quorum read', 'R, copies to read', 1, 5, 3],
       ['set-quorum write', 'W, copies to write', 1, 5, 3],
@@ -63,7 +63,7 @@ describe('sliders at L3', () => {
     })
     expect(one.dials.map(({ now }) => now)).toEqual([2, 3])
     expect(one.dials[1]?.action).toEqual({ kind: 'set-quorum', read: 2, write: 3 })
-    expect(deskAt('election', 1_000).dials.map(({ label, least, most }) => [label, least, most])).toEqual([
+    expect(deskAt('election', 1_000).dials.map(({ label, min, max }) => [label, min, max])).toEqual([
       ['Change timeout', 10_000, 80_000],
     ])
   })

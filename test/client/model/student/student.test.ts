@@ -9,7 +9,7 @@ import type { Self } from '#shared/sim/model/types.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 
-const rng = { between: (_purpose: string, _key: string, least: number) => least }
+const rng = { between: (_purpose: string, _key: string, min: number) => min }
 function self(clockMs: number): Self {
   const { disk, memory } = election.state('A', ['B', 'C'], 10_000, election.timings('L2'), false, rng)
   return { id: 'A', peers: ['B', 'C'], clockMs, disk, memory, inbox: [], requests: [], timings: election.timings('L2') }

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS, WARNED_MS_LEAST } from '#client/model/student/selection.ts'
+import { STEADY_MS, CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { needs } from '../../../needs.ts'
 import { site } from '../../browser.ts'
@@ -47,7 +47,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
     await expect
       .poll(
         async () => {
-          await ada.waitForTimeout(WARNED_MS_LEAST)
+          await ada.waitForTimeout(CONFIRM_MS_MIN)
           await suspect.click()
           return instructor.locator('.feed .breach', { hasText: 'suspicion-earned' }).count()
         },
@@ -104,7 +104,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
       await asked.getByRole('button', { name: /Say: stored/ }).click()
     } else {
       await asked.getByRole('button', { name: /^\d?\s*Answer/ }).click()
-      await asked.waitForTimeout(WARNED_MS_LEAST)
+      await asked.waitForTimeout(CONFIRM_MS_MIN)
     }
     await asked.locator('.answers li').first().waitFor()
     const replay = await end(instructor, asked)

@@ -33,7 +33,7 @@ function search(type: string, operations: readonly Operation[], steps: number): 
   const kind = models[type]
   if (kind === undefined) throw new Error(`no model ${type}`)
   const meter = new Meter({ steps })
-  return { outcome: isLinearizable(kind.make(kind.usualInit), operations, meter), used: meter.used }
+  return { outcome: isLinearizable(kind.make(kind.defaultInit), operations, meter), used: meter.used }
 }
 
 const upTo = (count: number): number[] => [...Array(count).keys()]

@@ -16,7 +16,7 @@ export type Event =
  */
 export function eventsOf(operations: readonly Operation[], seed = 0): Event[] {
   const random = randomOf(seed)
-  const last = operations.reduce((most, { call, ret }) => Math.max(most, call, ret ?? 0), 0)
+  const last = operations.reduce((max, { call, ret }) => Math.max(max, call, ret ?? 0), 0)
   const placed = operations.flatMap((operation): { at: number; event: Event }[] => {
     const { call, ret, status, result } = operation
     const at = ret ?? call + 0.5 + random(2 * (last - call + 1))

@@ -22,15 +22,15 @@ const ROUNDS = draws({ test: 3, soak: 12 })
 const HISTORIES = draws({ test: 500, soak: 4_000 })
 
 describe('long histories', () => {
-  const usual: Traffic = { clients: 30, keys: 10, operations: 600, values: null, lostPerMille: 0, wrongPerMille: 0 }
+  const baseline: Traffic = { clients: 30, keys: 10, operations: 600, values: null, lostPerMille: 0, wrongPerMille: 0 }
   test.each<[string, Traffic]>([
-    ['all values different', usual],
-    ['few values', { ...usual, values: 4 }],
-    ['some answers lost', { ...usual, lostPerMille: 10 }],
-    ['some answers lost, few values', { ...usual, values: 4, lostPerMille: 10 }],
-    ['some answers wrong', { ...usual, wrongPerMille: 2 }],
-    ['few values, some answers wrong', { ...usual, values: 4, lostPerMille: 10, wrongPerMille: 5 }],
-    ['three clients on one key', { ...usual, clients: 3, keys: 1, values: 4, lostPerMille: 10, wrongPerMille: 5 }],
+    ['all values different', baseline],
+    ['few values', { ...baseline, values: 4 }],
+    ['some answers lost', { ...baseline, lostPerMille: 10 }],
+    ['some answers lost, few values', { ...baseline, values: 4, lostPerMille: 10 }],
+    ['some answers wrong', { ...baseline, wrongPerMille: 2 }],
+    ['few values, some answers wrong', { ...baseline, values: 4, lostPerMille: 10, wrongPerMille: 5 }],
+    ['three clients on one key', { ...baseline, clients: 3, keys: 1, values: 4, lostPerMille: 10, wrongPerMille: 5 }],
   ])('%s: the online verdict matches the offline one', (_what, sizes) => {
     for (let seed = 1; seed <= ROUNDS; seed++) {
       const events = traffic(seed, sizes)
@@ -55,7 +55,7 @@ describe('rounds of a class in which a third of the requests expire', () => {
   test.each(['register', 'cas-register', 'kv', 'counter', 'mutex'])(
     'are accepted even if operations take effect minutes later: %s',
     type => {
-      const model = models[type]!.make(models[type]!.usualInit)
+      const model = models[type]!.make(models[type]!.defaultInit)
       const verdicts = Array.from({ length: ROUNDS }, (_, seed) =>
         verdictOf(playAll(model, roundOf(type, seed + 1, classRound))),
       )
@@ -64,7 +64,7 @@ describe('rounds of a class in which a third of the requests expire', () => {
   )
 
   test.each(['register', 'kv'])('are accepted with 60 percent lost, and with a single key: %s', type => {
-    const model = models[type]!.make(models[type]!.usualInit)
+    const model = models[type]!.make(models[type]!.defaultInit)
     const lost = { ...classRound, lostPercent: 60 }
     const hot: Round = { ...classRound, keys: 1, answerMs: [2_000, 12_000], deadlineMs: 20_000 }
     const verdicts = [lost, hot].flatMap(round =>
@@ -102,13 +102,13 @@ describe('checker state', () => {
   test('does not grow with the length of a history', () => {
     const sizes: Traffic = { clients: 12, keys: 3, operations: 6_000, values: null, lostPerMille: 0, wrongPerMille: 0 }
     const state = startOnline()
-    const most = [0, 0]
+    const sizeMax = [0, 0]
     traffic(1, sizes).forEach((event, n, { length }) => {
       play(state, register, event)
       if (n % 50 === 0)
-        most[n < length / 4 ? 0 : 1] = Math.max(most[n < length / 4 ? 0 : 1]!, JSON.stringify(state).length)
+        sizeMax[n < length / 4 ? 0 : 1] = Math.max(sizeMax[n < length / 4 ? 0 : 1]!, JSON.stringify(state).length)
     })
-    expect(most[1]).toBeLessThan(1.3 * most[0]!)
+    expect(sizeMax[1]).toBeLessThan(1.3 * sizeMax[0]!)
   })
 })
 

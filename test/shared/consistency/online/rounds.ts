@@ -10,7 +10,7 @@ export interface Round {
   keys: number
   durationMs: number
   lostPercent: number
-  answerMs: readonly [least: number, most: number]
+  answerMs: readonly [min: number, max: number]
   deadlineMs: number
 }
 
@@ -32,12 +32,12 @@ export const classRound: Round = {
 export function roundOf(
   type: string,
   seed: number,
-  { clients, keys, durationMs, lostPercent, answerMs: [least, most], deadlineMs }: Round,
+  { clients, keys, durationMs, lostPercent, answerMs: [min, max], deadlineMs }: Round,
   wrong = 0,
 ): Event[] {
   const random = randomOf(seed)
   const toy = toys[type]!
-  const states: Json[] = Array.from({ length: keys }, () => models[type]!.usualInit)
+  const states: Json[] = Array.from({ length: keys }, () => models[type]!.defaultInit)
   const queue: { atMs: number; n: number; run: () => void }[] = []
   const events: Event[] = []
   let position = 0
@@ -55,7 +55,7 @@ export function roundOf(
       if (callMs > durationMs) return
       const key = random(keys)
       const lost = random(100) < lostPercent
-      const tookMs = least + random(most - least)
+      const tookMs = min + random(max - min)
       const operation: Operation = {
         ...ask(),
         id: id++,
@@ -77,7 +77,7 @@ export function roundOf(
           return
         }
         states[key] = done.state
-        const stale = random(100) < wrong ? toy.act(models[type]!.usualInit, operation) : null
+        const stale = random(100) < wrong ? toy.act(models[type]!.defaultInit, operation) : null
         result = stale === null ? done.result : stale.result
       }
       if (!lost) at(callMs + 1 + random(tookMs - 1), effect)

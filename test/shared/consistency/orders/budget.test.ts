@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
 import { orders } from '#shared/consistency/orders.ts'
-import { STEPS_USUAL } from '#shared/consistency/verdict.ts'
+import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import type { Check } from '#shared/consistency/verdict.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { written } from '../oracles/write.ts'
 
 const checks: readonly [string, Check][] = Object.entries(orders)
-const usual = { steps: STEPS_USUAL }
+const defaultBudget = { steps: DEFAULT_STEPS }
 
 describe.each(checks)('%s: step budget', (id, check) => {
   test('gives unknown for 5,000 operations with 1,000 steps', () => {
@@ -43,13 +43,13 @@ describe.each(checks)('%s: step budget', (id, check) => {
       'c5 r x 8',
       'c5 w x 7',
     )
-    const whole = check.run(history, usual)
+    const whole = check.run(history, defaultBudget)
     for (let steps = 0; steps < 300; steps += 3) {
       const verdict = check.run(history, { steps })
       if (verdict.verdict !== 'violated') continue
       const { operations, shape } = verdict.witness
       expect(shape).not.toBe('no-assignment')
-      expect(check.run({ model: history.model, operations }, usual).verdict, `${id} with ${steps} steps`).toBe(
+      expect(check.run({ model: history.model, operations }, defaultBudget).verdict, `${id} with ${steps} steps`).toBe(
         'violated',
       )
     }
@@ -75,7 +75,7 @@ test.each(['weak-causal', 'causal', 'causal-convergence'] as const)(
   '%s: gives unknown if the vector clocks would exceed the memory limit',
   id => {
     const history = written(...Array.from({ length: 10_000 }, (_, at) => `c${at} w x ${at}`))
-    expect(orders[id].run(history, usual)).toEqual({
+    expect(orders[id].run(history, defaultBudget)).toEqual({
       verdict: 'unknown',
       why: expect.stringContaining('too many clients') as string,
     })

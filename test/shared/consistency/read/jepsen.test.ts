@@ -4,7 +4,7 @@ import { checkHistory } from '#shared/consistency/index.ts'
 import { literal } from '#shared/consistency/json.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
 import type { ReadHistory, ReadOptions } from '#shared/consistency/read/index.ts'
-import { STEPS_USUAL } from '#shared/consistency/verdict.ts'
+import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { jepsen } from '#shared/export/jepsen.ts'
 import { shop, textOf, wildRound } from '../../export/shop.ts'
@@ -288,7 +288,7 @@ const ownedByClients = (history: History): History =>
     ? { ...history, operations: history.operations.map(one => ({ ...one, arg: one.client })) }
     : history
 
-const verdictOf = (history: History): string => checkHistory(history, 'linearizable', { steps: STEPS_USUAL }).verdict
+const verdictOf = (history: History): string => checkHistory(history, 'linearizable', { steps: DEFAULT_STEPS }).verdict
 
 test.each(Object.keys(toys))(
   "%s: random histories keep their verdict when printed in Jepsen's format and parsed",

@@ -1,7 +1,7 @@
 import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { altered, fromTo, misled } from './definition.ts'
 import type { Definition } from './definition.ts'
-import { DRAWS, ensure, ensureDistribution, ensureMean, ensureShare, normalAtMost } from '../statistics.ts'
+import { DRAWS, ensure, ensureDistribution, ensureMean, ensureShare, normalCdf } from '../statistics.ts'
 import { wireWith } from '../wire.ts'
 
 /**
@@ -11,35 +11,35 @@ import { wireWith } from '../wire.ts'
 const HOUR_MS = 3_600_000
 const CUT_OFF_MS = 120_000
 /** The share of samples at or below median + spread, which corresponds to one standard deviation. */
-const WITHIN = normalAtMost(1)
+const WITHIN = normalCdf(1)
 /** The number of e-foldings of the tail probability between the median and median + spread. */
 const FOLDS = Math.log(0.5 / (1 - WITHIN))
 
-type AtMost = (ms: number) => number
+type Cdf = (ms: number) => number
 const tails = {
   normal:
-    (median: number, spread: number): AtMost =>
+    (median: number, spread: number): Cdf =>
     ms =>
-      normalAtMost((ms - median) / spread),
+      normalCdf((ms - median) / spread),
   exponential:
-    (median: number, spread: number): AtMost =>
+    (median: number, spread: number): Cdf =>
     ms =>
       1 - Math.min(1, 0.5 * Math.exp((-FOLDS * (ms - median)) / spread)),
   'log-normal':
-    (median: number, spread: number): AtMost =>
+    (median: number, spread: number): Cdf =>
     ms =>
-      ms <= 0 ? 0 : normalAtMost(Math.log(ms / median) / Math.log(1 + spread / median)),
+      ms <= 0 ? 0 : normalCdf(Math.log(ms / median) / Math.log(1 + spread / median)),
   pareto:
-    (median: number, spread: number): AtMost =>
+    (median: number, spread: number): Cdf =>
     ms =>
       ms <= 0 ? 0 : 1 - Math.min(1, 0.5 * (ms / median) ** (-FOLDS / Math.log(1 + spread / median))),
 }
 
 /** Adapts a distribution function to samples that are rounded down to whole ms and clamped to 0 to two minutes. */
 const rounded =
-  (atMost: AtMost): AtMost =>
+  (cdf: Cdf): Cdf =>
   k =>
-    k < 0 ? 0 : k >= CUT_OFF_MS ? 1 : atMost(k + 1)
+    k < 0 ? 0 : k >= CUT_OFF_MS ? 1 : cdf(k + 1)
 
 const paramsOf = (shape: string, extraMs: number, spreadMs: number, more: FaultParams = {}): FaultParams => ({
   from: ['A'],
@@ -71,19 +71,19 @@ function constant(registry: FaultRegistry): void {
 }
 
 function uniform(registry: FaultRegistry): void {
-  for (const [extraMs, spreadMs, leastMs, mostMs] of [
+  for (const [extraMs, spreadMs, minMs, maxMs] of [
     [500, 250, 250, 750],
     [300, 400, 0, 600],
   ] as const) {
     const ms = drawn(registry, paramsOf('uniform', extraMs, spreadMs))
     ensureDistribution(
       ms,
-      k => Math.min(1, Math.max(0, (k - leastMs + 1) / (mostMs - leastMs + 1))),
-      `uniform ${leastMs} to ${mostMs}`,
+      k => Math.min(1, Math.max(0, (k - minMs + 1) / (maxMs - minMs + 1))),
+      `uniform ${minMs} to ${maxMs}`,
     )
     // An off-by-one bound is too small for the statistical test, so check that both bounds are reached exactly.
-    ensure(ms.reduce((least, one) => Math.min(least, one)) === leastMs, `the shortest is ${leastMs}`)
-    ensure(ms.reduce((most, one) => Math.max(most, one)) === mostMs, `the longest is ${mostMs}`)
+    ensure(ms.reduce((min, one) => Math.min(min, one)) === minMs, `the shortest is ${minMs}`)
+    ensure(ms.reduce((max, one) => Math.max(max, one)) === maxMs, `the longest is ${maxMs}`)
   }
 }
 
@@ -131,7 +131,7 @@ const KURTOSIS = 1.8
 /** Checks the correlation of pairs of seconds k apart. The pairs are far enough from each other to be independent. */
 function correlated(registry: FaultRegistry): void {
   const params = paramsOf('uniform', 5_000, 4_000, { correlation: 90 })
-  const evenly: AtMost = k => Math.min(1, Math.max(0, (k - 999) / 8_001))
+  const evenly: Cdf = k => Math.min(1, Math.max(0, (k - 999) / 8_001))
   const deviation = Math.sqrt((8_001 ** 2 - 1) / 12)
   const first = drawn(registry, params, n => HOUR_MS + n * APART_MS)
   ensureDistribution(first, evenly, 'latency that is like that of the second before')
@@ -151,15 +151,15 @@ function correlated(registry: FaultRegistry): void {
 
 const scaled = (name: string, factor: number) =>
   misled(params => ({ ...params, [name]: Number(params[name]) * factor }))
-const uniformBy = (leastMs: number, mostMs: number) =>
+const uniformBy = (minMs: number, maxMs: number) =>
   altered(effect => ({
     ...effect,
     ...(effect.latency?.shape === 'uniform'
       ? {
           latency: {
             ...effect.latency,
-            leastMs: effect.latency.leastMs + leastMs,
-            mostMs: effect.latency.mostMs + mostMs,
+            leastMs: effect.latency.leastMs + minMs,
+            mostMs: effect.latency.mostMs + maxMs,
           },
         }
       : {}),

@@ -34,7 +34,7 @@ function randomActionRun(seed: number): Told {
   const { facts, settings } = playWild(withSmallCommitIndex, seed, {
     nodes: nodesFor(seed),
     durationMs: 120_000,
-    gapMsMost: 500,
+    gapMsMax: 500,
     clicks: 'any',
     faults: seed % 3 > 0,
     level: 'L3',

@@ -9,7 +9,7 @@ import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import { answerTo, hasWon } from '#shared/missions/replicated-log/state.ts'
 import type { Append, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
 import { clusterOf } from '#shared/sim/create.ts'
-import { LEAST } from '#shared/sim/engine/dice.ts'
+import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { ClusterInfo } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { durable } from '#shared/sim/model/fields.ts'
@@ -207,7 +207,7 @@ export class RaftScript {
     const rule = this.#rules['commit']!
     const event = { on: 'start', restarted: false } as const
     if (!rule.when(this.self(leader), event)) return
-    for (const action of rule.act(this.self(leader), event, LEAST)) this.act(leader, action as RecordedAction)
+    for (const action of rule.act(this.self(leader), event, MIN_RNG)) this.act(leader, action as RecordedAction)
     this.act(leader, { kind: 'apply' })
   }
 

@@ -28,7 +28,7 @@ describe('every linearizability witness is minimal and reproduces its violation'
   test.each(['register', 'cas-register', 'kv'])('in class-sized rounds, where witnesses are small: %s', type => {
     const rounds = [1, 2, 3, 4].map(seed =>
       aloneOf(
-        genericInvariant(type, models[type]!.usualInit),
+        genericInvariant(type, models[type]!.defaultInit),
         roundOf(type, seed, { ...classRound, lostPercent: 15 }, 8),
       ),
     )

@@ -23,7 +23,7 @@ export function taskOf(id: string, differs: Partial<Exercise> = {}): Task {
     exercise: {
       id: 'first',
       mission: id,
-      level: mission.usualLevel ?? 'L2',
+      level: mission.defaultLevel ?? 'L2',
       nodes: 5,
       minutes: 2,
       seed: 4711,

@@ -124,7 +124,7 @@ test('every preset runs to its end, has the right length, and can prefill its wo
       record = kept(debrief(started(record)))
     }
     expect([record.round, minutesOf(plan)]).toEqual(plan.steps === lesson.steps ? [1, 60] : [2, 50])
-    expect(plan.mission.level).toBe(mission.usualLevel ?? 'L2')
+    expect(plan.mission.level).toBe(mission.defaultLevel ?? 'L2')
   }
 })
 

@@ -11,7 +11,7 @@ export function botsRound(missionId: string, plan: Partial<RoundPlan> = {}): Own
   const facts: Fact[] = []
   const whole: RoundPlan = {
     seed: 1,
-    nodes: mission.nodes.usual,
+    nodes: mission.nodes.defaultCount,
     durationMs: 150_000,
     rules: 'good',
     chaos: 'default',

@@ -4,7 +4,7 @@ import { typedText } from '#shared/export/typed-text.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { TermTable } from '#shared/lesson/term/csv.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/figures.ts'
-import { levelOf, USUAL_THRESHOLDS, withHomeworkLevels } from '#shared/lesson/term/homework-levels.ts'
+import { levelOf, DEFAULT_THRESHOLDS, withHomeworkLevels } from '#shared/lesson/term/homework-levels.ts'
 import { readPoints } from '#shared/lesson/term/points.ts'
 import { sortedBy, summaryOf, termOf } from '#shared/lesson/term/table.ts'
 import { packedAll } from '#shared/recording/compact-facts.ts'
@@ -97,13 +97,13 @@ describe('the term table', () => {
 
   test('grades a homework round by decision quality, unless an instructor graded it', () => {
     const level = (agreed: number, offered: number) =>
-      levelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, USUAL_THRESHOLDS)
+      levelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, DEFAULT_THRESHOLDS)
     expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(MARK_LEVELS)
     expect(level(0, 0)).toBeNull()
     const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)]
-    const levels = (from: typeof USUAL_THRESHOLDS | null) =>
+    const levels = (from: typeof DEFAULT_THRESHOLDS | null) =>
       withHomeworkLevels({ ...work, pieces }, from).pieces.map(({ mark }) => mark?.level)
-    expect(levels(USUAL_THRESHOLDS)).toEqual(['target', 'minimum', undefined])
+    expect(levels(DEFAULT_THRESHOLDS)).toEqual(['target', 'minimum', undefined])
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
   })
 

@@ -31,7 +31,7 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
         {
           nodes: nodesFor(mission, seed),
           durationMs: 120_000,
-          gapMsMost: 1_500,
+          gapMsMax: 1_500,
           clicks: 'legal',
           faults: seed % 4 > 0,
           level: LEVELS[seed % LEVELS.length] ?? 'L0',

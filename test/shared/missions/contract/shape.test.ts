@@ -23,8 +23,8 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
 
   test('is named by its key, and made for as many nodes as a room has', () => {
     expect(mission.id).toBe(id)
-    const { min, usual, max } = mission.nodes
-    expect([min >= 3, usual >= min, max >= usual, max <= 9]).toEqual([true, true, true, true])
+    const { min, defaultCount, max } = mission.nodes
+    expect([min >= 3, defaultCount >= min, max >= defaultCount, max <= 9]).toEqual([true, true, true, true])
     expect(Number.isInteger(mission.version) && mission.version >= 1).toBe(true)
   })
 
@@ -39,8 +39,8 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     expect(runbook.map(step => step.atMs)).toEqual(runbook.map(step => step.atMs).toSorted((a, b) => a - b))
     // A table stands in a narrow column, and every cell under its head.
     for (const { table } of runbook) {
-      const [width, most] = [table?.head.length ?? 0, table?.rows.length ?? 0]
-      expect([width <= 6, most <= 8]).toEqual([true, true])
+      const [width, max] = [table?.head.length ?? 0, table?.rows.length ?? 0]
+      expect([width <= 6, max <= 8]).toEqual([true, true])
       for (const row of table?.rows ?? []) expect(row).toHaveLength(width)
     }
     expect(questions.length).toBeGreaterThanOrEqual(3)
@@ -139,17 +139,17 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
       actions
         .filter(([, spec]) => !('letter' in spec.fields) && !('request' in spec.fields) && spec.offered(self, null))
         .map(([, spec]) => spec.label(self))
-    let most = 0
+    let max = 0
     for (let seed = 1; seed <= draws({ test: 6, soak: 20 }); seed++) {
       playWild(
         mission,
         seed,
-        { nodes: mission.nodes.min, durationMs: 60_000, gapMsMost: 800, clicks: 'legal', faults: true, level: 'L0' },
+        { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 800, clicks: 'legal', faults: true, level: 'L0' },
         sim => fact => {
           const node = sim.world.nodes.find(one => one.self.id === fact.node)
           if (node === undefined || !node.up) return
           const labels = buttons(node.self)
-          most = Math.max(most, labels.length)
+          max = Math.max(max, labels.length)
           if (new Set(labels).size !== labels.length || labels.includes(''))
             throw new Error(`buttons of ${node.self.id}: ${labels.join(', ')}`)
           for (const message of node.self.inbox) {
@@ -160,8 +160,8 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
         },
       )
     }
-    expect(most).toBeGreaterThan(0)
-    expect(most).toBeLessThanOrEqual(6)
+    expect(max).toBeGreaterThan(0)
+    expect(max).toBeLessThanOrEqual(6)
   })
 
   test('what a bot that plays well decides is always a choice that a node which plays well could make', () => {
@@ -191,7 +191,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     for (let seed = 1; seed <= rounds; seed++)
       playRound(
         under,
-        { seed, nodes: mission.nodes.usual, durationMs: 300_000, rules: 'good', chaos: 'monkey' },
+        { seed, nodes: mission.nodes.defaultCount, durationMs: 300_000, rules: 'good', chaos: 'monkey' },
         () => {},
       )
     expect(judged).toBeGreaterThan(16 * rounds)

@@ -86,7 +86,13 @@ const keptAsleep = (mission: Mission): string[] =>
 /** Claims that nothing tries in any night of bots that play well under the mission's own plan. */
 function neverTried(mission: Mission): string[] {
   const nights = seedsTo(NIGHTS).map(seed =>
-    watched(mission, { seed, nodes: mission.nodes.usual, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }),
+    watched(mission, {
+      seed,
+      nodes: mission.nodes.defaultCount,
+      durationMs: NIGHT_MS,
+      rules: 'good',
+      chaos: 'default',
+    }),
   )
   return Object.keys(mission.invariants).filter(invariant =>
     nights.every(trials => trials.standing(invariant, NIGHT_MS).state !== 'kept'),

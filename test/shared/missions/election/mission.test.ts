@@ -8,7 +8,7 @@ import { holdsLease, leaseEndsAtMs, mustWait } from '#shared/missions/election/s
 import type { Action, Message, Self, Election } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { LEAST } from '#shared/sim/engine/dice.ts'
+import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { start } from '#shared/sim/simulation.ts'
@@ -24,7 +24,7 @@ function nodeA(
 ): Self {
   const peers = nodeIds(nodes).filter(id => id !== 'A')
   const timings = election.timings('L2')
-  const { disk, memory } = election.state('A', peers, 10_000, timings, false, LEAST)
+  const { disk, memory } = election.state('A', peers, 10_000, timings, false, MIN_RNG)
   return {
     id: 'A',
     peers,

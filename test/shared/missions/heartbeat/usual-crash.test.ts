@@ -31,6 +31,6 @@ function shown(durationMs: number): number {
 }
 
 test('a crash of its usual length lasts long enough to show who never suspects anybody; one of 20 s never does', () => {
-  expect(shown(faults.crash.durationMsUsual)).toBeGreaterThan(5)
+  expect(shown(faults.crash.defaultDurationMs)).toBeGreaterThan(5)
   expect(shown(20_000)).toBe(0)
 })

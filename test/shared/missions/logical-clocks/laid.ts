@@ -9,7 +9,7 @@ import type {
   Self,
   Stamp,
 } from '#shared/missions/logical-clocks/types.ts'
-import { LEAST } from '#shared/sim/engine/dice.ts'
+import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { ActionSpec, Out } from '#shared/sim/model/scenario.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { InboxMessage, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
@@ -140,6 +140,6 @@ export function decides(
 ): readonly Action[] | null {
   const found = logicalClocks.rules[rule]
   if (found === undefined) throw new Error(`no rule ${rule}`)
-  return found.when(self, event) ? found.act(self, event, LEAST) : null
+  return found.when(self, event) ? found.act(self, event, MIN_RNG) : null
 }
 export const names = (self: Self): string[] => self.disk.log.map(({ name }) => name)

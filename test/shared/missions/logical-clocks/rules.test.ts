@@ -5,7 +5,7 @@ import { nextAtMs } from '#shared/missions/logical-clocks/rules.ts'
 import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#shared/missions/logical-clocks/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { LEAST } from '#shared/sim/engine/dice.ts'
+import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { InboxMessage, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
 import { compare, decides, entry, got, node, op, perform, place } from './laid.ts'
 
@@ -70,7 +70,7 @@ describe('a bot', () => {
       ['L0', 16_000],
       ['L2', 8_000],
     ] as const)
-      expect(logicalClocks.state('A', ['B', 'C'], 0, logicalClocks.timings(level), false, LEAST).disk).toMatchObject({
+      expect(logicalClocks.state('A', ['B', 'C'], 0, logicalClocks.timings(level), false, MIN_RNG).disk).toMatchObject({
         repeatMs,
       })
     expect(perform(waiting, { kind: 'set-repeat', repeatMs: 3_000 })).toEqual(['sync'])

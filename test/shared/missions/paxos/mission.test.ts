@@ -10,7 +10,7 @@ import { deedOf } from '#shared/missions/paxos/shown/deed.ts'
 import { hear, phaseOf } from '#shared/missions/paxos/state.ts'
 import { GATES } from '#shared/missions/paxos/types.ts'
 import type { Action, Message, Paxos, Self } from '#shared/missions/paxos/types.ts'
-import { LEAST } from '#shared/sim/engine/dice.ts'
+import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
@@ -26,7 +26,7 @@ function proposer() {
   const peers = ['A', 'B', 'D', 'E']
   const timings = paxos.timings('L2')
   const self: Self = {
-    ...paxos.state('C', peers, 0, timings, false, LEAST),
+    ...paxos.state('C', peers, 0, timings, false, MIN_RNG),
     id: 'C',
     peers,
     clockMs: 0,

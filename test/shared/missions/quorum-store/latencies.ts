@@ -25,8 +25,8 @@ export function latencyOf(read: number, write: number): Latency {
   const mission = {
     ...quorumStore,
     choices: {
-      read: { ...choices?.['read'], usual: () => read },
-      write: { ...choices?.['write'], usual: () => write },
+      read: { ...choices?.['read'], defaultValue: () => read },
+      write: { ...choices?.['write'], defaultValue: () => write },
     },
   } as unknown as Mission
   const took: { [kind in Operation['kind']]: number[] } = { read: [], write: [] }

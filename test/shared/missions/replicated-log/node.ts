@@ -3,7 +3,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Action, Append, Entry, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { LEAST } from '#shared/sim/engine/dice.ts'
+import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { ActionSpec, Out } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 
@@ -34,7 +34,7 @@ export function node(terms: readonly number[], term = terms.at(-1) ?? 0, nodes =
     timings,
     inbox: [],
     requests: [],
-    memory: replicatedLog.state(id, peers, 0, timings, false, LEAST).memory,
+    memory: replicatedLog.state(id, peers, 0, timings, false, MIN_RNG).memory,
     disk: { term, votedFor: null, log: logOf(terms), written: terms.length },
   }
   const sent: [to: string, message: Message][] = []

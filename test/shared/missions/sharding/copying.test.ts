@@ -36,13 +36,13 @@ const moved = played(sharding)
 const copied = played(copying)
 
 test('with copies nothing moves: one node writes a range, two read it, and some read is old', () => {
-  const mostNodes = (kind: Reply['kind']): number => {
+  const maxNodes = (kind: Reply['kind']): number => {
     const answers = copied.facts.flatMap(one => (one.kind === 'replied' && one.reply.kind === kind ? one : []))
     const nodesFor = (range: number): Set<string> =>
       new Set(answers.filter(({ reply }) => rangeOf(reply as Reply) === range).map(({ node }) => node))
     return Math.max(...RANGES.map(range => nodesFor(range).size))
   }
-  expect([mostNodes('stored'), mostNodes('value')]).toEqual([1, 2])
+  expect([maxNodes('stored'), maxNodes('value')]).toEqual([1, 2])
   expect(new Set(copied.facts.flatMap(one => (one.kind === 'breached' ? one.claim : [])))).toEqual(
     new Set(['linearizable']),
   )

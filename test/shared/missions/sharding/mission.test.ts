@@ -116,13 +116,13 @@ describe('a desk', () => {
   /** The least time between two customers of one desk, in ms. */
   function quickestMs(mission: Mission): number {
     const lastMs = new Map<string, number>()
-    let leastMs = Infinity
+    let minMs = Infinity
     playRound(mission, { seed: 1, nodes: 5, durationMs: 60_000, rules: 'good', chaos: 'none' }, fact => {
       if (fact.kind !== 'acted' || fact.action.kind !== 'serve') return
-      leastMs = Math.min(leastMs, fact.atMs - (lastMs.get(fact.node) ?? -Infinity))
+      minMs = Math.min(minMs, fact.atMs - (lastMs.get(fact.node) ?? -Infinity))
       lastMs.set(fact.node, fact.atMs)
     })
-    return leastMs
+    return minMs
   }
   const atOnce = { ...sharding.rules['serve']!, when: (self: unknown) => lineOf(self as Self).length > 0 }
   const hasty = { ...sharding, rules: { ...sharding.rules, serve: atOnce } }

@@ -88,7 +88,7 @@ function optionsFor(seed: number, nodesMin = 3): WildOptions {
   return {
     nodes: Math.max(nodesMin, 3 + (seed % 5)),
     durationMs: 24_000,
-    gapMsMost: 1_200,
+    gapMsMax: 1_200,
     clicks: 'any',
     faults: true,
     level: LEVELS[seed % LEVELS.length] ?? 'L0',

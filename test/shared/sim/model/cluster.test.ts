@@ -70,7 +70,7 @@ describe('a cluster', () => {
   })
 
   test('has cluster-wide parameters that are set before the round or by one node for all', () => {
-    const choices = { size: { label: 'Size', least: 1, most: () => 9, usual: () => 3 } }
+    const choices = { size: { label: 'Size', min: 1, max: () => 9, defaultValue: () => 3 } }
     const actions = {
       grow: {
         fields: {},

@@ -59,7 +59,7 @@ function fatesOf(
 }
 
 const SEEDS = draws({ test: 8, soak: 40 })
-const COMPARED_LEAST = 125 * SEEDS
+const COMPARED_MIN = 125 * SEEDS
 
 /**
  * Removes one fault from each of many rounds. `changed` lists the messages that it did not affect but whose outcome
@@ -74,8 +74,14 @@ function withoutOne(
   let kept = 0
   let all = 0
   // A mission with little traffic needs more rounds for the same number of messages.
-  for (let seed = 1; seed <= (compared > COMPARED_LEAST ? SEEDS : 4 * SEEDS); seed++) {
-    const plan: RoundPlan = { seed, nodes: mission.nodes.usual, durationMs: 240_000, rules: 'good', chaos: 'monkey' }
+  for (let seed = 1; seed <= (compared > COMPARED_MIN ? SEEDS : 4 * SEEDS); seed++) {
+    const plan: RoundPlan = {
+      seed,
+      nodes: mission.nodes.defaultCount,
+      durationMs: 240_000,
+      rules: 'good',
+      chaos: 'monkey',
+    }
     const { inputs } = playRound(mission, plan, () => {})
     const removed = inputs.find((input, n) => input.kind === 'fault' && n >= 2)
     if (removed === undefined || removed.kind !== 'fault') continue
@@ -129,7 +135,7 @@ describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
   test('removing a fault does not change the outcome of messages that it did not affect', () => {
     const { changed, compared, keptShare } = withoutOne(mission)
     expect(changed).toEqual([])
-    expect(compared).toBeGreaterThan(COMPARED_LEAST)
+    expect(compared).toBeGreaterThan(COMPARED_MIN)
     // A sequential stream of random numbers would leave almost no later message unchanged.
     expect(keptShare).toBeGreaterThan(thresholds.unchangedMessageShareMin(mission.id))
   })
@@ -137,7 +143,7 @@ describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
   test('a fault that affects no link changes no delivery', () => {
     const plan: RoundPlan = {
       seed: 5,
-      nodes: mission.nodes.usual,
+      nodes: mission.nodes.defaultCount,
       durationMs: 120_000,
       rules: 'good',
       chaos: 'default',

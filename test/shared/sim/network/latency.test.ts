@@ -11,16 +11,16 @@ const shapes: Exclude<LatencyShape, { shape: 'tail' }>[] = [
 ]
 
 describe.each(shapes)('$shape', shape => {
-  const most = shape.shape === 'constant' ? shape.ms : shape.mostMs
-  const least = shape.shape === 'constant' ? shape.ms : shape.leastMs
+  const max = shape.shape === 'constant' ? shape.ms : shape.mostMs
+  const min = shape.shape === 'constant' ? shape.ms : shape.leastMs
 
   test('gives whole ms within its range, including for extreme draws', () => {
     for (const bits of [0, 1, 2 ** 31, 2 ** 32 - 2, 2 ** 32 - 1]) {
       const ms = latencyMs(shape, bits)
-      expect(Number.isInteger(ms) && ms >= least && ms <= most, `${bits} gives ${ms}`).toBe(true)
+      expect(Number.isInteger(ms) && ms >= min && ms <= max, `${bits} gives ${ms}`).toBe(true)
     }
-    expect(latencyMs(shape, 0)).toBe(least)
-    expect(latencyMs(shape, 2 ** 32 - 1)).toBe(most)
+    expect(latencyMs(shape, 0)).toBe(min)
+    expect(latencyMs(shape, 2 ** 32 - 1)).toBe(max)
   })
 
   test('is monotonic in the draw, as an inverse distribution function must be', () => {

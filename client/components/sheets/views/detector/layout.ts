@@ -12,14 +12,14 @@ export const STATE_WIDTH = 150
 export const STATE_HEIGHT = 32
 export const LINE_HEIGHT = 16
 /** Distance of the lanes from the centre. Labels start beyond them. */
-const LANES_X = { least: STATE_WIDTH / 2 + 22, most: STATE_WIDTH / 2 + 64 } as const
+const LANES_X = { min: STATE_WIDTH / 2 + 22, max: STATE_WIDTH / 2 + 64 } as const
 const LANES_APART_MAX = 16
-export const WORDS_X = LANES_X.most + 12
+export const WORDS_X = LANES_X.max + 12
 export const HALF_WIDTH = WORDS_X + 150
 /** Characters of average width that fit between `LABEL_X` and the edge. */
 const LINE_CHARS_MAX = 22
 const WORDS_APART = 10
-const GAP_LEAST = 26
+const STATE_GAP_MIN = 26
 
 export interface PlacedArrow extends WholeArrow {
   side: -1 | 1
@@ -55,9 +55,9 @@ function chooseLanes(arrows: readonly PlacedArrow[]): void {
     if (free === undefined) lanes.push([arrow])
     else free.push(arrow)
   }
-  const apart = Math.min(LANES_APART_MAX, (LANES_X.most - LANES_X.least) / Math.max(1, lanes.length - 1))
+  const apart = Math.min(LANES_APART_MAX, (LANES_X.max - LANES_X.min) / Math.max(1, lanes.length - 1))
   for (const [place, lane] of lanes.entries())
-    for (const arrow of lane) arrow.laneX = LANES_X.most - (lanes.length - 1 - place) * apart
+    for (const arrow of lane) arrow.laneX = LANES_X.max - (lanes.length - 1 - place) * apart
 }
 
 const heightOf = (arrows: readonly PlacedArrow[]): number =>
@@ -87,7 +87,7 @@ export function layOut(machine: Answers): Layout {
   let height = 0
   for (const band of bands.keys()) {
     const sides = [onSide(band, -1), onSide(band, 1)]
-    const bandHeight = Math.max(band % 2 === 0 ? STATE_HEIGHT : GAP_LEAST, ...sides.map(heightOf))
+    const bandHeight = Math.max(band % 2 === 0 ? STATE_HEIGHT : STATE_GAP_MIN, ...sides.map(heightOf))
     const middle = height + bandHeight / 2
     for (const pile of sides)
       for (const [place, arrow] of pile.entries())

@@ -68,7 +68,7 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
           <NumberField
             label={words.clockOf(name)}
             value={stamp.clock}
-            most={COUNTER_MAX}
+            max={COUNTER_MAX}
             onInput={clock => change({ clock })}
           />
         </td>
@@ -78,7 +78,7 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
               label={words.vectorOf(name, given.nodes[lane] ?? '')}
               hint={hasVector(stamp) ? '0' : ''}
               value={count}
-              most={COUNTER_MAX}
+              max={COUNTER_MAX}
               onInput={value => change({ vector: stamp.vector.with(lane, value) })}
             />
           </td>

@@ -69,8 +69,8 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
               label={labelOf(column)}
               hint={column === 'calls' ? '1' : place === 0 ? words.numberHints[column] : ''}
               value={step[column]}
-              least={1}
-              most={column === 'calls' ? CALLS_MAX : NUMBER_MAX}
+              min={1}
+              max={column === 'calls' ? CALLS_MAX : NUMBER_MAX}
               onInput={value => change({ [column]: value })}
             />
           </td>
@@ -102,8 +102,8 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
         <NumberField
           label={`${words.objective} (ms)`}
           value={answers.objectiveMs}
-          least={1}
-          most={NUMBER_MAX}
+          min={1}
+          max={NUMBER_MAX}
           onInput={objectiveMs => onChange({ ...answers, objectiveMs })}
         />
         <b>ms</b>
@@ -114,7 +114,7 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
         <BudgetBar answers={answers} words={words} />
         <Button
           icon="plus"
-          refusal={steps.length < STEPS.most ? null : words.stepsFull(STEPS.most)}
+          refusal={steps.length < STEPS.max ? null : words.stepsFull(STEPS.max)}
           onClick={() => onChange({ ...answers, steps: [...steps, EMPTY_STEP] })}
         >
           {words.addStep}

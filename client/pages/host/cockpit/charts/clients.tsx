@@ -76,7 +76,7 @@ export function Errors({ metrics: { errors, timesMs } }: { metrics: Metrics }) {
     ERROR_CAUSES.map(cause => [cause, errors[cause].reduce((sum, count) => sum + count, 0)]),
   ) as { [C in ErrorCause]: number }
   const total = ERROR_CAUSES.reduce((sum, cause) => sum + totals[cause], 0)
-  const most = Math.max(
+  const maxCount = Math.max(
     3,
     ...timesMs.map((_, at) => ERROR_CAUSES.reduce((sum, cause) => sum + (errors[cause][at] ?? 0), 0)),
   )
@@ -104,7 +104,7 @@ export function Errors({ metrics: { errors, timesMs } }: { metrics: Metrics }) {
             {timesMs.map((_, at) => {
               let top = barsHeight
               return ERROR_CAUSES.map(cause => {
-                const height = ((errors[cause][at] ?? 0) / most) * (barsHeight - 2)
+                const height = ((errors[cause][at] ?? 0) / maxCount) * (barsHeight - 2)
                 top -= height
                 return height === 0 ? null : (
                   <rect

@@ -5,7 +5,7 @@ import { theme } from '../../state/theme.ts'
 
 const texts = all.metrics
 /** Number of boxes drawn per node. Higher counts appear only as a number. */
-const missedMost = 4
+const MISSED_BOXES_MAX = 4
 
 /** Returns the first node with the highest value. */
 const worstOf = (nodes: readonly string[], values: { readonly [node: string]: number }): string =>
@@ -51,7 +51,7 @@ export function Behind({
   nodes: readonly string[]
   values: { readonly [node: string]: number }
 }) {
-  const most = Math.max(1, ...nodes.map(node => values[node] ?? 0))
+  const maxValue = Math.max(1, ...nodes.map(node => values[node] ?? 0))
   return (
     <div class="chart-cell">
       <h3>
@@ -62,7 +62,7 @@ export function Behind({
         {nodes.map(node => (
           <li key={node}>
             <span aria-hidden="true">
-              <i style={{ height: `${((values[node] ?? 0) / most) * 100}%` }} />
+              <i style={{ height: `${((values[node] ?? 0) / maxValue) * 100}%` }} />
             </span>
             <b>{node}</b>
             <small>{values[node] ?? 0}</small>
@@ -84,8 +84,8 @@ export function Missed({ nodes, values }: { nodes: readonly string[]; values: { 
       <ul class="chart-missed" aria-label={texts.missed}>
         {nodes.map(node => (
           <li key={node}>
-            {Array.from({ length: missedMost }, (_, at) => (
-              <i key={at} aria-hidden="true" class={missedMost - at <= (values[node] ?? 0) ? 'is-full' : ''} />
+            {Array.from({ length: MISSED_BOXES_MAX }, (_, at) => (
+              <i key={at} aria-hidden="true" class={MISSED_BOXES_MAX - at <= (values[node] ?? 0) ? 'is-full' : ''} />
             ))}
             <b>{node}</b>
             <span class="sr-only">{values[node] ?? 0}</span>

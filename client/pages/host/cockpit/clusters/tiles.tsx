@@ -9,7 +9,7 @@ import { followTime } from '../../state/session.ts'
 import type { Session } from '../../state/session.ts'
 
 /** Maximum number of clusters in a single row. More are laid out in two rows. */
-const rowMost = 6
+const SINGLE_ROW_MAX = 6
 
 /** Shows a summary tile per cluster, updated twice a second. A click, or the tile's digit key, selects the cluster. */
 export function Tiles({
@@ -29,10 +29,12 @@ export function Tiles({
   const needs = new Set(needsNow({ session, lobby }).map(({ cluster }) => cluster))
   return (
     <div
-      class={clusters.length > rowMost ? 'tiles tiles-two' : 'tiles'}
+      class={clusters.length > SINGLE_ROW_MAX ? 'tiles tiles-two' : 'tiles'}
       role="group"
       aria-label={texts.tiles.label}
-      style={{ '--tiles': Math.max(4, clusters.length > rowMost ? Math.ceil(clusters.length / 2) : clusters.length) }}
+      style={{
+        '--tiles': Math.max(4, clusters.length > SINGLE_ROW_MAX ? Math.ceil(clusters.length / 2) : clusters.length),
+      }}
     >
       {clusters.map((cluster, index) => {
         const seats = lobby.clusters[cluster.cluster]?.seats ?? []

@@ -74,7 +74,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
   }
   return (
     <div class="plan-editor">
-      <Line label={words.name} value={plan.title ?? ''} most={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
+      <Line label={words.name} value={plan.title ?? ''} max={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
       <MissionFields
         mission={plan.mission}
         onChange={mission =>

@@ -1,9 +1,9 @@
-import { MINUTES_USUAL } from '#shared/classroom/round-length.ts'
+import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import type { Cue } from '#shared/classroom/session/plan.ts'
 
 /** Immutable edits to the lists of a session plan. */
 
-export const SHEET_MINUTES_USUAL = 7
+export const SHEET_MINUTES_DEFAULT = 7
 
 /** Returns the list with one entry swapped with its predecessor (-1) or successor (1). */
 export function moved<T>(list: readonly T[], index: number, by: 1 | -1): readonly T[] {
@@ -23,9 +23,9 @@ export function newCue(kind: Cue['kind']): Cue {
     case 'card':
       return { kind, card: 'definition' }
     case 'sheet':
-      return { kind, sheet: 'reflection', minutes: SHEET_MINUTES_USUAL }
+      return { kind, sheet: 'reflection', minutes: SHEET_MINUTES_DEFAULT }
     case 'round':
-      return { kind, minutes: MINUTES_USUAL }
+      return { kind, minutes: ROUND_MINUTES_DEFAULT }
     case 'result':
       return { kind, part: 'moment' }
     case 'home':

@@ -32,7 +32,7 @@ export function Pick<T extends string>({ label, value, options, nameOf, onChange
 }
 
 /** Number input that passes its value on unchecked. Plan validation reports any error. */
-export function Minutes({ value, most, onChange }: { value: number; most: number; onChange(minutes: number): void }) {
+export function Minutes({ value, max, onChange }: { value: number; max: number; onChange(minutes: number): void }) {
   return (
     <label class="plan-minutes">
       <span>{texts.edit.minutes}</span>
@@ -40,7 +40,7 @@ export function Minutes({ value, most, onChange }: { value: number; most: number
         class="field"
         type="number"
         min={1}
-        max={most}
+        max={max}
         value={value === 0 ? '' : value}
         onInput={event => onChange(Number(event.currentTarget.value))}
       />
@@ -48,13 +48,13 @@ export function Minutes({ value, most, onChange }: { value: number; most: number
   )
 }
 
-export function Line(props: { label: string; value: string; most: number; onChange(text: string): void }) {
+export function Line(props: { label: string; value: string; max: number; onChange(text: string): void }) {
   return (
     <label class="plan-line">
       <span>{props.label}</span>
       <input
         class="field"
-        maxLength={props.most}
+        maxLength={props.max}
         value={props.value}
         onInput={event => props.onChange(event.currentTarget.value)}
       />

@@ -14,7 +14,7 @@ import { forgetSessionLink, linkedSession } from '../from-link.ts'
 import { cardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
 import { PlanEditor } from './editor.tsx'
 import { sessionErrorWords } from './error-words.ts'
-import { SHEET_MINUTES_USUAL } from './edits.ts'
+import { SHEET_MINUTES_DEFAULT } from './edits.ts'
 import './plans.css'
 
 const words = texts.choose
@@ -172,7 +172,7 @@ function AnySlide({ onShow }: { onShow(slide: Slide): void }) {
           </option>
         ))}
       </select>
-      <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_USUAL })}>{words.sheet}</Button>
+      <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_DEFAULT })}>{words.sheet}</Button>
     </div>
   )
 }

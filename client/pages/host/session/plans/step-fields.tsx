@@ -44,15 +44,15 @@ export function StepFields({ plan, step, onChange }: StepProps) {
           nameOf={kind => texts.steps[kind]}
           onChange={kind => change({ kind })}
         />
-        <Minutes value={step.minutes} most={STEP_MINUTES_MAX} onChange={minutes => change({ minutes })} />
+        <Minutes value={step.minutes} max={STEP_MINUTES_MAX} onChange={minutes => change({ minutes })} />
       </div>
       <Line
         label={texts.guide.students}
         value={said.students}
-        most={STEP_WORDS_LENGTH_MAX}
+        max={STEP_WORDS_LENGTH_MAX}
         onChange={students => change({ students })}
       />
-      <Line label={texts.guide.say} value={said.say} most={STEP_WORDS_LENGTH_MAX} onChange={say => change({ say })} />
+      <Line label={texts.guide.say} value={said.say} max={STEP_WORDS_LENGTH_MAX} onChange={say => change({ say })} />
       <ol>
         {cues.map((cue, index) => (
           <li key={index} class="plan-row">
@@ -130,7 +130,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
         />
       )}
       {'minutes' in cue && (
-        <Minutes value={cue.minutes} most={ROUND_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
+        <Minutes value={cue.minutes} max={ROUND_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
       )}
       <Pick
         label={texts.late.when}

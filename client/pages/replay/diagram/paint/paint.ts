@@ -52,7 +52,7 @@ function paintDensity(
   const { chart, view, lit, horizon } = picture
   const bins = Math.max(1, Math.floor((right - left) / binPx))
   const counts = chart.density(view, bins)
-  const most = Math.max(1, ...counts.map(lane => Math.max(...lane)))
+  const maxCount = Math.max(1, ...counts.map(lane => Math.max(...lane)))
   const wide = (right - left) / bins
   for (const [seat, lane] of counts.entries()) {
     const past = lit === null ? horizon?.ends[seat] : undefined
@@ -68,7 +68,7 @@ function paintDensity(
         : Infinity
     for (const [bin, count] of lane.entries()) {
       if (count === 0) continue
-      const tall = Math.max(1.5, (count / most) * lanePx * 0.62)
+      const tall = Math.max(1.5, (count / maxCount) * lanePx * 0.62)
       const at = left + bin * wide
       context.fillStyle = at <= clearUntil || at >= clearFrom ? palette['ink-2'] : palette.edge
       context.fillRect(at, y(seat) - tall, wide - 1, tall)

@@ -24,7 +24,7 @@ const planOf = (id: string, rules: string): RoundPlan =>
   whereItShows(missionOf(id), {
     seed: 1,
     rules,
-    nodes: missionOf(id).nodes.usual,
+    nodes: missionOf(id).nodes.defaultCount,
     durationMs: DURATION_MS,
     chaos: 'monkey',
     level: 'L2',
