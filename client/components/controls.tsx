@@ -185,7 +185,7 @@ export interface OpenSliderProps extends SliderProps {
    * Turns the value into a button that returns control to whatever set it before. `text` is the visible caption and
    * `label` the full accessible name.
    */
-  giveBack?: { words: string; label: string; onPress: () => void } | null
+  giveBack?: { text: string; label: string; onPress: () => void } | null
   refused: boolean
 }
 
@@ -211,7 +211,7 @@ function OpenValue({ text, becomes, giveBack = null }: Pick<OpenSliderProps, 'te
   return (
     <button type="button" class="open-slider-value" aria-label={giveBack.label} title={giveBack.label} onClick={press}>
       {valueOutput}
-      <small>{giveBack.words}</small>
+      <small>{giveBack.text}</small>
     </button>
   )
 }

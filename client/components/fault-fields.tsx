@@ -1,7 +1,7 @@
 import { isTargetWord } from '#shared/chaos/targets.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import { Slider } from './controls.tsx'
-import { formatNumber, numberText, targetWordsFor } from '../model/faults/form.ts'
+import { formatNumber, numberText, targetSelectorsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
 import { targetName } from '../model/faults/groups.ts'
 import { texts } from '../texts/cockpit.ts'
@@ -41,7 +41,7 @@ export function FormField({ field, value, nodes, resolved, unled, onChange }: Fo
         <label class="palette-field">
           <span>{field.label}</span>
           <select value={String(value)} onChange={event => onChange(event.currentTarget.value)}>
-            {[...targetWordsFor(unled).filter(one => oneNode.includes(one)), ...nodes].map(one => (
+            {[...targetSelectorsFor(unled).filter(one => oneNode.includes(one)), ...nodes].map(one => (
               <option key={one} value={one}>
                 {targetName(one, unled)}
               </option>
@@ -100,7 +100,7 @@ function NodesField({ label, proper, chosen, nodes, resolved, unled, onChange }:
           value={word}
           onChange={event => onChange(event.currentTarget.value === these ? resolved : [event.currentTarget.value])}
         >
-          {targetWordsFor(unled)
+          {targetSelectorsFor(unled)
             .filter(one => !proper || one !== 'all')
             .map(one => (
               <option key={one} value={one}>

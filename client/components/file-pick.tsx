@@ -2,7 +2,7 @@ import { Icon } from './icon.tsx'
 import type { IconName } from './icon.tsx'
 
 export interface FilePickProps {
-  words: string
+  label: string
   /** CSS classes of the button. */
   kind: string
   icon?: IconName
@@ -13,11 +13,11 @@ export interface FilePickProps {
 }
 
 /** A button that opens the file dialog. */
-export function FilePick({ words, kind, icon, accept, multiple = false, onFile }: FilePickProps) {
+export function FilePick({ label, kind, icon, accept, multiple = false, onFile }: FilePickProps) {
   return (
     <label class={`${kind} file-pick`}>
       {icon !== undefined && <Icon name={icon} />}
-      <span>{words}</span>
+      <span>{label}</span>
       <input
         type="file"
         class="sr-only"

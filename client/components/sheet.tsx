@@ -5,13 +5,13 @@ import { Icon } from './icon.tsx'
 export interface SheetProps {
   title: string
   /** Accessible name of the close button. */
-  closeWords: string
+  closeLabel: string
   onClose: () => void
   children: ComponentChildren
 }
 
 /** A modal dialog. It traps the focus, closes on Escape or a click outside, and then restores the focus. */
-export function Sheet({ title, closeWords, onClose, children }: SheetProps) {
+export function Sheet({ title, closeLabel, onClose, children }: SheetProps) {
   const sheet = useRef<HTMLDialogElement>(null)
   useEffect(() => {
     sheet.current?.showModal()
@@ -29,7 +29,7 @@ export function Sheet({ title, closeWords, onClose, children }: SheetProps) {
       <div class="sheet-body">
         <header class="sheet-head">
           <h2>{title}</h2>
-          <button type="button" class="sheet-close" aria-label={closeWords} onClick={() => sheet.current?.close()}>
+          <button type="button" class="sheet-close" aria-label={closeLabel} onClick={() => sheet.current?.close()}>
             <Icon name="cross" />
           </button>
         </header>

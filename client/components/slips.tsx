@@ -100,12 +100,12 @@ export interface ViolationItemProps {
   time: string
   sentence: string
   /** Label of the button that shows the witness. */
-  witnessWords?: string
+  witnessLabel?: string
   onWitness?: () => void
 }
 
 /** A violation in the feed: time, description and a link to its witness. */
-export function ViolationItem({ invariant, severity, time, sentence, witnessWords, onWitness }: ViolationItemProps) {
+export function ViolationItem({ invariant, severity, time, sentence, witnessLabel, onWitness }: ViolationItemProps) {
   return (
     <article class="breach">
       <header>
@@ -115,7 +115,7 @@ export function ViolationItem({ invariant, severity, time, sentence, witnessWord
       <p>{sentence}</p>
       {onWitness && (
         <button type="button" class="link" onClick={onWitness}>
-          {witnessWords}
+          {witnessLabel}
         </button>
       )}
     </article>

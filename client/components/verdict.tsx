@@ -7,20 +7,20 @@ export interface VerdictProps {
   objective: Metric['objective']
   value: number | null
   /** Shows the verdict as text beside the icon. Otherwise only screen readers get the text. */
-  words?: boolean
+  showText?: boolean
   /** Renders nothing for an objective that is met. For tight layouts and running rounds. */
   missedOnly?: boolean
 }
 
 /** Shows whether a metric meets its objective. Renders nothing if there is no objective or no value yet. */
-export function Verdict({ objective, value, words = false, missedOnly = false }: VerdictProps) {
+export function Verdict({ objective, value, showText = false, missedOnly = false }: VerdictProps) {
   const met = meets({ objective }, value)
   const said = met === true ? texts.met : texts.missed
   if (met === null || (met && missedOnly)) return null
   return (
     <span class={met ? 'verdict' : 'verdict is-missed'}>
-      <Icon name={met ? 'check' : 'cross'} sizePx={14} {...(words ? {} : { label: said })} />
-      {words && said}
+      <Icon name={met ? 'check' : 'cross'} sizePx={14} {...(showText ? {} : { label: said })} />
+      {showText && said}
     </span>
   )
 }

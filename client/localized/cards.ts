@@ -1,4 +1,4 @@
-import type { CardWords } from '#shared/lesson/cards/card.ts'
+import type { CardText } from '#shared/lesson/cards/card.ts'
 import type { Deck } from '#shared/lesson/cards/deck/pictures.ts'
 import type { CardId } from '#shared/lesson/cards/ids.ts'
 import { cardPlaces } from '#shared/lesson/cards/registry.ts'
@@ -11,7 +11,7 @@ export const deck: Deck =
     : (await import('#shared/lesson/cards/deck/es.ts')).spanish
 
 /** A concept card with its text. */
-export interface Card extends CardWords {
+export interface Card extends CardText {
   id: CardId
   title: string
   minutes: number

@@ -8,4 +8,4 @@ export { stops }
 export const stopOf = (id: string): Stop | undefined => stops.find(stop => stop.id === id)
 
 /** Returns a course entry's name and question in the page's language. */
-export const wordsOf = (stop: Stop): PlaceWords => stop[language]
+export const getCourseEntryText = (stop: Stop): PlaceWords => stop[language]

@@ -1,7 +1,7 @@
-import { planErrorWords as english } from '#shared/describe/plan-errors.ts'
+import { formatPlanError as english } from '#shared/describe/plan-errors.ts'
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import { language } from '../texts/language.ts'
 
 /** Describes a fault plan's error in the page's language. */
-export const planErrorWords: (error: PlanError) => string =
-  language === 'en' ? english : (await import('#shared/describe/plan-errors-es.ts')).planErrorWords
+export const describePlanError: (error: PlanError) => string =
+  language === 'en' ? english : (await import('#shared/describe/plan-errors-es.ts')).formatPlanError

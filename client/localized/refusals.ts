@@ -3,5 +3,5 @@ import type { Refusing } from '#shared/describe/refusals.ts'
 import { language } from '../texts/language.ts'
 
 /** Functions that describe why an action or fault was refused, in the page's language. */
-export const { refusalWords, faultRefusalWords }: Refusing =
+export const { describeRefusal, describeFaultRefusal }: Refusing =
   language === 'en' ? english : await import('#shared/describe/refusals-es.ts')

@@ -37,7 +37,7 @@ export function captionOf({ atMs, cut, error }: Sight, { endMs, post }: Debrief)
 }
 
 /** Describes what `ownNode` believed about a peer, and the peer's true state. */
-export function peerWords(
+export function describePeerBelief(
   sight: Sight,
   own: NodeId,
   { id, believed, silentMs, held }: PeerSight,
@@ -64,7 +64,7 @@ const verdictOf = ({ verdict, isByRule }: Extract<Moment, { kind: 'decision' }>)
   verdict !== null ? texts.verdict[verdict] : isByRule ? texts.moment.byRule : ''
 
 /** Describes what happened at a key moment and why it mattered. */
-export function momentWords(moment: Moment, mission: Mission): [what: string, why: string] {
+export function describeMoment(moment: Moment, mission: Mission): [what: string, why: string] {
   const say = texts.moment
   const broke = moment.cost > 0 ? `${say.broke} ${say.cost(moment.cost)}` : say.broke
   switch (moment.kind) {

@@ -3,7 +3,7 @@ import type { SittingTold } from '#shared/wire/survey.ts'
 import { texts } from '../texts/survey.ts'
 
 /** Describes the status of a pre- or post-survey for the instructor. Null means that it has not started. */
-export function sittingWords(sitting: SittingTold | null): string {
+export function describeSurveyStatus(sitting: SittingTold | null): string {
   const { instructor } = texts
   if (sitting === null) return instructor.notBegun
   const state = (sitting.open ? instructor.open : instructor.closed)(sitting.answered)

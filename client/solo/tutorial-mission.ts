@@ -60,7 +60,7 @@ function peerView(self: HelloSelf, id: NodeId): PeerView {
   }
 }
 
-function nowWords(self: HelloSelf): string | null {
+function describeNextStep(self: HelloSelf): string | null {
   const owes = overdue(self)
   const left = self.peers.filter(id => !known(self, id).greeted)
   return owes !== null ? say.owes(owes) : left.length > 0 ? say.notGreeted(left.join(' ')) : null
@@ -76,7 +76,7 @@ function view(self: HelloSelf): StudentView {
     fill: 'empty',
     pennant: false,
     aim: overdue(self) ?? next(self),
-    now: nowWords(self),
+    now: describeNextStep(self),
     nowAbout: overdue(self) === null ? 'hello' : 'doubt',
     plate: [
       { label: say.heard, value: heard.join(' ') || say.nobody, where: 'memory' },
@@ -227,6 +227,6 @@ export const tutorialMission: Mission<Hello> = {
   }),
   tellRequest: () => ({ command: '', hold: '' }),
   tellReply: () => '',
-  badge: () => ({ fill: 'empty', pennant: false, tab: '', words: '' }),
+  badge: () => ({ fill: 'empty', pennant: false, tab: '', summary: '' }),
   allows: () => true,
 }

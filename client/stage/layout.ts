@@ -243,7 +243,7 @@ export function tearsOf(
 }
 
 /** A partition label's size, its distance from the line, and the space reserved at the top of the stage. */
-const cutWordsPx = { width: 130, height: 40, off: 32, headRoom: 52 } as const
+const PARTITION_LABEL_PX = { width: 130, height: 40, off: 32, headRoom: 52 } as const
 
 /**
  * Returns the top left corner of a partition's label: beside one of its lines, inside the stage, and as far as possible
@@ -255,7 +255,7 @@ export function cutLabelAt(
   width: number,
   height: number,
 ): { x: number; y: number } {
-  const reach = { x: cutWordsPx.width / 2, y: cutWordsPx.height / 2 }
+  const reach = { x: PARTITION_LABEL_PX.width / 2, y: PARTITION_LABEL_PX.height / 2 }
   let best = { clear: -Infinity, x: width / 2, y: reach.y }
   for (const [a, b] of lines)
     for (let step = 0; step <= 120; step += 1)
@@ -263,13 +263,13 @@ export function cutLabelAt(
         const length = Math.hypot(b.x - a.x, b.y - a.y) || 1
         const across = { x: (b.y - a.y) / length, y: (a.x - b.x) / length }
         // Labels are wide, so a steep line needs a larger offset than a flat one.
-        const off = side * (cutWordsPx.off + Math.abs(across.x) * reach.x + Math.abs(across.y) * reach.y)
+        const off = side * (PARTITION_LABEL_PX.off + Math.abs(across.x) * reach.x + Math.abs(across.y) * reach.y)
         const x = a.x + ((b.x - a.x) * step) / 120 + across.x * off
         const y = a.y + ((b.y - a.y) * step) / 120 + across.y * off
         if (
           x - reach.x < 8 ||
           x + reach.x > width - 8 ||
-          y - reach.y < cutWordsPx.headRoom ||
+          y - reach.y < PARTITION_LABEL_PX.headRoom ||
           y + reach.y > height - 30
         )
           continue

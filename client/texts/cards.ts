@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text around the concept cards: instructor notes, the cards page, the reading list and the glossary. */
 export const english = {
@@ -53,4 +53,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/cards.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/cards.ts')).texts

@@ -1,7 +1,7 @@
 import type { ErrorCause } from '#shared/analysis/load.ts'
-import { targetWords } from '#shared/describe/plans.ts'
+import { SELECTOR_LABELS } from '#shared/describe/plans.ts'
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the instructor view during a round: faults, the stage, metrics, invariants and the view of a single node. */
 export const english = {
@@ -12,7 +12,7 @@ export const english = {
     round: (mission: string, round: number): string => `${mission} round ${round}`,
     left: 'left',
     extend: '+1 min',
-    extendWords: '+1 min: one more minute for this round',
+    extendLabel: '+1 min: one more minute for this round',
     speed: 'Speed',
     step: 'Step',
     stepRefused: 'Pause first, then step.',
@@ -41,14 +41,14 @@ export const english = {
     cutSince: (clock: string): string => `cut since ${clock}`,
     healsIn: (clock: string): string => `heals in ${clock}`,
     untilHealed: 'until healed',
-    oneWay: (words: string): string => `one way, ${words}`,
+    oneWay: (text: string): string => `one way, ${text}`,
   },
   cut: {
     button: 'Draw a cut',
     now: 'Draw it now',
-    words: 'Press, draw a line between the nodes, let go.',
+    description: 'Press, draw a line between the nodes, let go.',
     parts: (side: string, rest: string): string => `Let go to cut ${side} off from ${rest}. Escape: no cut.`,
-    wordsAll: 'Press, draw a line between the nodes, let go. All clusters are cut so.',
+    descriptionAll: 'Press, draw a line between the nodes, let go. All clusters are cut so.',
     byKey: 'Or choose one side by its letters:',
     do: (side: string): string => `Cut ${side} off`,
     needs: 'Choose at least one node, and not all.',
@@ -74,7 +74,7 @@ export const english = {
     as: (node: string): string => `See as ${node}`,
     truth: 'See the truth',
     seen: (node: string): string => `What ${node} knows`,
-    words: (node: string): string =>
+    description: (node: string): string =>
       `Peers as ${node} believes them to be. Its clock, not the true one. Escape returns.`,
     waiting: (node: string): string => `Asking what ${node} knows.`,
   },
@@ -98,7 +98,7 @@ export const english = {
       'a-has-promised': 'Until A gives a promise.',
       'e-has-proposed': 'Until E has the promises of A and B, and proposes.',
     } as { readonly [milestone: string]: string },
-    say: (words: string): string => `Say: \u201c${words}\u201d`,
+    say: (text: string): string => `Say: \u201c${text}\u201d`,
     lookLeft: (cluster: string, count: number): string =>
       `${cluster}, look left. ${count === 1 ? 'A message waits' : `${count} messages wait`} for you.`,
     lookRight: (cluster: string, count: number): string =>
@@ -161,7 +161,7 @@ export const english = {
     'clock-drift': 'Drift',
   },
   groups: { network: 'Network', messages: 'Messages', nodes: 'Nodes', clocks: 'Clocks' },
-  targets: targetWords,
+  targets: SELECTOR_LABELS,
   faults: {
     label: 'Chaos',
     /** Parts of a fault's summary: its nodes and the direction of its messages. */
@@ -197,7 +197,7 @@ export const english = {
     chooseOne: (field: string): string => `${field}: choose at least one node.`,
     touches: (nodes: number, of: number): string => `${nodes} of ${of} nodes`,
     directions: (links: number, of: number): string => `${links} of ${of} directions`,
-    touchesWords: (parts: string): string => `Touches ${parts}.`,
+    affects: (parts: string): string => `Touches ${parts}.`,
     students: (count: number, of: number): string => `${count} of ${of} students feel it.`,
   },
   /** A fault's effects so far and its current state. */
@@ -289,4 +289,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/cockpit.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/cockpit.ts')).texts

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 const timesText = (times: number): string => (times === 1 ? 'once' : times === 2 ? 'twice' : `${times} times`)
 
@@ -84,7 +84,8 @@ export const english = {
     cut: 'cut',
     unknown: 'greyed out: not known',
     states: { silent: 'never heard', idle: 'idle', suspected: 'suspected', crashed: 'crashed', paused: 'paused' },
-    cutWords: (one: string, other: string, oneWay: boolean): string => `Cut: ${one} ${oneWay ? 'to' : 'from'} ${other}`,
+    describePartition: (one: string, other: string, oneWay: boolean): string =>
+      `Cut: ${one} ${oneWay ? 'to' : 'from'} ${other}`,
   },
   /** Why a page cannot reconnect, and connection errors. */
   link: {
@@ -123,4 +124,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/common.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/common.ts')).texts

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the course map, in the instructor view and in solo practice. */
 export const english = {
@@ -40,4 +40,4 @@ export const english = {
   unknown: 'The server does not say what this class has played.',
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/course.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/course.ts')).texts

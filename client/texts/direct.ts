@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the instructor's lesson controls: runbook, questions, students and links. */
 export const english = {
@@ -21,7 +21,8 @@ export const english = {
   ask: {
     button: 'Freeze and ask',
     title: 'Freeze and ask',
-    words: 'The world goes on until you ask. Then it stands still, with the question on all screens and on the wall.',
+    description:
+      'The world goes on until you ask. Then it stands still, with the question on all screens and on the wall.',
     ready: 'Questions at hand',
     own: 'A question of your own',
     question: 'Question',
@@ -44,7 +45,7 @@ export const english = {
     keepStill: 'Take it off, stay still',
     /** Variants for questions outside a round. */
     this: 'Ask on all screens',
-    wordsAfter: 'The question goes to all screens and to the wall.',
+    descriptionOutsideRound: 'The question goes to all screens and to the wall.',
     sendAfter: 'Ask the class',
     takeOff: 'Take it off',
   },
@@ -54,13 +55,13 @@ export const english = {
     bots: (bots: number): string => (bots === 1 ? '1 seat played by a bot' : `${bots} seats played by bots`),
     sharedLaptops: {
       label: 'Shared laptops',
-      words: 'Several seats in one browser: for two students at one laptop, or to try the game alone.',
+      description: 'Several seats in one browser: for two students at one laptop, or to try the game alone.',
       no: 'not allowed',
       yes: 'allowed',
     },
     standIn: {
       label: 'Who lets things wait',
-      words: 'After this long their node plays by its rules, until they press a key.',
+      description: 'After this long their node plays by its rules, until they press a key.',
       after: (seconds: number): string => (seconds === 0 ? 'never' : `${seconds} s`),
     },
     filter: 'Find a name',
@@ -111,9 +112,9 @@ export const english = {
     label: "Safety and p99 on students' screens and the wall",
     after: 'After the round',
     live: 'Live',
-    words: 'A live score tells a node what it cannot know.',
+    description: 'A live score tells a node what it cannot know.',
   },
   minutes: { label: 'Length', option: (minutes: number): string => `${minutes} min` },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/direct.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/direct.ts')).texts

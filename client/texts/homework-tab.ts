@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the tab in which an instructor sets homework, sees the results and imports offline codes. */
 export const english = {
@@ -107,4 +107,5 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/homework-tab.ts')).texts
+export const texts: Translation<typeof english> =
+  language === 'en' ? english : (await import('./es/homework-tab.ts')).texts

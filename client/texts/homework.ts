@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the student's homework page, and of the homework list on the play page. */
 export const english = {
@@ -68,4 +68,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/homework.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/homework.ts')).texts

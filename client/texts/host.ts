@@ -1,6 +1,6 @@
 import type { Level } from '#shared/sim/model/types.ts'
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the instructor's pages, apart from what the mission and fault registries provide. */
 export const english = {
@@ -13,7 +13,7 @@ export const english = {
   } satisfies { readonly [L in Level]: string },
   open: {
     title: 'Open a class',
-    words: 'You get a code for the wall. Students join with it; no accounts.',
+    description: 'You get a code for the wall. Students join with it; no accounts.',
     field: 'Name of the class',
     defaultName: 'Distributed systems',
     button: 'Open the class',
@@ -22,7 +22,8 @@ export const english = {
     classOf: (code: string): [string, string] => ['Class', code],
     another: 'Open a new class',
     title: 'This browser does not hold the key of the class',
-    words: 'Only the browser that opened a class can run it. Use the full link with its key, or open a new class.',
+    description:
+      'Only the browser that opened a class can run it. Use the full link with its key, or open a new class.',
     field: 'The link with its key',
     button: 'Use this link',
     wrong: 'That is no host link. It ends in a code, a dot and a key.',
@@ -36,7 +37,7 @@ export const english = {
     lost: 'The server does not answer. This page comes back by itself; nothing that was confirmed is lost.',
     refused: 'The class did not let this page in.',
     elsewhere: 'The cockpit is open in another tab',
-    elsewhereWords: "A newer page has taken this one's place. It runs the class now.",
+    elsewhereDescription: "A newer page has taken this one's place. It runs the class now.",
     closed: 'This class is closed.',
     workGoesOn: 'your students can still hand in work, and you can mark it.',
     stays: 'Its rounds stay here. This browser keeps the way back to them.',
@@ -63,7 +64,7 @@ export const english = {
     close: 'Close the class',
     reallyClose: 'Yes, close for everybody',
     keepOpen: 'Keep it open',
-    closeWords:
+    closeDescription:
       'Students leave the class, and nobody can join any more. Replays and reports stay for as long as you choose here.',
   },
   join: {
@@ -97,7 +98,7 @@ export const english = {
     nodes: 'Nodes',
     speed: (times: number, seconds: number): string => `Time runs at ${times}x: a simulated minute takes ${seconds} s.`,
     brief: 'Brief the class',
-    briefWords: 'Students get the mission and its rules on their screens. Seats stay as they are.',
+    briefDescription: 'Students get the mission and its rules on their screens. Seats stay as they are.',
     briefing: 'Briefing',
     change: 'Change the set-up',
     start: 'Start the round',
@@ -151,7 +152,7 @@ export const english = {
       remove: 'Remove',
       done: 'Done',
       undo: 'Undo',
-      words: 'Drag it, or arrows: a second, with Shift ten. Delete takes it off.',
+      description: 'Drag it, or arrows: a second, with Shift ten. Delete takes it off.',
       changed: 'The plan is changed.',
     },
     mark: 'Mark',
@@ -159,7 +160,7 @@ export const english = {
     marked: (clock: string): string => `Marked at ${clock}`,
     link: 'Link',
     linkLong: 'A link to this plan',
-    linkWords: 'What was done and what is to come, for another class. The link holds it all; no server keeps it.',
+    linkDescription: 'What was done and what is to come, for another class. The link holds it all; no server keeps it.',
     tooLong: 'This plan is too long for a link. Save it as a file.',
     unfit: (why: string): string => `The plan does not fit this round: ${why}`,
     brokenLink: 'The link carries no plan that can be read. Ask for it again, or for the plan as a file.',
@@ -197,4 +198,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/host.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/host.ts')).texts

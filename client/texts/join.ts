@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the join page. It loads first, so it includes no text of other pages. */
 export const english = {
@@ -40,4 +40,4 @@ export const english = {
   ownRounds: 'Your rounds',
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/join.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/join.ts')).texts

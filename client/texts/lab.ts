@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the timeout lab. */
 export const english = {
@@ -38,4 +38,4 @@ export const english = {
   ask: 'A shorter timeout notices a crash sooner. What does it cost? Where would you set it?',
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/lab.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/lab.ts')).texts

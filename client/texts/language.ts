@@ -45,4 +45,4 @@ export function chooseLanguage(next: Language): void {
   if (url.href === location.href) location.reload()
 }
 
-export type { Words } from '#shared/i18n/catalogue.ts'
+export type { Translation } from '#shared/i18n/catalogue.ts'

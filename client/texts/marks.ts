@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the page on which an instructor grades submissions. */
 export const english = {
@@ -8,7 +8,7 @@ export const english = {
   toClass: 'To the class',
   noKey: {
     title: 'Which class?',
-    words:
+    description:
       'This browser holds no key of the class in this address. Open the class with your own link, then choose Marks.',
   },
   tabs: {
@@ -22,7 +22,7 @@ export const english = {
   sheets: {
     none: {
       title: 'No worksheet is handed in yet',
-      words: 'What your students hand in appears here by itself. Nobody but its writer sees a draft.',
+      description: 'What your students hand in appears here by itself. Nobody but its writer sees a draft.',
     },
     which: 'Worksheet',
     afterRound: (round: number): string => (round === 0 ? 'before the first round' : `after round ${round}`),
@@ -69,7 +69,7 @@ export const english = {
   },
   students: {
     title: (count: number): string => (count === 1 ? '1 student' : `${count} students`),
-    words:
+    description:
       'A browser remembers its student. Who has another laptop now, or whose browser has forgotten them, gets their seat back from you, with all their work.',
     pieces: (count: number): string => (count === 0 ? 'Nothing handed in' : `${count} handed in`),
     giveBack: 'Give the seat back',
@@ -88,4 +88,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/marks.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/marks.ts')).texts

@@ -1,6 +1,6 @@
 import type { Level } from '#shared/sim/model/types.ts'
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the student's page. Missions provide their own text. */
 const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
@@ -276,4 +276,4 @@ export const english = {
   ended: 'The class is over. Thank you for playing.',
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/play.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/play.ts')).texts

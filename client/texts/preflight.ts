@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of `/preflight`, which tests whether the game works on a laptop and advises what to do if not. */
 export const english = {
@@ -98,4 +98,5 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/preflight.ts')).texts
+export const texts: Translation<typeof english> =
+  language === 'en' ? english : (await import('./es/preflight.ts')).texts

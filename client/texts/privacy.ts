@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the privacy page, and of the controls for a class's retention and deletion. */
 export const english = {
@@ -32,7 +32,7 @@ export const english = {
   },
   until: {
     title: 'For how long',
-    words: (days: string): string =>
+    description: (days: string): string =>
       `A class is deleted ${days} after its last use, with its names, its work, its rounds and all links to them.`,
     withWork: (days: string): string =>
       `Once work was handed in, that is ${days}, so that it lasts a term. Each draft, hand-in and mark is a use.`,
@@ -54,7 +54,7 @@ export const english = {
   },
   browser: {
     title: 'In your browser',
-    words: 'There are no cookies. Your browser itself remembers, for this server alone:',
+    description: 'There are no cookies. Your browser itself remembers, for this server alone:',
     kept: [
       'your name and your seat in each class, so that you find your way back',
       'language, colours, sound, which course you follow, and what you have practised',
@@ -69,7 +69,7 @@ export const english = {
   },
   classes: {
     title: 'Your classes',
-    words: 'This browser holds the keys of these classes.',
+    description: 'This browser holds the keys of these classes.',
     gone: (title: string): string => `The class ${title} is deleted.`,
   },
   keeping: {
@@ -95,14 +95,14 @@ export const english = {
     ends: 'The class ends now, for everybody.',
     sureNames: {
       title: 'Remove all names for good?',
-      words:
+      description:
         "Gone will be: the name of every student, the name of the class, all worksheets, homework and marks, the questions you asked, and the co-instructor's link. Students no longer find their own rounds. Replays and reports stay, and call everybody by the letter of their node.",
       yes: 'Yes, remove the names',
       no: 'Leave them',
     },
     sureAll: {
       title: 'Delete the whole class for good?',
-      words:
+      description:
         'Gone will be: all names, all work with its marks, all rounds with their replays and reports, and every link to them, for you and for your students. Nobody can bring them back.',
       yes: 'Yes, delete everything',
       no: 'Do not delete',
@@ -110,4 +110,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/privacy.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/privacy.ts')).texts

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the replay page. Descriptions of facts are in `shared/describe/facts.ts`. */
 
@@ -9,7 +9,7 @@ export const english = {
   pageTitle: 'Replay, Netsplit',
   title: 'Replay',
   which: (cluster: string, round: number, mission: string): string => `${cluster}, round ${round}: ${mission}`,
-  whatIfOf: (clock: string, words: string): string => `What if, from ${clock}: ${words}`,
+  whatIfOf: (clock: string, text: string): string => `What if, from ${clock}: ${text}`,
   seed: (seed: number): string => `Seed ${seed}`,
   lookAt: 'Look at',
   all: 'all',
@@ -199,7 +199,7 @@ export const english = {
   compare: {
     head: 'Compare with another cluster',
     close: 'Close',
-    words: 'Two rounds of one mission side by side, at the same time of each.',
+    description: 'Two rounds of one mission side by side, at the same time of each.',
     same: 'the same luck as this one',
     differs: 'other luck',
     file: 'A recording from this computer',
@@ -263,7 +263,7 @@ export const english = {
   replaying: (share: number): string => `Playing it again, ${Math.round(share * 100)}%.`,
   open: {
     title: 'Watch a round again',
-    words: 'Open a recording from this computer. It is played again in this page and goes nowhere.',
+    description: 'Open a recording from this computer. It is played again in this page and goes nowhere.',
     button: 'Choose a recording',
     drop: 'Or drop the file here.',
     other: 'Open another',
@@ -344,7 +344,7 @@ export const english = {
       `This file holds more than ${megabytes} MB once it is unpacked. No recording does, so it was not opened.`,
     damaged: 'This file is packed with gzip, and damaged.',
     link: 'A link to this round',
-    linkWords:
+    linkDescription:
       'Whoever has the link can watch this round for as long as you choose here. It leads to no other round, and not into the class.',
     only: 'An instructor of the class can make a link to it.',
     names: 'Names',
@@ -360,7 +360,7 @@ export const english = {
     revokeThis: (link: string): string => `Revoke: ${link}`,
     file: 'One file',
     download: 'Download as one file (gzip)',
-    fileWords:
+    fileDescription:
       "For mail or a lesson without this server: it opens on any replay page and on the command line. Your bookmarks are in it, and no student's name unless one was typed there or into a question.",
   },
   spaceTime: {
@@ -386,8 +386,8 @@ export const english = {
     again: 'again (×2)',
     horizon: (node: string): string => `${node}'s horizon: beyond it, ${node} cannot know`,
     way: (node: string): string => `how ${node} could know`,
-    litWords: (fact: number): string => `Lit: the causal past and future of fact ${grouped(fact)}`,
-    logicalWords: 'Each step is one more in the longest chain of causes',
+    causalConeCaption: (fact: number): string => `Lit: the causal past and future of fact ${grouped(fact)}`,
+    logicalTimeCaption: 'Each step is one more in the longest chain of causes',
     dense: 'How much happened at each node. Zoom in to see messages.',
     stretch: (from: string, to: string): string => `From ${from} to ${to}.`,
     stretchLogical: (from: number, to: number): string => `From logical time ${grouped(from)} to ${grouped(to)}.`,
@@ -400,4 +400,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/replay.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/replay.ts')).texts

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the report page. The labels of its metrics are in `shared/report`. */
 export const english = {
@@ -11,7 +11,7 @@ export const english = {
   reckoning: 'Working out the figures.',
   open: {
     title: 'A report on a round',
-    words: 'Open a recording from this computer. It is played again in this page and goes nowhere.',
+    description: 'Open a recording from this computer. It is played again in this page and goes nowhere.',
     button: 'Choose a recording',
     drop: 'Or drop the file here.',
   },
@@ -94,7 +94,7 @@ export const english = {
     heading: (round: number): string => `Whole class, round ${round}`,
     facts: (clusters: number): string => (clusters === 1 ? '1 cluster' : `${clusters} clusters`),
     loading: (n: number, of: number, name: string): string => `Cluster ${n} of ${of}: ${name}`,
-    failed: (name: string, words: string): string => `${name} is missing here. ${words}`,
+    failed: (name: string, errorText: string): string => `${name} is missing here. ${errorText}`,
     byCluster: 'Cluster by cluster',
     all: 'All together',
     note: 'Percentiles are over all answers together.',
@@ -117,4 +117,4 @@ export const english = {
   nothing: 'none',
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/report.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/report.ts')).texts

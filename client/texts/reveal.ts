@@ -1,6 +1,6 @@
 import { and } from '#shared/i18n/format.ts'
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the debrief, on student pages and in the projector view. */
 export const english = {
@@ -56,7 +56,7 @@ export const english = {
     noted: (hold: string): string => `Your node’s last note: “${hold}”`,
     paused: 'Your node was paused.',
     broke: 'That broke a guarantee.',
-    promise: (words: string): string => `The guarantee: “${words}”`,
+    promise: (text: string): string => `The guarantee: “${text}”`,
     cost: (points: number): string => `Cost: ${points}.`,
     watch: (time: string): string => `Watch ${time} from above`,
     doubtful: 'Worth another look',
@@ -117,4 +117,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/reveal.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/reveal.ts')).texts

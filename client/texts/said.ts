@@ -1,8 +1,8 @@
-import { inWordsOf } from './translate.ts'
+import { createTranslator } from './translate.ts'
 import { language } from './language.ts'
 
 /**
  * Translates a sentence from the server, which always uses English, to the page's language. Unknown text, such as what
  * an instructor wrote, is returned unchanged.
  */
-export const inOwnWords = inWordsOf(language === 'en' ? {} : (await import('./es/said.ts')).sentences)
+export const translateServerText = createTranslator(language === 'en' ? {} : (await import('./es/said.ts')).sentences)

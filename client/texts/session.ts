@@ -2,7 +2,7 @@ import type { Cue, SessionFaults, StepKind, WhenLate } from '#shared/classroom/s
 import type { ResultPart } from '#shared/classroom/session/shown.ts'
 import type { ScriptId } from '#shared/lesson/sessions/ready.ts'
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text for choosing, running and editing a session plan. */
 export const english = {
@@ -134,7 +134,7 @@ export const english = {
     isBlanked: 'The wall is blank. Students still see this.',
     ask: 'Ask on all screens',
     oneScreen: 'One screen',
-    oneScreenWords: 'With a projector as a second screen, open the wall there. With one screen only, press W.',
+    oneScreenHint: 'With a projector as a second screen, open the wall there. With one screen only, press W.',
     notesAgain: 'Back to the notes',
     openProjector: 'Open the wall',
     here: (count: number): string => `${count} here`,
@@ -232,4 +232,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/session.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/session.ts')).texts

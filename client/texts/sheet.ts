@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the worksheet pages. */
 export const english = {
@@ -104,4 +104,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/sheet.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/sheet.ts')).texts

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the slides between rounds, apart from the concept cards. */
 export const english = {
@@ -49,4 +49,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/slides.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/slides.ts')).texts

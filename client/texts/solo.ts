@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of solo practice (`/solo`) and of the tutorial. */
 export const english = {
@@ -116,4 +116,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/solo.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/solo.ts')).texts

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text around the pre- and post-course survey. The questions are in `shared/lesson/survey`. */
 export const english = {
@@ -22,7 +22,7 @@ export const english = {
     solved: 'The right answers',
   },
   instructor: {
-    words:
+    description:
       'The same eight questions at the beginning and at the end of the course, without names. Students answer at their own pace, between rounds or at home, for as long as you leave them open.',
     notBegun: 'Not begun.',
     open: (answered: number): string => `Open. Answers so far: ${answered}.`,
@@ -42,7 +42,7 @@ export const english = {
     after: 'After',
     right: (percent: number): string => `${percent}% right`,
     gain: 'Gain',
-    gainWords: 'The part of what there was to learn that the class has learnt: (after − before) / (1 − before).',
+    gainDescription: 'The part of what there was to learn that the class has learnt: (after − before) / (1 − before).',
     bands: 'Hake (1998) calls a gain below 0.3 low, and one from 0.7 high.',
     noGain: 'All answers were right before, so there was nothing to gain.',
     notYet: 'It needs the sums of both times.',
@@ -52,7 +52,7 @@ export const english = {
     idea: 'Misconception, and the answer that shows it',
     fate: 'What became of it',
     fates: { stayed: 'Stayed', came: 'Came', shrank: 'Shrank', went: 'Went', rare: 'Rare' },
-    fateWords: (oneIn: number): string =>
+    fateDescription: (oneIn: number): string =>
       `A class holds a misconception when more than 1 in ${oneIn} chooses it. “Shrank”: it is still held, by half the share or less.`,
     card: 'Card that treats it',
     share: (count: number, of: number): string => `${count} of ${of}`,
@@ -64,4 +64,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/survey.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/survey.ts')).texts

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the dialog that saves tables as CSV files. */
 export const english = {
@@ -12,4 +12,4 @@ export const english = {
   hint: 'If everything lands in one column, choose another one here.',
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/tables.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/tables.ts')).texts

@@ -1,10 +1,10 @@
-import { termWords } from '#shared/lesson/term/words.ts'
+import { termText } from '#shared/lesson/term/words.ts'
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the tab with the term's results table. */
 export const english = {
-  words: termWords,
+  text: termText,
   title: 'Table of the term',
   empty: 'Nothing yet. Rounds that are over, and all that is handed in, will stand here.',
   noStudents: 'This class has no names, so it has no table.',
@@ -45,7 +45,7 @@ export const english = {
   close: 'Close',
   points: {
     title: 'Points',
-    words: 'Each mark becomes points, the same for every sheet and homework. Rounds in class give no points.',
+    text: 'Each mark becomes points, the same for every sheet and homework. Rounds in class give no points.',
     rule: 'What is not handed in, or not marked, has no points. It is not 0.',
     byQuality: 'A homework round gets its level from decision quality',
     from: (level: string): string => `${level} from (%)`,
@@ -105,4 +105,4 @@ export const english = {
   },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/term.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/term.ts')).texts

@@ -16,7 +16,7 @@ function pattern(known: string): RegExp {
  * Returns a function that translates the server's sentences. An exact match wins, then the first matching template.
  * Unknown text is returned unchanged.
  */
-export function inWordsOf(sentences: Sayings): (said: string) => string {
+export function createTranslator(sentences: Sayings): (said: string) => string {
   const patterns = Object.entries(sentences)
     .filter(([known]) => known.includes('{'))
     .map(([known, own]) => ({ known: pattern(known), own }))

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of a vote's result on all screens, and of the instructor's controls for the vote. */
 export const english = {
@@ -33,4 +33,4 @@ export const english = {
   kinds: { label: 'What to ask', one: 'One question', survey: 'Before and after' },
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/vote.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/vote.ts')).texts

@@ -1,5 +1,5 @@
 import { language } from './language.ts'
-import type { Words } from './language.ts'
+import type { Translation } from './language.ts'
 
 /** Text of the projector view. It must never include a student's name. */
 export const english = {
@@ -45,4 +45,4 @@ export const english = {
   lost: 'The server does not answer. What you see may be old.',
 }
 
-export const texts: Words<typeof english> = language === 'en' ? english : (await import('./es/wall.ts')).texts
+export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/wall.ts')).texts

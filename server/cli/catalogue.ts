@@ -1,10 +1,10 @@
-import { stepSentence, targetWords } from '#shared/describe/plans.ts'
+import { stepSentence, SELECTOR_LABELS } from '#shared/describe/plans.ts'
 import type { Fault, FaultField, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { indented, table } from './print.ts'
 import { inSeconds } from '#shared/i18n/format.ts'
 
 /** Describes the values that a fault parameter accepts. */
-function fieldWords(field: FaultField): string {
+function describeField(field: FaultField): string {
   switch (field.type) {
     case 'nodes':
       return `a list of nodes or words${field.proper ? ', not all of the nodes' : ''}`
@@ -31,7 +31,7 @@ export function catalogueLines(faults: FaultRegistry): string[] {
     `${type}: ${fault.title}. ${exampleOf(type, fault)}`,
     ...indented(
       table([
-        ...Object.entries(fault.fields).map(([name, field]) => [name, `${field.label}: ${fieldWords(field)}`]),
+        ...Object.entries(fault.fields).map(([name, field]) => [name, `${field.label}: ${describeField(field)}`]),
         [
           'durationMs',
           `at most ${inSeconds(fault.durationMsMax)} s${fault.untilHealed ? ', or null: until healed' : ''}`,
@@ -41,7 +41,7 @@ export function catalogueLines(faults: FaultRegistry): string[] {
   ])
   return [
     'A step of a plan names its fault in type, has these parameters in params, and lasts durationMs. Nodes are named A, B, C and so on, or by words:',
-    ...indented(table(Object.entries(targetWords))),
+    ...indented(table(Object.entries(SELECTOR_LABELS))),
     ...entries,
   ]
 }

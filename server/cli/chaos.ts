@@ -1,5 +1,5 @@
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import { planErrorWords } from '#shared/describe/plan-errors.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { readPlan } from '#shared/chaos/validate-plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import type { PlanUse } from '#shared/chaos/validate-plan.ts'
@@ -15,7 +15,7 @@ const CHAOS = ['default', 'none', 'monkey'] as const
  */
 export function planOf(file: string, use: PlanUse = {}): ChaosPlan {
   const read = readPlan(readText(file), use)
-  if (!read.ok) throw new UsageError(`${file}: ${planErrorWords(read.error)}`)
+  if (!read.ok) throw new UsageError(`${file}: ${formatPlanError(read.error)}`)
   return read.plan
 }
 

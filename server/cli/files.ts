@@ -10,7 +10,7 @@ export const fromWhereTheUserIs = (file: string): string => resolve(process.env[
 /** Describes a file system error for the user. */
 export function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : ''
-  const words: { readonly [code: string]: string } = {
+  const descriptions: { readonly [code: string]: string } = {
     ENOENT: 'there is no such file or folder',
     EACCES: 'it may not be opened',
     EPERM: 'it may not be opened',
@@ -23,7 +23,7 @@ export function reasonOf(error: unknown): string {
     EMFILE: 'too many files are open',
     EIO: 'the disk does not answer',
   }
-  return words[code] ?? (error instanceof Error ? error.message : 'unknown reason')
+  return descriptions[code] ?? (error instanceof Error ? error.message : 'unknown reason')
 }
 
 const tooLarge = `it is too large: more than ${RECORDING_CHARS_MAX / 1_000_000} million bytes`

@@ -1,4 +1,4 @@
-import { describeViolation, factWords } from '#shared/describe/facts.ts'
+import { describeViolation, describeFact } from '#shared/describe/facts.ts'
 import { isVouched, versionsOf } from '#shared/recording/replay.ts'
 import type { Replayed, Versions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -15,10 +15,10 @@ export function versionLines(done: Replayed): string[] {
   if (done.version === 'same') return []
   const { header } = done.recording
   const { recorded, here } = versionsOf(header)
-  const words = ({ simulation, mission }: Versions['here']): string =>
+  const formatVersions = ({ simulation, mission }: Versions['here']): string =>
     `simulation ${simulation} and ${header.scenario} ${mission}`
   return [
-    `Recorded with ${words(recorded)}; this program has ${words(here)}.${isVouched(done) ? '' : ' It need not replay to the same facts.'}`,
+    `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(here)}.${isVouched(done) ? '' : ' It need not replay to the same facts.'}`,
   ]
 }
 
@@ -44,7 +44,7 @@ export interface ViolationReport {
   sentence: string
   prevention: string
   /** The facts that demonstrate the violation, in causal order. */
-  witness: { fact: number; atMs: number; words: string }[]
+  witness: { fact: number; atMs: number; description: string }[]
 }
 
 /** Describes a violation and its witness. `facts` is indexed by fact number and must include at least the witness. */
@@ -62,7 +62,7 @@ export function describeReportedViolation(
     prevention: mission.invariants[violation.claim]?.prevention ?? '',
     witness: violation.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, words: factWords(fact, mission) }]
+      return fact === undefined ? [] : [{ fact: n, atMs: fact.atMs, description: describeFact(fact, mission) }]
     }),
   }
 }
@@ -74,7 +74,7 @@ export function formatViolations(violations: readonly ViolationReport[]): string
     `${clockText(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
     ...indented([
       violation.sentence,
-      ...table(violation.witness.map(one => [clockText(one.atMs), `fact ${one.fact}`, one.words])),
+      ...table(violation.witness.map(one => [clockText(one.atMs), `fact ${one.fact}`, one.description])),
       `Prevented by: ${violation.prevention}`,
     ]),
   ])

@@ -3,7 +3,7 @@
 
 import type { Entry } from '#shared/recording/format.ts'
 import { closeClass } from '#shared/classroom/class-phases.ts'
-import { withoutTypedWords } from '#shared/recording/anonymise.ts'
+import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import type { Classes } from './classes.ts'
 import { deleteNow } from './retention.ts'
 import { readInParts } from '../store/read-in-parts.ts'
@@ -63,7 +63,7 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
 /** Returns the records of a class that contain text typed by users, with that text removed. */
 async function rewritten(store: Store, classId: string): Promise<Rewritten[]> {
   const changed: Rewritten[] = []
-  const strip = withoutTypedWords()
+  const strip = createAnonymiser()
   for await (const records of readInParts(part => store.read(classId, part))) {
     for (const { seq, body } of records) {
       // The cast is safe because this program wrote the record.

@@ -24,7 +24,7 @@ export type PlanExpected =
   | { code: 'whole-or-null'; least: number; most: number; unit: string }
   | { code: 'one-of-or-null'; options: readonly string[] }
   /** A node id, or a selector such as `leader`. */
-  | { code: 'node-or-word'; words: readonly string[] }
+  | { code: 'node-or-word'; selectors: readonly string[] }
   /** The name of another step. `names` may be empty. */
   | { code: 'other-step'; names: readonly string[] }
   | { code: 'milestone'; names: readonly string[] }

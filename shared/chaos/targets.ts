@@ -36,7 +36,7 @@ function ofRole({ ids, leader, roles = {} }: Cast, role: string): NodeId[] {
 }
 
 /** The node selectors. `minority` is the largest minority: two nodes in a cluster of five. */
-export const TARGET_WORDS = {
+export const NODE_SELECTORS = {
   leader: ({ leader }) => [leader],
   others,
   all: ({ ids }) => [...ids],
@@ -62,10 +62,10 @@ export const TARGET_WORDS = {
   file: cast => ofRole(cast, 'file'),
   holder: cast => (cast.holder === undefined ? some(cast, 'any worker', ofRole(cast, 'worker'), 1) : [cast.holder]),
 } as const satisfies { readonly [word: string]: (cast: Cast) => NodeId[] }
-export type TargetWord = keyof typeof TARGET_WORDS
+export type TargetWord = keyof typeof NODE_SELECTORS
 
 export const isTargetWord = (value: unknown): value is TargetWord =>
-  typeof value === 'string' && Object.hasOwn(TARGET_WORDS, value)
+  typeof value === 'string' && Object.hasOwn(NODE_SELECTORS, value)
 
 /** The role that each role-specific selector requires. */
 const ROLE_AIMED_AT: { readonly [W in TargetWord]?: string } = {
@@ -77,8 +77,8 @@ const ROLE_AIMED_AT: { readonly [W in TargetWord]?: string } = {
 }
 
 /** Returns the selectors that are valid in a mission with these roles. */
-export const targetWordsWith = (roles: readonly string[]): TargetWord[] =>
-  Object.keys(TARGET_WORDS)
+export const selectorsForRoles = (roles: readonly string[]): TargetWord[] =>
+  Object.keys(NODE_SELECTORS)
     .filter(isTargetWord)
     .filter(word => {
       const role = ROLE_AIMED_AT[word]
@@ -90,7 +90,7 @@ export const targetWordsWith = (roles: readonly string[]): TargetWord[] =>
  * node of this cluster is kept, so that `validateFaultParams` can report it.
  */
 export function resolve(fault: Fault, params: { readonly [name: string]: Json }, cast: Cast): FaultParams {
-  const nodesOf = (value: Json): Json[] => (isTargetWord(value) ? TARGET_WORDS[value](cast) : [value])
+  const nodesOf = (value: Json): Json[] => (isTargetWord(value) ? NODE_SELECTORS[value](cast) : [value])
   const resolved: { [name: string]: Json } = Object.fromEntries(
     Object.entries(params).map(([name, value]): [string, Json] => {
       const type = fault.fields[name]?.type

@@ -5,7 +5,7 @@
 import type { z } from 'zod'
 import { registry } from '../faults/index.ts'
 import { idOf } from './plan-runner.ts'
-import { resolve, targetWordsWith } from './targets.ts'
+import { resolve, selectorsForRoles } from './targets.ts'
 import { PLAN_FORMAT } from './plan.ts'
 import type { ChaosPlan } from './plan.ts'
 import type { Found, PlanError, PlanExpected } from './plan-errors.ts'
@@ -200,9 +200,9 @@ function wrongStep(
  * role. These errors do not depend on the cluster size.
  */
 function wrongWord(fault: Fault, { params }: PlannedFault, path: Path, mission: Mission | undefined): PlanError | null {
-  const words = targetWordsWith(Object.keys(mission?.lesson.roles ?? {}))
-  const expected: PlanExpected = { code: 'node-or-word', words }
-  const known = (one: unknown): boolean => words.some(word => word === one) || NODE_IDS.includes(one as NodeId)
+  const selectors = selectorsForRoles(Object.keys(mission?.lesson.roles ?? {}))
+  const expected: PlanExpected = { code: 'node-or-word', selectors }
+  const known = (one: unknown): boolean => selectors.some(word => word === one) || NODE_IDS.includes(one as NodeId)
   for (const [name, field] of Object.entries(fault.fields)) {
     const value = params[name]
     const at =

@@ -35,10 +35,10 @@ function witnessOf(
   }
 }
 
-function check(level: Level, title: string, words: string, promised: string): Check {
+function check(level: Level, title: string, statement: string, promised: string): Check {
   return {
     title,
-    words,
+    statement,
     concept: 'causal consistency',
     prevention: 'Send with each write what its writer had seen, and show it nowhere before that is there.',
     run(history: History, budget: Budget): Verdict {

@@ -3,7 +3,7 @@ import { grouped } from './grouped.ts'
 import type { History, Operation } from './history.ts'
 import { sameJson } from './json.ts'
 import { decide } from './linearizable/decide/index.ts'
-import { atWords } from './linearizable/explain/words.ts'
+import { formatCallTime } from './linearizable/explain/words.ts'
 import { inTime } from './linearizable/order.ts'
 import { unanswered } from './linearizable/relax.ts'
 import { found, leaves, rulesFor } from './linearizable/useless.ts'
@@ -69,7 +69,7 @@ export function withFailed(witness: Witness, history: History): Witness {
   if (failed.length === 0) return witness
   const operations = [...witness.operations, ...failed].sort((a, b) => a.call - b.call)
   const told = [
-    ...failed.slice(0, TOLD_MAX).map(one => `${tell(one)}${atWords(one)}, and was told that it failed`),
+    ...failed.slice(0, TOLD_MAX).map(one => `${tell(one)}${formatCallTime(one)}, and was told that it failed`),
     ...(failed.length > TOLD_MAX ? [`and ${failed.length - TOLD_MAX} more`] : []),
   ].join('; ')
   if (!THIN_AIR.includes(witness.shape))
@@ -79,6 +79,6 @@ export function withFailed(witness: Witness, history: History): Witness {
     ...witness,
     operations,
     shape: 'aborted-read',
-    sentence: capital(`${tell(read)}${atWords(read)}, but only what failed can explain that: ${told}.`),
+    sentence: capital(`${tell(read)}${formatCallTime(read)}, but only what failed can explain that: ${told}.`),
   }
 }

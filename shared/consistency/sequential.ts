@@ -153,7 +153,7 @@ function run(history: History, budget: Budget): Verdict {
  */
 export const sequential: Check = {
   title: 'Sequential consistency',
-  words: 'All operations have one order that explains their answers and keeps the order of each client.',
+  statement: 'All operations have one order that explains their answers and keeps the order of each client.',
   concept: 'sequential consistency',
   prevention:
     'Put all writes into one order, of all objects together, and let no client read before its own writes are in it.',

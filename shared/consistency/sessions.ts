@@ -87,7 +87,7 @@ function witnessOf(
 
 function check(
   title: string,
-  words: string,
+  statement: string,
   guarantees: readonly Guarantee[],
   promised: string,
   prevention: string,
@@ -95,7 +95,7 @@ function check(
   const chosen = new Set(guarantees)
   return {
     title,
-    words,
+    statement,
     concept: 'session guarantees',
     prevention,
     run(history: History, budget: Budget): Verdict {

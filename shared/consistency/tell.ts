@@ -1,21 +1,21 @@
 import type { Operation } from './history.ts'
-import { didWords, place, plainWords, valueWords } from './linearizable/explain/words.ts'
+import { describeOperation, place, defaultNaming, formatValue } from './linearizable/explain/words.ts'
 import { valueOf } from './registers.ts'
 
 const LISTED_MAX = 8
 
 /** Describes an operation with its client, such as `client 3 read 4 from x`. */
-export const tell = (operation: Operation): string => didWords(operation, plainWords)
+export const tell = (operation: Operation): string => describeOperation(operation, defaultNaming)
 
 /** Describes an operation without its client, such as `read 4 from x`. */
-export const tellDone = (operation: Operation): string => didWords(operation, { client: () => '' }).slice(1)
+export const tellDone = (operation: Operation): string => describeOperation(operation, { client: () => '' }).slice(1)
 
 /** Formats the value written or read. */
-export const tellValue = (operation: Operation): string => valueWords(valueOf(operation))
+export const tellValue = (operation: Operation): string => formatValue(valueOf(operation))
 
 /** Describes a write as a noun phrase, such as `the 4 of client 3`. */
 export const tellWrite = (operation: Operation): string =>
-  `the ${tellValue(operation)} of ${plainWords.client(operation.client)}`
+  `the ${tellValue(operation)} of ${defaultNaming.client(operation.client)}`
 
 /** Formats the operation's key after a preposition such as `of`. Returns an empty string in a single-object history. */
 export const objectOf = (operation: Operation, word: string): string => place(word, operation)

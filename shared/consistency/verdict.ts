@@ -117,7 +117,7 @@ export type Verdict =
 export interface Check {
   title: string
   /** A one-sentence statement of the property. */
-  words: string
+  statement: string
   /**
    * Checks a history. Every operation must be valid for the model, so the caller must validate external histories
    * first. Also returns `unknown`, with the reason, if the check does not apply to this kind of history.

@@ -65,4 +65,4 @@ const spanish: FactCatalogue = {
 }
 
 /** Describes facts in Spanish. */
-export const { factWords, describeViolation, faultTitle } = tellingIn(spanish, inSpanish, refusals)
+export const { describeFact, describeViolation, faultTitle } = tellingIn(spanish, inSpanish, refusals)

@@ -1,7 +1,7 @@
 import { faults } from '../faults/index.ts'
 import { clientName } from '../invariants/common/words.ts'
 import { unreachable } from '../sim/model/assert.ts'
-import type { Words } from '../i18n/catalogue.ts'
+import type { Translation } from '../i18n/catalogue.ts'
 import type { Fact, FactOf, LossReason } from '../sim/model/facts.ts'
 import type { CaughtHow } from '../sim/model/inputs.ts'
 import type { FaultParams, FaultRegistry } from '../sim/model/fault.ts'
@@ -17,7 +17,7 @@ import type { Refusing } from './refusals.ts'
  */
 
 /** Formats a JSON body as its kind followed by field names and values, e.g. `stamp parcel 1004`. */
-export function bodyWords(body: { readonly kind: string }): string {
+export function formatBody(body: { readonly kind: string }): string {
   const fields = Object.entries(body)
     .filter(([name]) => name !== 'kind')
     .map(([name, value]) => `${name} ${typeof value === 'string' ? value : JSON.stringify(value)}`)
@@ -94,12 +94,12 @@ const english = {
   ends: 'The round ends.',
   secondCopy: 'It is a second copy.',
 }
-export type FactCatalogue = Words<typeof english>
+export type FactCatalogue = Translation<typeof english>
 
 /** Formatters for facts in one language. */
 export interface Telling {
   /** Describes a fact with the mission's own text if it has any, otherwise with the generic text. */
-  factWords(fact: Fact, mission: Mission, violation?: FactOf<'breached'>): string
+  describeFact(fact: Fact, mission: Mission, violation?: FactOf<'breached'>): string
   /** Explains a violation, using the values recorded in the fact. */
   describeViolation(fact: Pick<FactOf<'breached'>, 'claim' | 'values'>, mission: Mission): string
   /** Returns the title of a fault type, as shown in the fault palette. */
@@ -109,100 +109,94 @@ export interface Telling {
 const messageName = (mission: Mission, body: { readonly kind: string }): string =>
   (mission.messages as { readonly [kind: string]: { name: string } | undefined })[body.kind]?.name ?? body.kind
 /** Formats cluster-wide parameters as a list of labels and values. */
-const chosenWords = (values: FactOf<'chosen'>['values'], { choices }: Mission): string =>
+const formatParameters = (values: FactOf<'chosen'>['values'], { choices }: Mission): string =>
   Object.entries(values)
     .map(([name, value]) => `${choices?.[name]?.label ?? name} ${value}`)
     .join(', ')
-const operationWords = (mission: Mission, operation: FactOf<'requested'>['operation']): string =>
-  mission.tellOperation?.(operation as never) ?? bodyWords(operation)
+const describeOperation = (mission: Mission, operation: FactOf<'requested'>['operation']): string =>
+  mission.tellOperation?.(operation as never) ?? formatBody(operation)
 
 /** Creates the formatters for a catalogue. `registry` and `refusalDescriber` must be in the same language. */
-export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusing: Refusing): Telling {
+export function tellingIn(t: FactCatalogue, registry: FaultRegistry, refusing: Refusing): Telling {
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
   const describeViolation: Telling['describeViolation'] = (fact, mission) =>
-    mission.invariants[fact.claim]?.sentence(fact.values) ?? words.broke(fact.claim)
+    mission.invariants[fact.claim]?.sentence(fact.values) ?? t.broke(fact.claim)
   const faultSentence = (type: string, params: Json): string =>
-    (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ??
-    words.faultBegins(type)
+    (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ?? t.faultBegins(type)
   /** A request with a cause arrived earlier, while the node was paused or busy, and is only being handled now. */
   const requested = (
     { node, customer: client, because, hop, operation }: FactOf<'requested'>,
     mission: Mission,
   ): string =>
     because.length > 0
-      ? words.takesUp(node, words.client(client), operationWords(mission, operation))
-      : (hop === 0 ? words.asks : words.asksAgain)(words.client(client), node, operationWords(mission, operation))
+      ? t.takesUp(node, t.client(client), describeOperation(mission, operation))
+      : (hop === 0 ? t.asks : t.asksAgain)(t.client(client), node, describeOperation(mission, operation))
 
   function general(fact: Fact, mission: Mission): string {
     switch (fact.kind) {
       case 'asked':
-        return words.waits(words.client(fact.customer), fact.to, operationWords(mission, fact.operation))
+        return t.waits(t.client(fact.customer), fact.to, describeOperation(mission, fact.operation))
       case 'requested':
         return requested(fact, mission)
       case 'unreached':
-        return words.unreached(words.client(fact.customer), fact.to)
+        return t.unreached(t.client(fact.customer), fact.to)
       case 'sent':
-        return words.sends(fact.node, messageName(mission, fact.body), fact.to)
+        return t.sends(fact.node, messageName(mission, fact.body), fact.to)
       case 'delivered':
-        return words.reaches(messageName(mission, fact.body), fact.from, fact.node)
+        return t.reaches(messageName(mission, fact.body), fact.from, fact.node)
       case 'lost':
-        return words.message(fact.from, fact.to, words.lost[fact.reason])
+        return t.message(fact.from, fact.to, t.lost[fact.reason])
       case 'acted':
-        return words.decides(fact.node, fact.action.kind.replaceAll('-', ' '))
+        return t.decides(fact.node, fact.action.kind.replaceAll('-', ' '))
       case 'chosen':
-        return words.chosen(fact.node, fact.by, chosenWords(fact.values, mission))
+        return t.chosen(fact.node, fact.by, formatParameters(fact.values, mission))
       case 'refused':
-        return words.refused(fact.node, refusing.refusalWords(fact.reason, mission))
+        return t.refused(fact.node, refusing.describeRefusal(fact.reason, mission))
       case 'stored':
-        return words.stored(fact.node)
+        return t.stored(fact.node)
       case 'timer':
-        return words.timer(fact.node, fact.name.replaceAll('-', ' '))
+        return t.timer(fact.node, fact.name.replaceAll('-', ' '))
       case 'replied':
-        return words.answers(
-          fact.node,
-          words.client(fact.customer),
-          words.seconds(fact.tookMs),
-          mission.tellReply(fact.reply),
-        )
+        return t.answers(fact.node, t.client(fact.customer), t.seconds(fact.tookMs), mission.tellReply(fact.reply))
       case 'redirected':
-        return words.redirects(fact.node, words.client(fact.customer), fact.to)
+        return t.redirects(fact.node, t.client(fact.customer), fact.to)
       case 'expired':
-        return words.givesUp(words.client(fact.customer), fact.node)
+        return t.givesUp(t.client(fact.customer), fact.node)
       case 'held':
-        return words.message(fact.from, fact.to, words.held[fact.why])
+        return t.message(fact.from, fact.to, t.held[fact.why])
       case 'caught':
-        return words.message(fact.from, fact.to, words.caught[fact.how])
+        return t.message(fact.from, fact.to, t.caught[fact.how])
       case 'released':
-        return words.message(fact.from, fact.to, words.goesOn)
+        return t.message(fact.from, fact.to, t.goesOn)
       case 'clock-bent':
         return fact.byMs === 0
-          ? words.drifts(fact.node, fact.driftPpm / 1_000)
-          : words.jumps(fact.node, fact.byMs < 0, words.seconds(Math.abs(fact.byMs)))
+          ? t.drifts(fact.node, fact.driftPpm / 1_000)
+          : t.jumps(fact.node, fact.byMs < 0, t.seconds(Math.abs(fact.byMs)))
       case 'crashed':
-        return words.crashes(fact.node, fact.lostWrite)
+        return t.crashes(fact.node, fact.lostWrite)
       case 'restarted':
-        return words.back(fact.node)
+        return t.back(fact.node)
       case 'paused':
-        return words.stands(fact.node)
+        return t.stands(fact.node)
       case 'resumed':
-        return words.resumes(fact.node, words.seconds(fact.pausedMs), fact.heldCount)
+        return t.resumes(fact.node, t.seconds(fact.pausedMs), fact.heldCount)
       case 'fault-started':
         return faultSentence(fact.type, fact.params)
       case 'fault-turned':
-        return words.faultTurns(faultTitle(fact.type), fact.phase % 2 === 0)
+        return t.faultTurns(faultTitle(fact.type), fact.phase % 2 === 0)
       case 'fault-ended':
-        return words.faultEnds(faultTitle(fact.type), fact.healed)
+        return t.faultEnds(faultTitle(fact.type), fact.healed)
       case 'fault-refused':
-        return words.faultRefused(refusing.faultRefusalWords(fact.reason, registry))
+        return t.faultRefused(refusing.describeFaultRefusal(fact.reason, registry))
       case 'seat-changed':
-        return words.plays(fact.node, fact.playedBy === 'bot')
+        return t.plays(fact.node, fact.playedBy === 'bot')
       case 'level-changed':
-        return words.level(fact.node, fact.level)
+        return t.level(fact.node, fact.level)
       case 'breached':
         return describeViolation(fact, mission)
       case 'ended':
-        return words.ends
+        return t.ends
       default:
         return unreachable(fact)
     }
@@ -211,9 +205,9 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
   return {
     faultTitle,
     describeViolation,
-    factWords(fact, mission, violation) {
+    describeFact(fact, mission, violation) {
       const said = mission.tellFact?.(fact, violation) ?? general(fact, mission)
-      return fact.kind === 'delivered' && fact.copy > 0 ? `${said} ${words.secondCopy}` : said
+      return fact.kind === 'delivered' && fact.copy > 0 ? `${said} ${t.secondCopy}` : said
     },
   }
 }
@@ -223,4 +217,4 @@ export function tellingIn(words: FactCatalogue, registry: FaultRegistry, refusin
  *
  * @public The client loads this module as a whole, which knip cannot follow.
  */
-export const { factWords, describeViolation, faultTitle } = tellingIn(english, faults, refusals)
+export const { describeFact, describeViolation, faultTitle } = tellingIn(english, faults, refusals)

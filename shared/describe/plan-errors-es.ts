@@ -1,14 +1,14 @@
 import { inSpanish } from '../faults/spanish.ts'
 import type { PlanError } from '../chaos/plan-errors.ts'
-import type { PlanErrorWords } from './plan-errors.ts'
+import type { PlanErrorText } from './plan-errors.ts'
 import { sentenceIn } from './refusals.ts'
-import { faultRefusalWords, spanish as refusals } from './refusals-es.ts'
+import { describeFaultRefusal, spanish as refusals } from './refusals-es.ts'
 
-const expected: PlanErrorWords['expected'] = {
+const expected: PlanErrorText['expected'] = {
   ...refusals.expected,
   'whole-or-null': range => `${refusals.expected.whole({ ...range, code: 'whole' })}, o null`,
   'one-of-or-null': ({ options }) => `ser uno de ${options.join(', ')}, o null`,
-  'node-or-word': ({ words }) => `ser un nodo o uno de ${words.join(', ')}`,
+  'node-or-word': ({ selectors }) => `ser un nodo o uno de ${selectors.join(', ')}`,
   'other-step': ({ names }) =>
     names.length === 0 ? 'ser otro paso, y no hay ninguno' : `ser otro paso, uno de ${names.join(', ')}`,
   milestone: ({ names }) =>
@@ -32,14 +32,14 @@ const expected: PlanErrorWords['expected'] = {
   'plain-values': () => 'ser un valor simple o una lista de ellos',
 }
 
-const found: PlanErrorWords['found'] = {
+const found: PlanErrorText['found'] = {
   value: ({ text }) => text,
   list: ({ length }) => `una lista de ${length}`,
   object: () => 'un objeto',
   something: () => 'eso',
 }
 
-const spanish: PlanErrorWords = {
+const spanish: PlanErrorText = {
   expected,
   found,
   errors: {
@@ -57,9 +57,9 @@ const spanish: PlanErrorWords = {
       `${path}: estos pasos se esperan unos a otros, así que no empieza ninguno: ${names.join(' > ')}.`,
     'must-be': ({ path, expected: what, found: one }) =>
       `${path === '' ? 'El plan' : path} tiene que ${sentenceIn(expected, what)}${one.code === 'nothing' ? '; falta' : `, no ${sentenceIn(found, one)}`}.`,
-    refused: ({ path, refusal }) => `${path}: ${faultRefusalWords(refusal, inSpanish)}`,
+    refused: ({ path, refusal }) => `${path}: ${describeFaultRefusal(refusal, inSpanish)}`,
   },
 }
 
 /** Formats a fault plan error in Spanish. */
-export const planErrorWords = (error: PlanError): string => sentenceIn(spanish.errors, error) ?? ''
+export const formatPlanError = (error: PlanError): string => sentenceIn(spanish.errors, error) ?? ''

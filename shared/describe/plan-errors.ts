@@ -1,22 +1,22 @@
 import { faults } from '../faults/index.ts'
 import type { Found, PlanError, PlanExpected } from '../chaos/plan-errors.ts'
 import type { FaultRefusal, Sentences } from '../sim/model/refusals.ts'
-import { english as refusals, faultRefusalWords, sentenceIn } from './refusals.ts'
+import { english as refusals, describeFaultRefusal, sentenceIn } from './refusals.ts'
 
 /** Formats the validation errors of fault plans. */
 
 /** The text of fault plan errors in one language. A missing error code is a compile error. */
-export interface PlanErrorWords {
+export interface PlanErrorText {
   expected: Sentences<PlanExpected>
   found: Sentences<Exclude<Found, { code: 'nothing' }>>
   errors: Sentences<PlanError>
 }
 
-const expected: PlanErrorWords['expected'] = {
+const expected: PlanErrorText['expected'] = {
   ...refusals.expected,
   'whole-or-null': range => `${refusals.expected.whole({ ...range, code: 'whole' })}, or null`,
   'one-of-or-null': ({ options }) => `be one of ${options.join(', ')}, or null`,
-  'node-or-word': ({ words }) => `be a node or one of ${words.join(', ')}`,
+  'node-or-word': ({ selectors }) => `be a node or one of ${selectors.join(', ')}`,
   'other-step': ({ names }) =>
     names.length === 0 ? 'be another step, and there is none' : `be another step, one of ${names.join(', ')}`,
   milestone: ({ names }) =>
@@ -40,7 +40,7 @@ const expected: PlanErrorWords['expected'] = {
   'plain-values': () => 'be a plain value or a list of them',
 }
 
-const found: PlanErrorWords['found'] = {
+const found: PlanErrorText['found'] = {
   value: ({ text }) => text,
   list: ({ length }) => `a list of ${length}`,
   object: () => 'an object',
@@ -48,9 +48,9 @@ const found: PlanErrorWords['found'] = {
 }
 
 /** Describes the requirement on a field, as a phrase that follows "must". */
-export const expectedWords = (what: PlanExpected): string => sentenceIn(expected, what) ?? ''
+export const formatExpectation = (what: PlanExpected): string => sentenceIn(expected, what) ?? ''
 
-const english: PlanErrorWords = {
+const english: PlanErrorText = {
   expected,
   found,
   errors: {
@@ -66,10 +66,10 @@ const english: PlanErrorWords = {
     'same-name': ({ path, other, name }) => `${path}: ${other} is named ${JSON.stringify(name)} already.`,
     circle: ({ path, names }) => `${path}: these steps wait for each other, so none begins: ${names.join(' > ')}.`,
     'must-be': ({ path, expected: what, found: one }) =>
-      `${path === '' ? 'The plan' : path} must ${expectedWords(what)}${one.code === 'nothing' ? '; it is missing' : `, not ${sentenceIn(found, one)}`}.`,
-    refused: ({ path, refusal }) => `${path}: ${faultRefusalWords(refusal satisfies FaultRefusal, faults)}`,
+      `${path === '' ? 'The plan' : path} must ${formatExpectation(what)}${one.code === 'nothing' ? '; it is missing' : `, not ${sentenceIn(found, one)}`}.`,
+    refused: ({ path, refusal }) => `${path}: ${describeFaultRefusal(refusal satisfies FaultRefusal, faults)}`,
   },
 }
 
 /** Formats a fault plan error in English. An error about a field begins with the field's path. */
-export const planErrorWords = (error: PlanError): string => sentenceIn(english.errors, error) ?? ''
+export const formatPlanError = (error: PlanError): string => sentenceIn(english.errors, error) ?? ''

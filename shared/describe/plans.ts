@@ -8,7 +8,7 @@ import { capital, inSeconds } from '../i18n/format.ts'
 /** Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved. */
 
 /** The description of each node selector. */
-export const targetWords: { readonly [W in TargetWord]: string } = {
+export const SELECTOR_LABELS: { readonly [W in TargetWord]: string } = {
   leader: 'the leader',
   others: 'the others',
   all: 'all nodes',
@@ -27,7 +27,7 @@ export const targetWords: { readonly [W in TargetWord]: string } = {
   holder: 'the holder of the lock',
 }
 const told = (value: Json): Json =>
-  Array.isArray(value) ? (value as readonly Json[]).map(told) : isTargetWord(value) ? targetWords[value] : value
+  Array.isArray(value) ? (value as readonly Json[]).map(told) : isTargetWord(value) ? SELECTOR_LABELS[value] : value
 
 /** Describes a step, using the sentence that its fault type defines. */
 export function stepSentence(step: PlanStep): string {
@@ -41,7 +41,7 @@ export function stepSentence(step: PlanStep): string {
 }
 
 /** Describes the condition that a step waits for, e.g. `when somebody has led for 10 s`. */
-export function conditionWords(when: PlanCondition): string {
+export function describeCondition(when: PlanCondition): string {
   switch (when.kind) {
     case 'leader':
       return when.forMs === 0 ? 'when somebody leads' : `when somebody has led for ${inSeconds(when.forMs)} s`

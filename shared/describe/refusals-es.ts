@@ -1,10 +1,10 @@
 import { refusingIn, sentenceIn } from './refusals.ts'
-import type { RefusalWords } from './refusals.ts'
+import type { RefusalText } from './refusals.ts'
 
 /** Translations of units that are words and not symbols. */
 const units: { readonly [unit: string]: string } = { messages: 'mensajes' }
 
-const expected: RefusalWords['expected'] = {
+const expected: RefusalText['expected'] = {
   whole: ({ least: min, most: max, unit }) =>
     `ser un número entero de ${min} a ${max}${unit === '' ? '' : ` ${units[unit] ?? unit}`}`,
   'one-of': ({ options }) => `ser uno de ${options.join(', ')}`,
@@ -16,7 +16,7 @@ const expected: RefusalWords['expected'] = {
 }
 
 /** The Spanish text for rejected actions and faults. */
-export const spanish: RefusalWords = {
+export const spanish: RefusalText = {
   expected,
   refusals: {
     crashed: () => 'Tu nodo ha caído. Vuelve solo.',
@@ -41,4 +41,4 @@ export const spanish: RefusalWords = {
   unknown: code => `No se puede hacer (${code}).`,
 }
 
-export const { refusalWords, faultRefusalWords } = refusingIn(spanish)
+export const { describeRefusal, describeFaultRefusal } = refusingIn(spanish)

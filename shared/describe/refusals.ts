@@ -9,7 +9,7 @@ import type { Mission } from '../sim/model/scenario.ts'
  */
 
 /** The text of rejections in one language. A missing code is a compile error. */
-export interface RefusalWords {
+export interface RefusalText {
   /** Requirements on a value, as phrases that follow "must". */
   expected: Sentences<Expected>
   refusals: Sentences<ActionRefusal | Exclude<FaultRefusal, { code: 'invalid' }>>
@@ -17,7 +17,7 @@ export interface RefusalWords {
   unknown(code: string): string
 }
 
-const expected: RefusalWords['expected'] = {
+const expected: RefusalText['expected'] = {
   whole: ({ least: min, most: max, unit }) => `be a whole number from ${min} to ${max}${unit === '' ? '' : ` ${unit}`}`,
   'one-of': ({ options }) => `be one of ${options.join(', ')}`,
   letter: ({ kinds }) => `be a message of kind ${kinds.join(' or ')}`,
@@ -26,7 +26,7 @@ const expected: RefusalWords['expected'] = {
   nodes: ({ nodes, proper }) => `list some${proper ? ', not all,' : ''} of the nodes ${nodes.join(', ')}, each once`,
 }
 
-export const english: RefusalWords = {
+export const english: RefusalText = {
   expected,
   refusals: {
     crashed: () => 'Your node has crashed. It comes back by itself.',
@@ -65,28 +65,26 @@ export interface Refusing {
    * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
    * text.
    */
-  refusalWords(refusal: Refusal | Sentence, mission: Pick<Mission, 'refusals'> | null): string
+  describeRefusal(refusal: Refusal | Sentence, mission: Pick<Mission, 'refusals'> | null): string
   /** Formats a rejected fault or a generic action rejection. `registry` must be in the same language. */
-  faultRefusalWords(refusal: FaultRefusal | ActionRefusal | Sentence, registry: FaultRegistry): string
+  describeFaultRefusal(refusal: FaultRefusal | ActionRefusal | Sentence, registry: FaultRegistry): string
 }
 
 /** Creates the formatters for a catalogue. */
-export function refusingIn(words: RefusalWords): Refusing {
+export function refusingIn(t: RefusalText): Refusing {
   return {
-    refusalWords: (refusal, mission) =>
+    describeRefusal: (refusal, mission) =>
       typeof refusal === 'string'
         ? refusal
-        : (sentenceIn(mission?.refusals ?? {}, refusal) ??
-          sentenceIn(words.refusals, refusal) ??
-          words.unknown(refusal.code)),
-    faultRefusalWords(refusal, registry) {
+        : (sentenceIn(mission?.refusals ?? {}, refusal) ?? sentenceIn(t.refusals, refusal) ?? t.unknown(refusal.code)),
+    describeFaultRefusal(refusal, registry) {
       if (typeof refusal === 'string') return refusal
-      if (refusal.code !== 'invalid') return sentenceIn(words.refusals, refusal) ?? words.unknown(refusal.code)
+      if (refusal.code !== 'invalid') return sentenceIn(t.refusals, refusal) ?? t.unknown(refusal.code)
       const { why } = refusal
       const fault = Object.values(registry).find(({ invalid }) => Object.hasOwn(invalid?.sentences ?? {}, why))
-      return fault?.invalid?.sentences[why] ?? words.unknown(why)
+      return fault?.invalid?.sentences[why] ?? t.unknown(why)
     },
   }
 }
 
-export const { refusalWords, faultRefusalWords } = refusingIn(english)
+export const { describeRefusal, describeFaultRefusal } = refusingIn(english)

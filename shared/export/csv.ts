@@ -1,4 +1,4 @@
-import { factWords } from '../describe/facts.ts'
+import { describeFact } from '../describe/facts.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import { clockText } from '../i18n/format.ts'
@@ -28,7 +28,7 @@ const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect
   message: fact => ('message' in fact ? fact.message : null),
   request: fact => ('request' in fact ? fact.request : null),
   customer: fact => ('customer' in fact ? fact.customer + 1 : null),
-  words: (fact, mission) => factWords(fact, mission),
+  words: (fact, mission) => describeFact(fact, mission),
   before: ({ before }) => before.join(' '),
   because: ({ because }) => because.join(' '),
 }

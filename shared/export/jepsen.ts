@@ -25,7 +25,7 @@ export const jepsen: Format = {
     if (history !== undefined) {
       const keys = keysOf(round, history)
       if (choice.key !== null && !keys.includes(choice.key))
-        return { ok: false, error: `Nobody asked for ${JSON.stringify(choice.key)}; ${keyWords(keys)}.` }
+        return { ok: false, error: `Nobody asked for ${JSON.stringify(choice.key)}; ${describeKeys(keys)}.` }
       const reading = objectReading(history, keys, choice)
       return reading === null
         ? {
@@ -164,7 +164,7 @@ function keysOf({ facts }: Round, spec: HistorySpec<Shape>): (string | null)[] {
 /** Maximum number of keys listed in an error message. */
 const KEYS_NAMED_MAX = 20
 
-function keyWords(keys: readonly (string | null)[]): string {
+function describeKeys(keys: readonly (string | null)[]): string {
   const named = keys.filter(key => key !== null)
   if (named.length === 0) return 'there are no keys in this round'
   const more = named.length - KEYS_NAMED_MAX

@@ -1,4 +1,4 @@
-import { factWords } from '../describe/facts.ts'
+import { describeFact } from '../describe/facts.ts'
 import { clockText } from '../i18n/format.ts'
 import { onOneLine, partsOf, plainJson } from './format.ts'
 import type { Format, Round } from './format.ts'
@@ -29,10 +29,10 @@ function* shivizLines({ facts, mission, header }: Round): Generator<string, void
   for (const fact of facts) {
     if (fact.node === null) continue
     // Replace braces, which ShiViz could mistake for a vector clock.
-    const words = onOneLine(factWords(fact, mission)).replaceAll('{', '(').replaceAll('}', ')')
+    const description = onOneLine(describeFact(fact, mission)).replaceAll('{', '(').replaceAll('}', ')')
     const clock = clocks.of(fact.n)
     const known = header.nodes.flatMap((node, seat) => ((clock[seat] ?? 0) === 0 ? [] : [[node, clock[seat]] as const]))
-    yield `${clockText(fact.atMs, 'mm:ss.ttt')} ${words} Fact ${fact.n}.`
+    yield `${clockText(fact.atMs, 'mm:ss.ttt')} ${description} Fact ${fact.n}.`
     yield `${fact.node} ${plainJson(Object.fromEntries(known))}`
   }
 }

@@ -29,7 +29,7 @@ function isMonth(word: string): boolean {
  * `1e5`, `Julio 2`, `true`. Formulas are escaped separately by `csvChunks`.
  */
 export function typedText(text: string): string {
-  const words = text.toLowerCase().match(/\p{L}+/gu) ?? []
-  const isValue = /\d/.test(text) && words.every(word => IN_VALUES.includes(word) || isMonth(word))
+  const tokens = text.toLowerCase().match(/\p{L}+/gu) ?? []
+  const isValue = /\d/.test(text) && tokens.every(word => IN_VALUES.includes(word) || isMonth(word))
   return isValue || TRUTH.test(text) ? `'${text}` : text
 }

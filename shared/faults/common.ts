@@ -14,7 +14,7 @@ export const someNodes = { nodes: { type: 'nodes', label: 'Nodes', proper: false
 /** Preset parameters for all links, in both directions. */
 export const everyLink = { from: ['all'], to: ['all'] } as const
 /** Preset parameters for the leader's outgoing links. */
-export const leadersWords = { from: ['leader'], to: ['others'] } as const
+export const LEADER_LINKS = { from: ['leader'], to: ['others'] } as const
 
 const list = (value: unknown): readonly NodeId[] => (Array.isArray(value) ? (value as NodeId[]) : [])
 
@@ -33,12 +33,12 @@ export const invalid = <const Why extends string>(
 ): Invalid<Why> => ({ sentences, check })
 
 /** Formats a parameter that lists nodes: `A`, `A and B`, `A, B and C`. */
-export const inWords = (value: unknown): string => and(list(value))
+export const formatNodes = (value: unknown): string => and(list(value))
 
 /** Formats the affected links: `from A and B to C`, or `between A and B` if both ends are the same. */
-export function wayInWords(params: FaultParams): string {
-  const from = inWords(params['from'])
-  const to = inWords(params['to'])
+export function formatLinks(params: FaultParams): string {
+  const from = formatNodes(params['from'])
+  const to = formatNodes(params['to'])
   return from === to ? `between ${from}` : `from ${from} to ${to}`
 }
 

@@ -2,10 +2,10 @@ import type { Fault, FaultField, FaultRegistry } from '../sim/model/fault.ts'
 import { faults } from './index.ts'
 import type { FaultId } from './index.ts'
 import { spanish } from './words/es.ts'
-import type { FaultWords } from './words/fault-words.ts'
+import type { FaultText } from './words/fault-words.ts'
 
 /** Returns the field with its label, unit and option names translated. The accepted values do not change. */
-function fieldIn(field: FaultField, label: string, { options, units }: FaultWords): FaultField {
+function fieldIn(field: FaultField, label: string, { options, units }: FaultText): FaultField {
   switch (field.type) {
     case 'integer':
       return { ...field, label, unit: units?.[field.unit] ?? field.unit }
@@ -18,23 +18,21 @@ function fieldIn(field: FaultField, label: string, { options, units }: FaultWord
 }
 
 /** Returns the fault with its text translated. */
-function faultIn(fault: Fault, words: FaultWords): Fault {
+function faultIn(fault: Fault, t: FaultText): Fault {
   const { invalid } = fault
   return {
     ...fault,
-    title: words.title,
-    composes: words.composes,
-    sentence: params => words.sentence(params),
+    title: t.title,
+    composes: t.composes,
+    sentence: params => t.sentence(params),
     fields: Object.fromEntries(
-      Object.entries(fault.fields).map(([name, field]) => [name, fieldIn(field, words.fields[name] ?? name, words)]),
+      Object.entries(fault.fields).map(([name, field]) => [name, fieldIn(field, t.fields[name] ?? name, t)]),
     ),
     presets: fault.presets.map((preset, at) => {
-      const [title = preset.title, unled = preset.unled] = [words.presets[at] ?? []].flat()
+      const [title = preset.title, unled = preset.unled] = [t.presets[at] ?? []].flat()
       return { ...preset, title, ...(unled === undefined ? {} : { unled }) }
     }),
-    ...(invalid === undefined || words.invalid === undefined
-      ? {}
-      : { invalid: { ...invalid, sentences: words.invalid } }),
+    ...(invalid === undefined || t.invalid === undefined ? {} : { invalid: { ...invalid, sentences: t.invalid } }),
   }
 }
 

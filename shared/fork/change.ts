@@ -1,5 +1,5 @@
 import { faults } from '../faults/index.ts'
-import { faultRefusalWords } from '../describe/refusals.ts'
+import { describeFaultRefusal } from '../describe/refusals.ts'
 import { inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import { wrongBelief } from '../sim/create.ts'
@@ -63,7 +63,7 @@ function wrongChange(
       if (fault === undefined) return `There is no fault ${type}.`
       if (inputs.some(one => one.kind === 'fault' && one.id === id)) return `There is a fault ${id} already.`
       const refusal = wrongStart(fault, params, durationMs, nodes, mission)
-      return refusal === null ? null : faultRefusalWords(refusal, faults)
+      return refusal === null ? null : describeFaultRefusal(refusal, faults)
     }
     case 'withdraw':
     case 'decide': {

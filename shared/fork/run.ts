@@ -91,11 +91,15 @@ export const recordingOf = ({ header, endMs }: Origin, { inputs }: Forked): Reco
  * Returns a replayed fork as a recording to save. Its header marks it as a fork, and its last entry is the digest that
  * a replay must reproduce. `description` lists the changes.
  */
-export function savedFork({ recording, facts, digest, endMs }: Replayed, fromMs: SimMs, words: string): Recording {
+export function savedFork(
+  { recording, facts, digest, endMs }: Replayed,
+  fromMs: SimMs,
+  description: string,
+): Recording {
   const inputs = recording.entries.filter(entry => entry.t === 'input')
   const last: Entry[] = facts.length === 0 ? [] : [{ t: 'digest', fact: facts.length - 1, digest }]
   return {
-    header: { ...recording.header, whatIf: { fromMs, words: words.slice(0, TEXT_LENGTH_MAX) } },
+    header: { ...recording.header, whatIf: { fromMs, words: description.slice(0, TEXT_LENGTH_MAX) } },
     entries: [...inputs, { t: 'watermark', toMs: endMs }, ...last],
   }
 }

@@ -22,7 +22,7 @@ const did = ({ client, f, arg, result, status, atMs: [call, ret] }: Did): string
 
 /** The claim `linearizable` in Spanish, for missions whose objects are registers. */
 export const linearizableInSpanish: InvariantText = {
-  words: 'Cada operación parece suceder en un solo momento, entre su petición y su respuesta.',
+  statement: 'Cada operación parece suceder en un solo momento, entre su petición y su respuesta.',
   prevention: 'Responde solo cuando quien lea después no pueda ver algo más antiguo.',
   sentence: v =>
     `Ningún orden explica lo que pasó con ${v['object'] === '' ? 'el objeto' : v['object']}: ${(v['operations'] as unknown as Did[]).map(did).join(', ')}.`,

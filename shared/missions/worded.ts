@@ -30,7 +30,7 @@ export function wordedIn<S extends Shape>(
     rules: each(rules, (id, part) => ({ sentence: words.rules[id] ?? part.sentence })),
     invariants: each(invariants, (id, part) => {
       const said = words.invariants[id] ?? part
-      return { words: said.words, prevention: said.prevention, sentence: values => said.sentence(values) }
+      return { statement: said.statement, prevention: said.prevention, sentence: values => said.sentence(values) }
     }),
     metrics: each(metrics, (id, part) => ({ title: words.metrics[id] ?? part.title })),
     misconceptions: each(misconceptions, (id, part) => ({ idea: words.ideas[id] ?? part.idea })),

@@ -12,7 +12,7 @@ import type { Entry } from './format.ts'
  * with numbers, which are consistent across all recordings passed to the same function. Entries without free text are
  * returned unchanged.
  */
-export function withoutTypedWords(): (entry: Entry) => Entry {
+export function createAnonymiser(): (entry: Entry) => Entry {
   const answers = new Map<number, string[]>()
   return entry => {
     if (entry.t !== 'input') return entry

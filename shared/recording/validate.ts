@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import { faults } from '../faults/index.ts'
 import { expectedBy, plainValues, planParts } from '../chaos/plan-schema.ts'
-import { expectedWords } from '../describe/plan-errors.ts'
+import { formatExpectation } from '../describe/plan-errors.ts'
 import { RECORDING_FORMAT, TEXT_LENGTH_MAX } from './format.ts'
 import type { Header } from './format.ts'
 import { scenarios } from '../missions/index.ts'
@@ -72,7 +72,7 @@ const header = z.strictObject({
   nodes: z.array(z.string().max(2)).max(NODES_MAX),
   cluster: shortText,
   round: z.int().min(0),
-  whatIf: z.strictObject({ fromMs: atMs, words: shortText }).exactOptional(),
+  whatIf: z.strictObject({ fromMs: atMs, description: shortText }).exactOptional(),
 })
 
 const input = z.discriminatedUnion('kind', [
@@ -151,7 +151,7 @@ function firstWrong(error: z.ZodError): string {
   if (issue === undefined) return 'not of the expected shape'
   const where = issue.path.map(String).join('.')
   const expected = expectedBy(issue.message)
-  if (expected !== null) return `${where} must ${expectedWords(expected)}`
+  if (expected !== null) return `${where} must ${formatExpectation(expected)}`
   const what = issue.message
     .replace(/^(Invalid input|Too big|Too small|Invalid string|Invalid option|Unrecognized key): ?/, '')
     .slice(0, 200)

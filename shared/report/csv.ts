@@ -7,7 +7,7 @@ import type { Line } from './lines.ts'
 import { isStudents, namedSeats } from './names.ts'
 import type { Named } from './names.ts'
 import type { MissionMetric } from './report.ts'
-import type { ReportWords } from './words.ts'
+import type { ReportText } from './words.ts'
 
 /**
  * Exports reports as CSV, one table per file, with a row for each cluster, node or violation. Values are plain numbers,
@@ -24,13 +24,13 @@ export function reportCsv(
   table: ReportTable,
   all: readonly Named[],
   title: string,
-  words: ReportWords,
+  t: ReportText,
   dialect: Dialect,
 ): Iterable<string> {
   const rows = {
-    clusters: () => clusterRows(all, title, words),
-    seats: () => seatRows(all, words),
-    breaches: () => violationRows(all, words, dialect),
+    clusters: () => clusterRows(all, title, t),
+    seats: () => seatRows(all, t),
+    breaches: () => violationRows(all, t, dialect),
   }
   return csvParts(rows[table](), dialect)
 }
@@ -41,29 +41,29 @@ const withUnit = (label: string, unit: Line['unit']): string => (unit === 'count
 /** Rounds to two decimals. */
 const plain = (value: number | null): number | null => (value === null ? null : Math.round(value * 100) / 100)
 const cells = (lines: readonly Line[]): (number | null)[] => lines.map(({ value }) => plain(value))
-const missionHead = ({ title, unit }: MissionMetric, words: ReportWords): string[] => [
+const missionHead = ({ title, unit }: MissionMetric, t: ReportText): string[] => [
   withUnit(title, unit),
-  `${title}: ${words.head.met}/${words.head.missed}`,
+  `${title}: ${t.head.met}/${t.head.missed}`,
 ]
-const metWord = ({ met }: MissionMetric, { head }: ReportWords): string | null =>
+const metWord = ({ met }: MissionMetric, { head }: ReportText): string | null =>
   met === null ? null : met ? head.met : head.missed
 
-function clusterRows(all: readonly Named[], title: string, words: ReportWords): Row[] {
-  const { head } = words
+function clusterRows(all: readonly Named[], title: string, t: ReportText): Row[] {
+  const { head } = t
   const reports = all.map(({ report }) => report)
   const first = reports[0]
   if (first === undefined) return []
-  const metricLines = (of: readonly Named['report'][]): Line[] => metricGroups(of, words).flatMap(group => group.lines)
+  const metricLines = (of: readonly Named['report'][]): Line[] => metricGroups(of, t).flatMap(group => group.lines)
   return [
     [
       head.cluster,
       head.mission,
       head.round,
       head.seed,
-      words.seats.level,
+      t.seats.level,
       withUnit(head.length, 'ms'),
       ...metricLines([first]).map(({ label, unit }) => withUnit(label, unit)),
-      ...first.missionMetrics.flatMap(one => missionHead(one, words)),
+      ...first.missionMetrics.flatMap(one => missionHead(one, t)),
     ],
     ...reports.map(report => [
       report.cluster,
@@ -73,18 +73,18 @@ function clusterRows(all: readonly Named[], title: string, words: ReportWords): 
       report.level,
       report.endMs,
       ...cells(metricLines([report])),
-      ...report.missionMetrics.flatMap(one => [plain(one.value), metWord(one, words)]),
+      ...report.missionMetrics.flatMap(one => [plain(one.value), metWord(one, t)]),
     ]),
     ...(reports.length > 1
-      ? [[words.wholeClass, title, first.round, null, first.level, null, ...cells(metricLines(reports))]]
+      ? [[t.wholeClass, title, first.round, null, first.level, null, ...cells(metricLines(reports))]]
       : []),
   ]
 }
 
-function seatRows(all: readonly Named[], words: ReportWords): Row[] {
+function seatRows(all: readonly Named[], t: ReportText): Row[] {
   const rows = all.flatMap(named => namedSeats(named).map(one => ({ report: named.report, ...one })))
   const hasNames = rows.some(({ name }) => name !== null)
-  const { head, seats } = words
+  const { head, seats } = t
   const first = rows[0]
   if (first === undefined) return []
   return [
@@ -95,22 +95,22 @@ function seatRows(all: readonly Named[], words: ReportWords): Row[] {
       seats.playedBy,
       seats.level,
       seats.believed,
-      ...seatLines(first.seat, first.report, words).map(({ label, unit }) => withUnit(label, unit)),
+      ...seatLines(first.seat, first.report, t).map(({ label, unit }) => withUnit(label, unit)),
     ],
     ...rows.map(({ report, seat, name }) => [
       report.cluster,
       seat.node,
       ...(hasNames ? [name === null ? null : typedText(name)] : []),
-      words.playedBy[seat.playedBy],
+      t.playedBy[seat.playedBy],
       seat.level,
       seat.belief,
-      ...cells(seatLines(seat, report, words)),
+      ...cells(seatLines(seat, report, t)),
     ]),
   ]
 }
 
-function violationRows(all: readonly Named[], words: ReportWords, { point }: Dialect): Row[] {
-  const { head } = words
+function violationRows(all: readonly Named[], t: ReportText, { point }: Dialect): Row[] {
+  const { head } = t
   const hasParts = !all.some(isStudents)
   return [
     [
@@ -129,7 +129,7 @@ function violationRows(all: readonly Named[], words: ReportWords, { point }: Dia
         clockText(violation.atMs).replace('.', point),
         violation.atMs,
         violation.invariant,
-        words.severities[violation.severity],
+        t.severities[violation.severity],
         violation.sentence,
         violation.prevention,
         ...(hasParts

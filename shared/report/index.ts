@@ -22,7 +22,7 @@ import { watchSkew } from './skew.ts'
 const FACTS_PER_SLICE = 2_000
 
 /** Formats violations. The default is English. */
-type Words = Pick<Telling, 'describeViolation'>
+type ViolationFormatter = Pick<Telling, 'describeViolation'>
 
 /**
  * Builds the report of a replayed round incrementally. `missionMetrics` must be localised to the report's language. A replay
@@ -31,7 +31,7 @@ type Words = Pick<Telling, 'describeViolation'>
 export function* reportSteps(
   replayed: Replayed,
   mission: Mission,
-  words: Words = { describeViolation },
+  formatter: ViolationFormatter = { describeViolation },
 ): Generator<void, Report, void> {
   const { recording, facts, endMs, fromCache } = replayed
   const { header } = recording
@@ -101,7 +101,7 @@ export function* reportSteps(
       invariant: violation.claim,
       severity: violation.severity,
       witness: violation.because,
-      sentence: words.describeViolation(violation, mission),
+      sentence: formatter.describeViolation(violation, mission),
       prevention: mission.invariants[violation.claim]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
@@ -129,5 +129,5 @@ export function* reportSteps(
 }
 
 /** Builds the report synchronously. */
-export const reportOf = (replayed: Replayed, mission: Mission, words?: Words): Report =>
-  runThrough(reportSteps(replayed, mission, words))
+export const reportOf = (replayed: Replayed, mission: Mission, formatter?: ViolationFormatter): Report =>
+  runThrough(reportSteps(replayed, mission, formatter))

@@ -3,7 +3,7 @@ import { inTimePercent } from '../analysis/score.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import { classOf } from './class.ts'
 import type { Report, SeatReport } from './report.ts'
-import type { ReportWords } from './words.ts'
+import type { ReportText } from './words.ts'
 import { secondsText } from '../i18n/format.ts'
 
 /**
@@ -39,24 +39,24 @@ export function qualityTogether(reports: readonly Report[]): { offered: number; 
 }
 
 /** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
-export function metricGroups(reports: readonly Report[], words: ReportWords): LineGroup[] {
+export function metricGroups(reports: readonly Report[], t: ReportText): LineGroup[] {
   const { clients, earned, errors, upShare, runningShare, leaderless, behind, queue, missedBeats, skewMs } =
     classOf(reports)
   const quality = qualityTogether(reports)
-  const { lines: names, why } = words
+  const { lines: names, why } = t
   const asked = clients === null ? why.noClients : why.nobodyAnswered
   const line = (
-    key: keyof ReportWords['lines'],
+    key: keyof ReportText['lines'],
     value: number | null,
     unit: Line['unit'] = 'count',
     reason: string = why.noClients,
   ): Line => ({ key, label: names[key], value, unit, why: value === null ? reason : null })
-  const group = (key: keyof ReportWords['groups'], lines: readonly Line[]): LineGroup => ({
+  const group = (key: keyof ReportText['groups'], lines: readonly Line[]): LineGroup => ({
     key,
-    title: words.groups[key],
+    title: t.groups[key],
     lines,
   })
-  const copies = (one: Line): Line => (behind === null ? one : { ...one, label: words.counted(one.label, behind.unit) })
+  const copies = (one: Line): Line => (behind === null ? one : { ...one, label: t.counted(one.label, behind.unit) })
   const unjudged = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
     ? why.factsOnly
     : why.noStudents
@@ -115,18 +115,18 @@ export function metricGroups(reports: readonly Report[], words: ReportWords): Li
 }
 
 /** Returns the numeric metrics of one seat of `report`. */
-export function seatLines(seat: SeatReport, report: Report, words: ReportWords): Line[] {
-  const { seats: names, why } = words
+export function seatLines(seat: SeatReport, report: Report, t: ReportText): Line[] {
+  const { seats: names, why } = t
   const { quality, behind } = seat
   const asked = report.metrics.clients !== null
   const line = (
-    key: keyof ReportWords['seats'],
+    key: keyof ReportText['seats'],
     value: number | null,
     unit: Line['unit'] = 'count',
     reason: string = why.noClients,
   ): Line => ({ key, label: names[key], value, unit, why: value === null ? reason : null })
   const unit = report.metrics.behind?.unit
-  const copies = (one: Line): Line => (unit === undefined ? one : { ...one, label: words.counted(one.label, unit) })
+  const copies = (one: Line): Line => (unit === undefined ? one : { ...one, label: t.counted(one.label, unit) })
   const unjudged = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
   const ifHasClients = (value: number): number | null => (asked ? value : null)
   const unanswered = asked ? why.answeredNobody : why.noClients

@@ -1,7 +1,7 @@
-import type { ReportWords } from './words.ts'
+import type { ReportText } from './words.ts'
 
 /** The Spanish labels of a report. */
-export const reportWords: ReportWords = {
+export const reportText: ReportText = {
   groups: {
     customers: 'Clientes',
     errors: 'Errores por causa',

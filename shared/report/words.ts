@@ -1,7 +1,7 @@
-import type { Words } from '../i18n/catalogue.ts'
+import type { Translation } from '../i18n/catalogue.ts'
 
 /** The English labels of a report. Other locales have the same shape. */
-export const reportWords = {
+export const reportText = {
   groups: {
     customers: 'Customers',
     errors: 'Errors by cause',
@@ -107,4 +107,4 @@ export const reportWords = {
   counted: (label: string, unit: string): string => `${label}, in ${unit}`,
   wholeClass: 'Whole class',
 }
-export type ReportWords = Words<typeof reportWords>
+export type ReportText = Translation<typeof reportText>

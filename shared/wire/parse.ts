@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { planErrorWords } from '../describe/plan-errors.ts'
+import { formatPlanError } from '../describe/plan-errors.ts'
 import { fewFields, FIELDS_MAX } from '../chaos/bounded-shapes.ts'
 import { readPlan } from '../chaos/validate-plan.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
@@ -32,7 +32,7 @@ export type Parsed<T> = { ok: true; value: T } | { ok: false; reason: string }
 const JSON_DEPTH_MAX = 6
 const TEXT_LENGTH_MAX = 200
 /** Maximum length of a validation error's detail. Fault plan errors are long, because they list all allowed values. */
-const WORDS_LENGTH_MAX = 480
+const ERROR_DETAIL_LENGTH_MAX = 480
 const seq = z.int().min(1).max(1_000_000_000)
 const cluster = z.int().min(0).max(99)
 const id = z.string().min(1).max(60)
@@ -56,7 +56,7 @@ const json = z.custom<Json>(value => isJson(value), 'must be plain JSON')
 const plan = z.unknown().transform((value, context): ChaosPlan => {
   const read = readPlan(value)
   if (read.ok) return read.plan
-  context.addIssue({ code: 'custom', message: planErrorWords(read.error) })
+  context.addIssue({ code: 'custom', message: formatPlanError(read.error) })
   return z.NEVER
 })
 
@@ -184,7 +184,7 @@ function sentenceOf(error: z.ZodError): string {
     issue === undefined || issue.path.length === 0
       ? 'The message'
       : `"${issue.path.map(String).join('.').slice(0, 60)}"`
-  return `${where} cannot be read: ${(issue?.message ?? 'not what was expected').slice(0, WORDS_LENGTH_MAX).replace(/\.$/, '')}.`
+  return `${where} cannot be read: ${(issue?.message ?? 'not what was expected').slice(0, ERROR_DETAIL_LENGTH_MAX).replace(/\.$/, '')}.`
 }
 
 function check<T>(schema: z.ZodType<T>, value: unknown): Parsed<T> {

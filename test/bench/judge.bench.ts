@@ -10,7 +10,7 @@ import { hashLoop, inTurn, jsonAsked, median, print, rateOf, short, timed } from
 
 const WARM_UPS = 3
 const RUNS = 9
-const HASHED_WORDS = 5_000_000
+const HASH_ITERATIONS = 5_000_000
 /** Below this share of a CPU, the results mostly reflect other load on the machine. */
 const PROCESSOR_SHARE_MIN = 0.85
 /** Performance targets. */
@@ -31,7 +31,7 @@ const operations = million()
 
 const runs = inTurn(
   {
-    reference: () => hashLoop(HASHED_WORDS),
+    reference: () => hashLoop(HASH_ITERATIONS),
     decided: () => decideAll(etcd),
     etcd: () => judgeAll(etcd),
     kv: () => judgeAll(kv === undefined ? [] : [kv]),
@@ -45,8 +45,8 @@ const runs = inTurn(
 )
 
 const reference = rateOf(runs.reference)
-const wordsPerCpuMs = rateOf(runs.reference, 'cpuMs').median / 1_000
-const processorShare = reference.median / 1_000 / wordsPerCpuMs
+const hashesPerCpuMs = rateOf(runs.reference, 'cpuMs').median / 1_000
+const processorShare = reference.median / 1_000 / hashesPerCpuMs
 const of = `${etcd.length} ${isOutside ? 'etcd histories' : 'histories made like those of etcd'}`
 const wholes = (
   [
@@ -70,7 +70,7 @@ const wholes = (
     minMs: Math.min(...ms),
     maxMs: Math.max(...ms),
     cpuMs,
-    hashedWords: cpuMs * wordsPerCpuMs,
+    hashEquivalent: cpuMs * hashesPerCpuMs,
   }
 })
 const alone = slowestAlone(known)
@@ -118,10 +118,10 @@ print(
     ok: limits.every(({ ok }) => ok),
   },
   ['whole histories', 'ms', 'least', 'most', 'CPU ms', 'hashed words'],
-  wholes.map(({ title, ms, minMs, maxMs, cpuMs, hashedWords }) => [
+  wholes.map(({ title, ms, minMs, maxMs, cpuMs, hashEquivalent }) => [
     title,
     ...[ms, minMs, maxMs, cpuMs].map(one => one.toFixed(1)),
-    short(hashedWords),
+    short(hashEquivalent),
   ]),
   [
     `Medians of ${RUNS} runs, one core. Reference: a hash loop of ${short(reference.median)} words a second.`,

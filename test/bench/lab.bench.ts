@@ -7,14 +7,14 @@ import { hashLoop, inTurn, jsonAsked, median, print } from './table.ts'
  * page's budget for computing and drawing is 100 ms.
  */
 const MS_MAX = 100
-const HASHED_WORDS = 20_000_000
+const HASH_ITERATIONS = 20_000_000
 const WARM_UPS = 3
 const RUNS = 11
 const json = jsonAsked(process.argv.slice(2))
 let moved = 0
 const runs = inTurn(
   {
-    reference: () => hashLoop(HASHED_WORDS),
+    reference: () => hashLoop(HASH_ITERATIONS),
     lesson: () => labOf({ ...LESSON, timeoutS: 0.3 + (moved++ % 80) / 100 }, 1).runs,
     fastest: () => labOf({ ...LESSON, intervalS: 0.05, timeoutS: 0.3 + (moved++ % 80) / 100 }, 1).runs,
   },
@@ -38,5 +38,5 @@ print(
     ['a beat every 0.05 s', `${metrics.fastestMs}`, `${MS_MAX}`],
     ['reference', `${metrics.referenceMs}`, '-'],
   ],
-  [`Ratio to ${HASHED_WORDS / 1_000_000} M words hashed: ${metrics.ratio}.`],
+  [`Ratio to ${HASH_ITERATIONS / 1_000_000} M words hashed: ${metrics.ratio}.`],
 )

@@ -22,7 +22,7 @@ const LIMITS = {
   shapeMs: 3_000,
   diagramFacts: 100_000,
 }
-const HASHED_WORDS = 20_000_000
+const HASH_ITERATIONS = 20_000_000
 /** A misconception for each mission, so that some futures have violations. */
 const RULES: { readonly [id: string]: string } = {
   heartbeat: 'impatient',
@@ -40,7 +40,7 @@ async function measure(json: boolean): Promise<void> {
   const browser = await launch()
   try {
     const url = `http://127.0.0.1:${await told<number>(child)}`
-    const reference = timed(() => hashLoop(HASHED_WORDS)).ms
+    const reference = timed(() => hashLoop(HASH_ITERATIONS)).ms
     const long = []
     const many = []
     for (const id of Object.keys(scenarios)) {

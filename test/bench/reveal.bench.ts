@@ -1,7 +1,7 @@
 import { missionsAsked } from './sim/missions-asked.ts'
 import { median, print, timed } from './table.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { captionOf, headlineOf, momentWords } from '#client/localized/reveal-words.ts'
+import { captionOf, headlineOf, describeMoment } from '#client/localized/reveal-words.ts'
 import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { isDoubtful } from '#shared/reveal/moments.ts'
@@ -29,7 +29,7 @@ function told(mission: Mission, seed: number, slips: number) {
   const moments = chiefMoments(debrief.moments)
   const text = [
     `${headlineOf(sight).join(' ')} ${captionOf(sight, debrief)}`,
-    ...moments.map(one => `  ${clockText(one.atMs, 'm:ss')} ${momentWords(one, mission).join(' ')}`),
+    ...moments.map(one => `  ${clockText(one.atMs, 'm:ss')} ${describeMoment(one, mission).join(' ')}`),
   ].join('\n')
   return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }
 }

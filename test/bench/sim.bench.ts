@@ -15,7 +15,7 @@ const ROUNDS = 24
 const ROUND_MS = 600_000
 const WARM_UPS = 8
 const RUNS = 9
-const HASHED_WORDS = 20_000_000
+const HASH_ITERATIONS = 20_000_000
 /** Performance targets. */
 const FACTS_PER_SECOND_MIN = 600_000
 const TIMES_REAL_MIN = 100_000
@@ -47,7 +47,7 @@ const recordings = Array.from({ length: ROUNDS }, (_, n) => recordRound(mission,
 
 const runs = inTurn(
   {
-    reference: () => hashLoop(HASHED_WORDS),
+    reference: () => hashLoop(HASH_ITERATIONS),
     quiet: rounds('none'),
     default: rounds('default'),
     monkey: rounds('monkey'),
@@ -70,7 +70,7 @@ const results = Object.entries(titles).map(([id, title]) => {
   const facts = rateOf(own)
   const cpu = rateOf(own, 'cpuMs')
   const timesReal = rateOf(own.map(run => ({ ...run, work: (ROUNDS * ROUND_MS) / 1_000 })))
-  return { id, title, facts, cpu, timesReal, hashedWordsPerFact: referenceCpu.median / cpu.median }
+  return { id, title, facts, cpu, timesReal, hashesPerFact: referenceCpu.median / cpu.median }
 })
 const main = results.find(one => one.id === 'default')
 const processorShare = reference.median / referenceCpu.median
@@ -88,12 +88,12 @@ print(
     roundMs: ROUND_MS,
     runs: RUNS,
     reference: { what: 'hashed words a second', ...reference },
-    results: results.map(({ id, facts, cpu, timesReal, hashedWordsPerFact }) => ({
+    results: results.map(({ id, facts, cpu, timesReal, hashesPerFact }) => ({
       id,
       factsPerSecond: facts,
       factsPerProcessorSecond: cpu,
       timesReal,
-      hashedWordsPerFact,
+      hashesPerFact,
     })),
     promised: { factsPerSecond: FACTS_PER_SECOND_MIN, timesReal: TIMES_REAL_MIN, rssMb: RSS_MB_MAX },
     memory: { ...memory, samples: hour },
@@ -101,14 +101,14 @@ print(
     ok,
   },
   ['5 nodes, claims, causes, digest', 'facts/s', 'least', 'most', 'facts/CPU s', 'x real time', 'hashed words a fact'],
-  results.map(({ title, facts, cpu, timesReal, hashedWordsPerFact }) => [
+  results.map(({ title, facts, cpu, timesReal, hashesPerFact }) => [
     title,
     short(facts.median),
     short(facts.min),
     short(facts.max),
     short(cpu.median),
     short(timesReal.median),
-    hashedWordsPerFact.toFixed(0),
+    hashesPerFact.toFixed(0),
   ]),
   [
     '',

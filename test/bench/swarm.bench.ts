@@ -11,7 +11,7 @@ import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
 const { json, missions, rounds: SEEDS } = missionsAsked(10_000)
 const ROUND_MS = 300_000
 const THREADS = 2
-const HASHED_WORDS = 20_000_000
+const HASH_ITERATIONS = 20_000_000
 const WARM_UPS = 2
 const RUNS = 9
 /**
@@ -23,7 +23,7 @@ const TOOK_MS_MAX_OF: { readonly [id: string]: number } = { 'logical-clocks': 15
 const results = []
 for (const mission of missions) {
   const { id } = mission
-  const { reference } = inTurn({ reference: () => hashLoop(HASHED_WORDS) }, WARM_UPS, RUNS)
+  const { reference } = inTurn({ reference: () => hashLoop(HASH_ITERATIONS) }, WARM_UPS, RUNS)
   const plan: RoundPlan = {
     seed: 1,
     rules: 'good',
@@ -39,8 +39,8 @@ for (const mission of missions) {
   const { user, system } = process.cpuUsage(began)
   const cpuMs = (user + system) / 1_000
   await crew.close()
-  const hashedWordsPerRound = (rateOf(reference, 'cpuMs').median * cpuMs) / 1_000 / SEEDS
-  results.push({ id, facts, tookMs, cpuMs, hashedWordsPerRound, tookMsMax: TOOK_MS_MAX_OF[id] ?? TOOK_MS_MAX })
+  const hashesPerRound = (rateOf(reference, 'cpuMs').median * cpuMs) / 1_000 / SEEDS
+  results.push({ id, facts, tookMs, cpuMs, hashesPerRound, tookMsMax: TOOK_MS_MAX_OF[id] ?? TOOK_MS_MAX })
 }
 const missed = results.filter(one => one.tookMs > one.tookMsMax).map(one => one.id)
 
@@ -52,7 +52,7 @@ print(
     one.id,
     ...[one.tookMs, one.tookMsMax, one.cpuMs].map(ms => (ms / 1_000).toFixed(0)),
     short(one.facts),
-    short(one.hashedWordsPerRound),
+    short(one.hashesPerRound),
   ]),
   ['', missed.length === 0 ? 'The promise is kept.' : `The promise is missed by ${missed.join(', ')}.`],
 )

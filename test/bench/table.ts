@@ -61,11 +61,11 @@ export function rateOf(runs: readonly Run[], clock: 'ms' | 'cpuMs' = 'ms'): Rate
 let hashed = 0
 
 /** The reference workload: a plain loop of hash steps. Returns the number of iterations. */
-export function hashLoop(words: number): number {
+export function hashLoop(iterations: number): number {
   let h = hashed | 1
-  for (let word = 0; word < words; word++) h = mix(h, word)
+  for (let word = 0; word < iterations; word++) h = mix(h, word)
   hashed = finish(h)
-  return words
+  return iterations
 }
 
 /** Formats a number in thousands or millions, such as `412 k`. */

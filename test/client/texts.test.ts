@@ -47,14 +47,14 @@ import { texts as spanishPrivacy } from '#client/texts/es/privacy.ts'
 import { texts as spanishProjector } from '#client/texts/es/wall.ts'
 import { english as englishMarks } from '#client/texts/marks.ts'
 import { texts as spanishMarks } from '#client/texts/es/marks.ts'
-import { reportWords as spanishMetrics } from '#shared/report/words-es.ts'
-import { reportWords as englishMetrics } from '#shared/report/words.ts'
+import { reportText as spanishMetrics } from '#shared/report/words-es.ts'
+import { reportText as englishMetrics } from '#shared/report/words.ts'
 import { english as englishTables } from '#client/texts/tables.ts'
 import { english as englishTerm } from '#client/texts/term.ts'
 import { texts as spanishTables } from '#client/texts/es/tables.ts'
 import { texts as spanishTerm } from '#client/texts/es/term.ts'
 import { sentences } from '#client/texts/es/said.ts'
-import { inWordsOf } from '#client/texts/translate.ts'
+import { createTranslator } from '#client/texts/translate.ts'
 import { top } from '../tools/top.ts'
 import { spreadsheetLocale } from '#client/localized/spreadsheet-locale.ts'
 
@@ -115,12 +115,12 @@ function sentencesIn(path: string): string[] {
 }
 
 /** Returns every text in a catalogue with its path. Functions are called with placeholder arguments. */
-function wordsOf(catalogue: object, path = ''): [string, string][] {
+function flattenCatalogue(catalogue: object, path = ''): [string, string][] {
   return Object.entries(catalogue).flatMap(([key, value]: [string, unknown]): [string, string][] => {
     const at = `${path}.${key}`
     if (typeof value === 'string') return [[at, value]]
     if (typeof value === 'function')
-      return wordsOf(
+      return flattenCatalogue(
         {
           made: (value as (...given: unknown[]) => unknown)(
             ...['L1', 2, 3].slice(0, Math.max(1, value.length)),
@@ -128,7 +128,7 @@ function wordsOf(catalogue: object, path = ''): [string, string][] {
         },
         at,
       )
-    return typeof value === 'object' && value !== null ? wordsOf(value, at) : []
+    return typeof value === 'object' && value !== null ? flattenCatalogue(value, at) : []
   })
 }
 
@@ -192,23 +192,25 @@ describe.each([
   ['privacy', englishPrivacy, spanishPrivacy],
   ['the figures of a report', englishMetrics, spanishMetrics],
 ])('the Spanish catalogue %s', (_, english, spanish) => {
-  const there = new Map(wordsOf(spanish))
+  const there = new Map(flattenCatalogue(spanish))
 
   test('translates every English entry', () => {
-    const words = wordsOf(english)
-    expect(words.length).toBeGreaterThan(15)
+    const entries = flattenCatalogue(english)
+    expect(entries.length).toBeGreaterThan(15)
     expect(
-      words.filter(([path, word]) => !there.has(path) || (there.get(path) === '' && word !== '')).map(([path]) => path),
+      entries
+        .filter(([path, word]) => !there.has(path) || (there.get(path) === '' && word !== ''))
+        .map(([path]) => path),
     ).toEqual([])
     expect(
-      words
+      entries
         .filter(([path, word]) => there.get(path) === word && word !== '' && !SAME.has(word))
         .map(([path, word]) => `${path}: ${word}`),
     ).toEqual([])
   })
 
   test('uses the same arguments as the English entries', () => {
-    const forgotten = wordsOf(english).filter(([path, word]) =>
+    const forgotten = flattenCatalogue(english).filter(([path, word]) =>
       ['L1', '2', '3'].some(
         given => path.includes('.made') && word.includes(given) && there.get(path)?.includes(given) !== true,
       ),
@@ -251,12 +253,12 @@ describe('server messages in Spanish', () => {
   })
 
   test('preserves interpolated values and leaves unknown sentences unchanged', () => {
-    const own = inWordsOf(sentences)
+    const own = createTranslator(sentences)
     expect(own('Cluster Heron has ended.')).toBe('El grupo Heron ha acabado.')
     expect(own('A cluster of this mission has 3 to 7 nodes.')).toBe('Un grupo de esta misión tiene de 3 a 7 nodos.')
     expect(own('That fault is over.')).toBe('Ese fallo ha acabado.')
     for (const other of ['Read page 4 first.', '', 'constructor', 'Cluster Heron has ended. Really.'])
       expect(own(other)).toBe(other)
-    expect(inWordsOf({})('That fault is over.')).toBe('That fault is over.')
+    expect(createTranslator({})('That fault is over.')).toBe('That fault is over.')
   })
 })

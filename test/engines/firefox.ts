@@ -56,7 +56,7 @@ const PREFERENCES: Record<string, string | number | boolean> = {
   'dom.max_script_run_time': 0,
 }
 /** Number of trailing characters of Firefox's stderr to keep. */
-const WORDS_MAX = 2_000
+const STDERR_LENGTH_MAX = 2_000
 
 /**
  * Starts Firefox at a URL, in its own process group so that its children are killed with it. If `marionettePath` is
@@ -78,16 +78,16 @@ export async function openFirefox(url: string, driven?: string): Promise<Opened 
     // As root, Firefox needs a home directory owned by root, and writes files there.
     env: { ...process.env, HOME: folder, MOZ_CRASHREPORTER_DISABLE: '1', MOZ_DATA_REPORTING: '0' },
   })
-  let words = ''
+  let stderr = ''
   child.stderr.setEncoding('utf8').on('data', (more: string) => {
-    words = (words + more).slice(-WORDS_MAX)
+    stderr = (stderr + more).slice(-STDERR_LENGTH_MAX)
   })
   const ended = new Promise<string>(settle => {
     child.once('error', error => {
       settle(error.message)
     })
     child.once('exit', (code, signal) => {
-      settle(`${signal ?? `exit ${code}`}; ${words.trim()}`)
+      settle(`${signal ?? `exit ${code}`}; ${stderr.trim()}`)
     })
   })
   const kill = (): void => {

@@ -10,7 +10,7 @@ import type { LatencyShape } from '#shared/sim/model/types.ts'
  */
 
 /** Values at which signed, unsigned and wider arithmetic differ. */
-const WORDS: readonly number[] = [
+const UINT32_EDGES: readonly number[] = [
   0, 1, 2, 0xff, 0xffff, 0x10000, 0x7fffffff, 0x80000000, 0x80000001, 0xfffffffe, 0xffffffff,
 ]
 const NUMBERS: readonly number[] = [
@@ -84,7 +84,7 @@ const SHAPES: { readonly [Name in LatencyShape['shape']]: readonly Extract<Laten
 const DRAWS = 20_000
 const drawn = Array.from({ length: DRAWS }, (_, n) => draw(7, 'engines', 0, n))
 /** Random-number inputs: edge cases, evenly spaced values and random ones. */
-const GRID: readonly number[] = [...WORDS, ...Array.from({ length: 4_096 }, (_, n) => n * 1_048_575), ...drawn]
+const GRID: readonly number[] = [...UINT32_EDGES, ...Array.from({ length: 4_096 }, (_, n) => n * 1_048_575), ...drawn]
 
 /** Hashes each value together with its index. */
 function digestOf(values: Iterable<unknown>): string {
@@ -94,11 +94,11 @@ function digestOf(values: Iterable<unknown>): string {
   return digestHex([finish(h), count])
 }
 
-function* threefryWords(): Generator<number> {
-  for (const k0 of WORDS)
-    for (const k1 of WORDS)
-      for (const c0 of WORDS)
-        for (const c1 of WORDS) {
+function* threefryOutputs(): Generator<number> {
+  for (const k0 of UINT32_EDGES)
+    for (const k1 of UINT32_EDGES)
+      for (const c0 of UINT32_EDGES)
+        for (const c1 of UINT32_EDGES) {
           yield threefry(k0, k1, c0, c1)
           yield threefry(k0, k1, c0, c1, true)
         }
@@ -106,14 +106,14 @@ function* threefryWords(): Generator<number> {
 
 function* drawnBetween(): Generator<number> {
   for (const seed of [0, 1, 2 ** 31, 2 ** 32 + 5, Number.MAX_SAFE_INTEGER]) {
-    for (const text of TEXTS) for (const key of WORDS) yield drawBetween(seed, text, key, 3, -1_000, 1_000)
+    for (const text of TEXTS) for (const key of UINT32_EDGES) yield drawBetween(seed, text, key, 3, -1_000, 1_000)
   }
   for (const bits of GRID) yield spread(bits, -3, 2 ** 21 - 5)
 }
 
 function* hashes(): Generator<number | string> {
   for (const text of TEXTS) yield* [hashOnce(text), hashText(text), hashText(text), hexOfText(text)]
-  for (const h of WORDS) for (const k of WORDS) yield* [mix(h, k), finish(mix(h, k))]
+  for (const h of UINT32_EDGES) for (const k of UINT32_EDGES) yield* [mix(h, k), finish(mix(h, k))]
 }
 
 /** Yields fractions of many magnitudes. The digest hashes them as text, so this tests number formatting. */
@@ -147,7 +147,7 @@ export function tables(): Record<string, string> {
     digestOf(shapes.flatMap(shape => GRID.map(bits => latencyMs(shape, bits)))),
   ])
   return {
-    threefry: digestOf(threefryWords()),
+    threefry: digestOf(threefryOutputs()),
     'draws between bounds': digestOf(drawnBetween()),
     hashes: digestOf(hashes()),
     fractions: digestOf(fractions()),

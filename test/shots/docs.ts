@@ -152,7 +152,7 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
     ...beginWork(sheet.id),
     from: { mission: 'election', recording, cluster: 'Heron', round: 1, node: 'C' },
     given: sheet.exampleGiven,
-    answers: (await sheet.words.en()).words.example,
+    answers: (await sheet.text.en()).text.example,
   }
   const authors = [...classmates.values()].slice(0, 11)
   for (const author of authors) {

@@ -60,10 +60,10 @@ function asked(args: readonly string[]): Asked {
     const at = args.indexOf(name)
     return at < 0 ? null : (args[at + 1] ?? null)
   }
-  const words = args.filter((arg, at) => !arg.startsWith('--') && !(args[at - 1] ?? '').startsWith('--'))
+  const positional = args.filter((arg, at) => !arg.startsWith('--') && !(args[at - 1] ?? '').startsWith('--'))
   return {
-    walk: words[0] === 'walk',
-    only: words[0] === 'walk' ? '' : (words[0] ?? ''),
+    walk: positional[0] === 'walk',
+    only: positional[0] === 'walk' ? '' : (positional[0] ?? ''),
     to: resolve(value('--to') ?? mkdtempSync(join(tmpdir(), 'netsplit-shots-'))),
     part: value('--part'),
     mock: value('--mock'),

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { readFiles } from './sources.ts'
 import type { SourceFile } from './sources.ts'
-import { wordsOutside } from './words.ts'
+import { findUntranslatedText } from './words.ts'
 
 const COLUMNS_MAX = 120
 const files = readFiles('{server,client,shared,test}/**/*.{ts,tsx,mjs,html,css}')
@@ -47,7 +47,7 @@ describe('URLs in pages', () => {
 })
 
 describe('text in pages', () => {
-  test('comes from a translation catalogue', () => expect(files.flatMap(wordsOutside)).toEqual([]))
+  test('comes from a translation catalogue', () => expect(files.flatMap(findUntranslatedText)).toEqual([]))
 
   test.each([
     'export const A = () => <p>Hello there</p>',
@@ -57,12 +57,12 @@ describe('text in pages', () => {
     "export const A = () => <Segmented options={[{ value: 1, label: 'One' }]} />",
     "export const A = ({ b }) => <Button refusal={b ?? 'Not now.'} />",
   ])('reports a literal outside the style guide: %s', text => {
-    expect(wordsOutside({ path: 'client/pages/play/a.tsx', text })).toHaveLength(1)
-    expect(wordsOutside({ path: 'client/pages/styleguide/main.tsx', text })).toEqual([])
+    expect(findUntranslatedText({ path: 'client/pages/play/a.tsx', text })).toHaveLength(1)
+    expect(findUntranslatedText({ path: 'client/pages/styleguide/main.tsx', text })).toEqual([])
   })
 
   test('allows the product name, units and node names', () => {
     const text = `export const A = ({ t }) => <b class="big red" aria-label={t.close} title="Netsplit">{t.left} 5 ms, p99 A {'B'}</b>`
-    expect(wordsOutside({ path: 'client/a.tsx', text })).toEqual([])
+    expect(findUntranslatedText({ path: 'client/a.tsx', text })).toEqual([])
   })
 })

@@ -21,7 +21,8 @@ const readOut = new Set([
 ])
 /** Names and units, which are the same in every language. */
 const anyLanguage = new Set(['Netsplit', 'net', 'split', 'ms', 'p99'])
-const hasWords = (text: string): boolean => (text.match(/\p{L}[\p{L}\d]+/gu) ?? []).some(word => !anyLanguage.has(word))
+const needsTranslation = (text: string): boolean =>
+  (text.match(/\p{L}[\p{L}\d]+/gu) ?? []).some(word => !anyLanguage.has(word))
 
 interface Node {
   type: string
@@ -70,7 +71,7 @@ function spoken(node: Node): { at: number; text: string }[] {
 }
 
 /** Lists the hard-coded user-facing text in a file. The style guide is exempt, because it only shows samples. */
-export function wordsOutside({ path, text }: SourceFile): string[] {
+export function findUntranslatedText({ path, text }: SourceFile): string[] {
   if (!/^client\/(?!pages\/styleguide\/|texts\/).*\.tsx$/.test(path)) return []
   const found: string[] = []
   const visit = (value: unknown): void => {
@@ -80,7 +81,7 @@ export function wordsOutside({ path, text }: SourceFile): string[] {
     }
     if (!isNode(value)) return
     for (const { at, text: said } of spoken(value))
-      if (hasWords(said)) found.push(`${path}:${text.slice(0, at).split('\n').length} says "${said.trim()}"`)
+      if (needsTranslation(said)) found.push(`${path}:${text.slice(0, at).split('\n').length} says "${said.trim()}"`)
     for (const part of Object.values(value)) visit(part)
   }
   visit(parseSync(path, text).program)

@@ -38,8 +38,8 @@ export function ComparingTable({ columns, groups }: CardTable) {
                 </th>
               )}
               {name !== undefined && <th scope="row">{name}</th>}
-              {cells.map(spanned).map(([span, words]) => (
-                <td colSpan={span}>{words}</td>
+              {cells.map(spanned).map(([span, text]) => (
+                <td colSpan={span}>{text}</td>
               ))}
             </tr>
           ))}

@@ -102,7 +102,7 @@ function drawnOut(outline: string, size: number, apart: number): string {
   })
 }
 
-function Slip({ at, family, words, width, height, hollow, back }: Of<'slip'>) {
+function Slip({ at, family, caption, width, height, hollow, back }: Of<'slip'>) {
   // At equal size a hexagon is taller than a tag or a ticket. A tag's flat end is nearer its centre than its point is.
   const size = height / (family === 'order' ? 1.2 : 0.92)
   const shift = family === 'answer' ? size * 0.07 : 0
@@ -121,7 +121,7 @@ function Slip({ at, family, words, width, height, hollow, back }: Of<'slip'>) {
         font-size={height > 44 ? 22 : 18}
         fill={packetInk(family, hollow === true)}
       >
-        {words}
+        {caption}
       </text>
     </g>
   )

@@ -80,7 +80,7 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
     <section class="class-keeping">
       <h3>{typeof keeping?.backUntilMs === 'number' ? texts.wasDeletedTitle : texts.title}</h3>
       <p ref={status} tabIndex={-1} role="status">
-        {keeping !== null && untilWords(keeping)}
+        {keeping !== null && describeRetention(keeping)}
       </p>
       {keeping !== null && keeping.backUntilMs !== null && asking === null && (
         <div class="class-keeping-row">
@@ -139,7 +139,7 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
   )
 }
 
-function untilWords({ deletedAtMs, backUntilMs, doubt, open, named }: Keeping): string {
+function describeRetention({ deletedAtMs, backUntilMs, doubt, open, named }: Keeping): string {
   if (backUntilMs !== null) return texts.wasDeleted(dateOf.format(backUntilMs))
   const until =
     deletedAtMs === null
@@ -162,7 +162,7 @@ function Sure({
   onYes: () => void
   onNo: () => void
 }) {
-  const words = texts[what]
+  const t = texts[what]
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
     box.current?.querySelector('button')?.focus()
@@ -175,14 +175,14 @@ function Sure({
       aria-labelledby="class-keeping-sure"
       aria-describedby="class-keeping-gone"
     >
-      <h4 id="class-keeping-sure">{words.title}</h4>
+      <h4 id="class-keeping-sure">{t.title}</h4>
       <p id="class-keeping-gone">
-        {words.words} {open && <b>{texts.ends}</b>}
+        {t.description} {open && <b>{texts.ends}</b>}
       </p>
       <div class="class-keeping-row">
-        <Button onClick={onNo}>{words.no}</Button>
+        <Button onClick={onNo}>{t.no}</Button>
         <Button kind="halt" onClick={onYes}>
-          {words.yes}
+          {t.yes}
         </Button>
       </div>
     </div>

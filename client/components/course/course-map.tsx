@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
 import type { Stop } from '#shared/missions/place.ts'
-import { stopOf, stops, wordsOf } from '../../localized/course.ts'
+import { stopOf, stops, getCourseEntryText } from '../../localized/course.ts'
 import { layOut, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { nextStop, stopsIn } from '../../model/course/ready-courses.ts'
 import type { Progress } from '../../model/course/ready-courses.ts'
@@ -73,7 +73,7 @@ export function CourseMap(props: CourseMapProps) {
 function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMapProps & { stop: Stop; area: string }) {
   const light = lightOf(stop, progress)
   const number = stopsIn(stops, progress.course).indexOf(stop) + 1
-  const { name, question } = wordsOf(stop)
+  const { name, question } = getCourseEntryText(stop)
   return (
     <label class={`course-stop is-${light}${stop.id === chosen ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
       <input type="radio" name="stop" value={stop.id} checked={stop.id === chosen} onChange={() => onChoose(stop)} />
@@ -85,7 +85,7 @@ function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMa
           {light === 'played' ? texts.played : texts.minutes(minutesOf(stop))}
         </small>{' '}
         <small class="course-unseen">
-          {light === 'next' && texts.isNext} {texts.parts[stop.part]}. {needsWords(stop, progress)}
+          {light === 'next' && texts.isNext} {texts.parts[stop.part]}. {describePrerequisites(stop, progress)}
         </small>
       </span>
     </label>
@@ -93,11 +93,11 @@ function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMa
 }
 
 /** Describes a mission's prerequisites and whether they have been played. */
-function needsWords({ needs }: Stop, { played }: Progress): string {
+function describePrerequisites({ needs }: Stop, { played }: Progress): string {
   const names = (ids: readonly string[]): string =>
     ids
       .flatMap(id => stopOf(id) ?? [])
-      .map(need => wordsOf(need).name)
+      .map(need => getCourseEntryText(need).name)
       .join(texts.and)
   const missing = needs.filter(id => !played.has(id))
   if (needs.length === 0) return texts.needsNothing
@@ -106,12 +106,12 @@ function needsWords({ needs }: Stop, { played }: Progress): string {
 
 /** Shows the selected mission and its prerequisites below the map. */
 export function ChosenLine({ stop, progress }: { stop: Stop; progress: Progress }) {
-  const { name, question } = wordsOf(stop)
+  const { name, question } = getCourseEntryText(stop)
   const next = nextStop(stops, progress)
   return (
     <p class="course-chosen">
       <b>{stop !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith(name) : texts.next(name)}</b>{' '}
-      {question} <span>{needsWords(stop, progress)}</span> {next === null && <span>{texts.through}</span>}
+      {question} <span>{describePrerequisites(stop, progress)}</span> {next === null && <span>{texts.through}</span>}
     </p>
   )
 }

@@ -1,6 +1,6 @@
 import type { WantedExercise } from '#shared/classroom/exercises.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { stopOf, wordsOf } from '../../localized/course.ts'
+import { stopOf, getCourseEntryText } from '../../localized/course.ts'
 import { language } from '../../texts/language.ts'
 
 /** Formats homework exercises for all pages, without loading their missions. */
@@ -18,7 +18,7 @@ export const momentText = (atMs: number): string => moment.format(atMs)
 
 export function exerciseTitle({ mission }: WantedExercise): string {
   const stop = stopOf(mission)
-  return stop === undefined ? mission : wordsOf(stop).name
+  return stop === undefined ? mission : getCourseEntryText(stop).name
 }
 
 export const sheetTitles = ({ sheets }: WantedExercise): string[] =>

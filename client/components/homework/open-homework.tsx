@@ -65,9 +65,9 @@ export function WorkKeys({ own, mission, ...seat }: Seat & { own: OwnWork; missi
   const sheet = sheetToDo(own, mission)
   const homework = homeworkOf(own, Date.now()).find(({ isDone }) => !isDone)
   const [marked] = markedSheets(own)
-  const key = (words: string, path: string) => (
+  const key = (label: string, path: string) => (
     <a href={path} target="_blank" rel="noopener">
-      {words}
+      {label}
     </a>
   )
   return (

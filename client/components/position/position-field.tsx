@@ -5,23 +5,23 @@ interface Props {
   mission: Positioned
   /** The id of the selected position, or undefined for the mission's normal start. */
   value: string | undefined
-  words: { label: string; beginning: string }
+  labels: { label: string; beginning: string }
   class?: string
   onChange: (id: string | undefined, position: Position | undefined) => void
 }
 
 /** Selects the start position of the next round. Renders nothing if the mission has none. */
-export function PositionField({ mission, value, words, class: name, onChange }: Props) {
+export function PositionField({ mission, value, labels, class: name, onChange }: Props) {
   if (mission.positions === undefined) return null
   return (
     <label class={name}>
-      <span>{words.label}</span>
+      <span>{labels.label}</span>
       <select
         class="field"
         value={value ?? ''}
         onChange={({ currentTarget: { value: id } }) => onChange(id || undefined, positionOf(mission, id))}
       >
-        <option value="">{words.beginning}</option>
+        <option value="">{labels.beginning}</option>
         {Object.entries(mission.positions).map(([id, { title }]) => (
           <option key={id} value={id}>
             {title}

@@ -1,6 +1,6 @@
 import './sheets.css'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { sheetWords } from '../../localized/sheets.ts'
+import { getSheetText } from '../../localized/sheets.ts'
 import { NotYours, OriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'
 
@@ -14,7 +14,7 @@ export function FilledSheet({ work, isMarking = false }: { work: SheetWork; isMa
     <OriginContext.Provider value={work.from}>
       <div class="ws-paper">
         {work.from === null && <NotYours />}
-        <Paper given={work.given} answers={work.answers} words={sheetWords(work.sheet)} isMarking={isMarking} />
+        <Paper given={work.given} answers={work.answers} text={getSheetText(work.sheet)} isMarking={isMarking} />
       </div>
     </OriginContext.Provider>
   )

@@ -3,13 +3,13 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { countsOf, markersCountsOf } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { RUBRIC_LEVELS } from '#shared/lesson/sheets/worksheet.ts'
-import { sheetWords } from '../../localized/sheets.ts'
+import { getSheetText } from '../../localized/sheets.ts'
 import { texts } from '../../texts/sheet.ts'
 import { Icon } from '../icon.tsx'
 
 /** Shows what a worksheet needs for the levels minimum, target and excellent. */
 export function Rubric({ sheet }: { sheet: SheetId }) {
-  const { rubric } = sheetWords(sheet)
+  const { rubric } = getSheetText(sheet)
   return (
     <dl class="ws-rubric">
       {RUBRIC_LEVELS.map(level => (
@@ -24,7 +24,7 @@ export function Rubric({ sheet }: { sheet: SheetId }) {
 
 /** Lists a worksheet's countable criteria and whether each is met. `isGrading` adds counts of correct answers. */
 export function Counted({ work, isMarking = false }: { work: SheetWork; isMarking?: boolean }) {
-  const { counts } = sheetWords(work.sheet)
+  const { counts } = getSheetText(work.sheet)
   return (
     <ul class="ws-counted" aria-label={texts.counted}>
       {(isMarking ? markersCountsOf(work) : countsOf(work)).map(count => (

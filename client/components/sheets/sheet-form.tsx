@@ -1,6 +1,6 @@
 import './sheets.css'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { sheetWords } from '../../localized/sheets.ts'
+import { getSheetText } from '../../localized/sheets.ts'
 import { OriginContext } from './parts/origin.tsx'
 import { sheetView } from './views.ts'
 
@@ -16,7 +16,7 @@ export function SheetForm({ work, onChange }: { work: SheetWork; onChange: (work
         <Form
           given={work.given}
           answers={work.answers}
-          words={sheetWords(work.sheet)}
+          text={getSheetText(work.sheet)}
           onChange={answers => onChange({ ...work, answers })}
         />
       </div>

@@ -18,7 +18,7 @@ export interface StageProps {
 }
 
 /** Describes a node for screen readers: its id, state and labels. */
-function nodeWords(node: StageNode): string {
+function describeNode(node: StageNode): string {
   const state = node.state === 'ok' ? null : texts.stage.states[node.state]
   return [
     node.own ? texts.stage.own(node.id) : node.id,
@@ -179,17 +179,17 @@ export function Stage({
                 onFocus={event => setFocused(event.currentTarget.matches(':focus-visible') ? node.id : null)}
                 onBlur={() => setFocused(null)}
               >
-                {nodeWords(node)}
+                {describeNode(node)}
               </button>
             ) : (
-              nodeWords(node)
+              describeNode(node)
             )}
           </li>
         ))}
         {cuts.map(cut => (
           <li key={cut.key}>
             {[
-              texts.stage.cutWords(cut.sides[0].join(' '), cut.sides[1].join(' '), cut.oneWay === true),
+              texts.stage.describePartition(cut.sides[0].join(' '), cut.sides[1].join(' '), cut.oneWay === true),
               cut.label,
               cut.sublabel,
             ]

@@ -43,7 +43,7 @@ export function SaveTables({ tables, onClose }: { tables: readonly TableFile[]; 
     attempt(() => localStorage.setItem(storageKey, id), undefined)
   }
   return (
-    <Sheet title={texts.title} closeWords={texts.close} onClose={onClose}>
+    <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <div class="save-tables">
         <p>{texts.oneEach}</p>
         <ul>

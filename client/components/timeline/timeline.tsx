@@ -150,12 +150,12 @@ export function Timeline({
         />
       )}
       {groupViolationMarkers(violations, durationMs, width).map(({ first: violation, more }) => {
-        const words = more === 0 ? violation.label : texts.andMore(violation.label, more)
+        const description = more === 0 ? violation.label : texts.andMore(violation.label, more)
         const at = {
           class: 'breach-mark',
           style: { left: percent(violation.atMs) },
-          'aria-label': words,
-          title: words,
+          'aria-label': description,
+          title: description,
         }
         if (!onViolation && !onSeek)
           return (

@@ -1,6 +1,6 @@
 import { REFUSED } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
-import { inOwnWords } from '../../texts/said.ts'
+import { translateServerText } from '../../texts/said.ts'
 import { pathTo } from '../page/paths.ts'
 import { proxyFault } from './proxy-fault.ts'
 
@@ -40,7 +40,7 @@ export async function askServer<T>(
       ? { ok: true, value: said as T }
       : {
           ok: false,
-          reason: inOwnWords(said?.error ?? texts.link.noAnswerTry),
+          reason: translateServerText(said?.error ?? texts.link.noAnswerTry),
           gone: answer.status === REFUSED.noClass,
           ...(answer.status >= 500 || answer.status === REFUSED.tooMany ? { passing: true } : {}),
         }

@@ -11,7 +11,7 @@ import type { RefusedBy } from './refusals.ts'
 import { makeRequests } from './requests.ts'
 import type { Answer, Asking, Bodies } from './requests.ts'
 import { texts } from '../../texts/common.ts'
-import { inOwnWords } from '../../texts/said.ts'
+import { translateServerText } from '../../texts/said.ts'
 import { onWake } from './wake-events.ts'
 
 export { openClass } from '../api/classes.ts'
@@ -228,7 +228,10 @@ export function connect(
       requests.answered(
         message.seq,
         'reason' in message
-          ? { ok: false, reason: typeof message.reason === 'string' ? inOwnWords(message.reason) : message.reason }
+          ? {
+              ok: false,
+              reason: typeof message.reason === 'string' ? translateServerText(message.reason) : message.reason,
+            }
           : { ok: true },
       )
     if (type === 'pong' && 'n' in message) {

@@ -1,6 +1,6 @@
 import { CLOSED, REFUSED } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
-import { inOwnWords } from '../../texts/said.ts'
+import { translateServerText } from '../../texts/said.ts'
 
 /** The reasons why a page cannot reconnect automatically. */
 export type RefusedBy =
@@ -50,5 +50,5 @@ export function refusalOf(code: number | null, reason: string): Refusal | null {
   if (code === null) return null
   const by = noClassCodes.includes(code) ? 'noClass' : codes[code]
   if (by === undefined) return null
-  return { by, text: sentences[by] ?? (reason === '' ? texts.link.refused : inOwnWords(reason)) }
+  return { by, text: sentences[by] ?? (reason === '' ? texts.link.refused : translateServerText(reason)) }
 }

@@ -38,7 +38,7 @@ export const PANELS_EVERY_MS = 100
 
 export interface Lamp {
   invariant: string
-  words: string
+  description: string
   standing: Standing
 }
 export interface MetricReading {
@@ -274,9 +274,9 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
       return found?.n === n ? found : null
     },
     lamps: nowMs =>
-      Object.entries(mission.invariants).map(([invariant, { words }]) => ({
+      Object.entries(mission.invariants).map(([invariant, { statement }]) => ({
         invariant,
-        words,
+        description: statement,
         standing: trials.standing(invariant, nowMs),
       })),
     missionMetrics: nowMs =>

@@ -134,7 +134,7 @@ export function measures(): Measures {
 }
 
 /** Describes what a link fault did, e.g. `3 of 14 lost`. Returns null if there is nothing to report yet. */
-function linkWords(fault: FaultSeen, measured: Measured): string | null {
+function describeLinkEffect(fault: FaultSeen, measured: Measured): string | null {
   const first = fault.links[0]
   if (first === undefined) return null
   const effect = linkEffectOf(fault, first[0], first[1], { ids: [...new Set(fault.links.flat())].toSorted(), phase: 0 })
@@ -154,7 +154,7 @@ function linkWords(fault: FaultSeen, measured: Measured): string | null {
 }
 
 /** Describes the handling delay on slow nodes. Returns null for other faults. */
-function nodeWords(fault: FaultSeen, measured: Measured): string | null {
+function describeNodeEffect(fault: FaultSeen, measured: Measured): string | null {
   const first = fault.nodes[0]
   const slow = first !== undefined && (nodeEffectOf(fault, first, { ids: fault.nodes, phase: 0 })?.workMs ?? 0) > 0
   return !slow || measured.handled === 0
@@ -163,15 +163,15 @@ function nodeWords(fault: FaultSeen, measured: Measured): string | null {
 }
 
 /** Describes a fault's effects for its chip, e.g. `3 of 14 lost`. Returns null if there is nothing to report. */
-export function measuredWords(fault: FaultSeen, measured: Measured | null): string | null {
-  return measured === null ? null : (linkWords(fault, measured) ?? nodeWords(fault, measured))
+export function describeFaultStats(fault: FaultSeen, measured: Measured | null): string | null {
+  return measured === null ? null : (describeLinkEffect(fault, measured) ?? describeNodeEffect(fault, measured))
 }
 
 /**
  * Describes whether an intermittent fault is currently on, and how far the fault has skewed each clock. Returns null if
  * neither applies.
  */
-export function nowWords(
+export function describeFaultState(
   fault: FaultSeen,
   nowMs: SimMs,
   bentMs: (node: NodeId, nowMs: SimMs) => number,

@@ -80,14 +80,14 @@ const VIOLATIONS_MAX = 500
 /** The ring around a node is full when its student acts and empties over this time. */
 const ACTED_MS = 60_000
 /** Minimum interval between updates of a scene's labels. */
-const wordsEveryMs = 250
+const LABEL_REFRESH_MS = 250
 const powers: { readonly [kind: string]: Power } = {
   crashed: 'crashed',
   restarted: 'ok',
   paused: 'paused',
   resumed: 'ok',
 }
-const unknownBadge: Badge = { fill: 'empty', pennant: false, tab: '', words: '' }
+const unknownBadge: Badge = { fill: 'empty', pennant: false, tab: '', summary: '' }
 
 /**
  * Creates an observer. Packets older than `retentionMs` are discarded; replays retain all of them. `clockOffsetsMs` has
@@ -146,7 +146,7 @@ export function above(
     }
   }
 
-  const wordsOf = (id: NodeId, change: PowerChange, badge: Badge, nowMs: SimMs): string => {
+  const describeNode = (id: NodeId, change: PowerChange, badge: Badge, nowMs: SimMs): string => {
     if (change.power === 'crashed') {
       const end = broken.endOf(id, 'crash', nowMs)
       const what = change.lostWrite ? texts.stage.lostPower : texts.stage.crashed
@@ -158,8 +158,8 @@ export function above(
     }
     const workMs = broken.workMs(id, nowMs)
     return workMs === 0
-      ? badge.words
-      : [badge.words, texts.stage.slow(workMs / 1_000)].filter(part => part !== '').join(', ')
+      ? badge.summary
+      : [badge.summary, texts.stage.slow(workMs / 1_000)].filter(part => part !== '').join(', ')
   }
 
   const nodesAt = (nowMs: SimMs, badges: readonly Badge[], look: Look): StageNode[] =>
@@ -167,7 +167,7 @@ export function above(
       const change = latest(power.get(id) ?? [], nowMs)
       const badge = badges[seat] ?? unknownBadge
       const idle = change.power === 'ok' ? (look.idle?.(seat) ?? null) : null
-      const words = idle ?? wordsOf(id, change, badge, nowMs)
+      const statusText = idle ?? describeNode(id, change, badge, nowMs)
       const actedMs = look.acted?.(seat) ?? null
       return {
         id,
@@ -183,7 +183,7 @@ export function above(
         slow: broken.workMs(id, nowMs) > 0,
         lines: linesOf(
           look.names === undefined ? null : (look.names(seat) ?? texts.stage.bot),
-          words,
+          statusText,
           look.note?.(seat, nowMs) ?? null,
           look.short === true,
           change.power,
@@ -210,7 +210,7 @@ export function above(
       }
     },
     sceneAt(nowMs, badges, look) {
-      const slot = Math.floor(nowMs / wordsEveryMs)
+      const slot = Math.floor(nowMs / LABEL_REFRESH_MS)
       if (
         last === null ||
         last.slot !== slot ||
@@ -237,15 +237,15 @@ export function above(
 
 function linesOf(
   name: string | null,
-  words: string,
+  statusText: string,
   note: string | null,
   short: boolean,
   power: Power,
   isIdle: boolean,
 ): string[] {
   const all = short
-    ? [name === null || power !== 'ok' ? words : isIdle ? texts.stage.idle(name) : name]
-    : [name, note === null ? words : words === '' ? note : `${words}, ${note}`]
+    ? [name === null || power !== 'ok' ? statusText : isIdle ? texts.stage.idle(name) : name]
+    : [name, note === null ? statusText : statusText === '' ? note : `${statusText}, ${note}`]
   return all.filter((line): line is string => line !== null && line !== '')
 }
 

@@ -1,4 +1,4 @@
-import { factWords } from '../../localized/fact-words.ts'
+import { describeFact } from '../../localized/fact-words.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
@@ -15,7 +15,7 @@ const gap = '\n'
 export function* searchTexts(facts: readonly Fact[], mission: Mission): Generator<void, readonly string[], void> {
   const texts: string[] = []
   for (const fact of facts) {
-    texts.push([factWords(fact, mission), fact.kind, ...partsOf(fact, mission)].join(gap).toLowerCase())
+    texts.push([describeFact(fact, mission), fact.kind, ...partsOf(fact, mission)].join(gap).toLowerCase())
     if (texts.length % FACTS_PER_STEP === 0) yield
   }
   return texts
@@ -51,13 +51,13 @@ function partsOf(fact: Fact, mission: Mission): string[] {
 
 /** Returns the facts that contain every term of the query, ignoring case. An empty query matches nothing. */
 export function matching(texts: readonly string[], query: string): FactNo[] {
-  const words = query
+  const terms = query
     .toLowerCase()
     .split(/\s+/)
     .filter(word => word !== '')
-  if (words.length === 0) return []
+  if (terms.length === 0) return []
   const found: FactNo[] = []
-  for (const [n, text] of texts.entries()) if (words.every(word => text.includes(word))) found.push(n)
+  for (const [n, text] of texts.entries()) if (terms.every(word => text.includes(word))) found.push(n)
   return found
 }
 

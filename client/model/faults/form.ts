@@ -1,4 +1,4 @@
-import { isTargetWord, resolve, targetWordsWith } from '#shared/chaos/targets.ts'
+import { isTargetWord, resolve, selectorsForRoles } from '#shared/chaos/targets.ts'
 import type { Cast, TargetWord } from '#shared/chaos/targets.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
@@ -56,13 +56,13 @@ export function defaultFormValues(fault: Fault): FormValues {
 }
 
 /** Excludes role selectors: the instructor picks a role's node directly on the stage. */
-const targetWords = targetWordsWith([])
+const allTargetSelectors = selectorsForRoles([])
 const whereSomebodyLeads: readonly TargetWord[] = ['any', 'leaders-minority', 'leaders-majority']
 /**
  * Returns the node selectors that the form offers, in display order. In a leaderless mission, `leader` means any node.
  */
-export const targetWordsFor = (unled: boolean): readonly TargetWord[] =>
-  unled ? targetWords.filter(word => !whereSomebodyLeads.includes(word)) : targetWords
+export const targetSelectorsFor = (unled: boolean): readonly TargetWord[] =>
+  unled ? allTargetSelectors.filter(word => !whereSomebodyLeads.includes(word)) : allTargetSelectors
 
 /** Creates the context for resolving selectors in a cluster. The same seed picks the same nodes. */
 export const castOf = (ids: readonly NodeId[], leader: NodeId, drawn: Seed, cluster = 0): Cast => ({
@@ -146,7 +146,7 @@ export function choicesFor(
  * Summarises the targets and the first numeric parameter for a chip, e.g. `A to B C, 20%`. A target that covers all of
  * `nodes` is shown as `all`.
  */
-export function wordsOf(fault: Fault, params: FaultParams, nodes: readonly NodeId[] = []): string {
+export function summarizeParams(fault: Fault, params: FaultParams, nodes: readonly NodeId[] = []): string {
   const fields = Object.entries(fault.fields)
   const named = (value: readonly Json[]): string =>
     nodes.length > 0 && value.length === nodes.length ? texts.faults.whole : value.join(' ')

@@ -110,9 +110,9 @@ export function lengthMs(plan: Pick<ChaosPlan, 'steps'>): number {
 
 /** Returns a download name, e.g. `thursday-group-round-1.plan.json`. */
 export function fileName(title: string, kind: 'plan' | 'session' = 'plan'): string {
-  const words = title
+  const slug = title
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')
     .replaceAll(/^-|-$/g, '')
-  return `${words === '' ? 'netsplit' : words}.${kind}.json`
+  return `${slug === '' ? 'netsplit' : slug}.${kind}.json`
 }

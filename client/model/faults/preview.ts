@@ -1,5 +1,5 @@
 import { faults } from '../../localized/faults.ts'
-import { faultRefusalWords } from '../../localized/refusals.ts'
+import { describeFaultRefusal } from '../../localized/refusals.ts'
 import { partition } from '#shared/faults/network/partition.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import { notAllowed, reach, wrongParams } from '#shared/sim/fault-check.ts'
@@ -22,7 +22,7 @@ export function previewOf(fault: Fault, params: FaultParams, nodes: readonly Nod
   return {
     refusal: null,
     aim,
-    touches: touchesWords(aim, nodes.length),
+    touches: describeReach(aim, nodes.length),
     sentence: fault.sentence(params),
     composes: fault.composes,
   }
@@ -39,11 +39,11 @@ export function refusalOf(
   mission: Allowing,
 ): string | null {
   const forbidden = notAllowed(fault, params, mission)
-  if (forbidden !== null) return faultRefusalWords(forbidden, faults)
+  if (forbidden !== null) return describeFaultRefusal(forbidden, faults)
   const empty = Object.entries(fault.fields).find(([name, field]) => field.type === 'nodes' && isEmpty(params[name]))
   if (empty !== undefined && 'label' in empty[1]) return texts.faults.chooseOne(empty[1].label)
   const wrong = wrongParams(fault, params, nodes)
-  return wrong === null ? null : faultRefusalWords(wrong, faults)
+  return wrong === null ? null : describeFaultRefusal(wrong, faults)
 }
 
 const isEmpty = (value: Json | undefined): boolean => Array.isArray(value) && value.length === 0
@@ -61,10 +61,10 @@ export const touchedBy = (fault: Fault, params: FaultParams, nodes: readonly Nod
   nodesOf(reach(fault, params, nodes))
 
 /** Returns e.g. `Touches 4 of 20 directions, 5 of 5 nodes.` Both ends of an affected link count. */
-function touchesWords(aim: StageAim, count: number): string {
+function describeReach(aim: StageAim, count: number): string {
   const touched = nodesOf(aim)
   const { links } = aim
-  return texts.faults.touchesWords(
+  return texts.faults.affects(
     [
       ...(links.length === 0 ? [] : [texts.faults.directions(links.length, count * (count - 1))]),
       texts.faults.touches(touched.size, count),
@@ -76,5 +76,5 @@ function touchesWords(aim: StageAim, count: number): string {
 export function neverAllowed(fault: Fault, mission: Allowing): string | null {
   const reasons = fault.presets.map(preset => notAllowed(fault, preset.params, mission))
   const first = reasons[0] ?? null
-  return first === null || reasons.includes(null) ? null : faultRefusalWords(first, faults)
+  return first === null || reasons.includes(null) ? null : describeFaultRefusal(first, faults)
 }

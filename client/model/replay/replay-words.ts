@@ -5,12 +5,12 @@ import { texts } from '../../texts/replay.ts'
 
 /** Returns the label for a fault's band on the scrubber. */
 export function bandWord(type: string): string {
-  const words: { readonly [type: string]: string } = texts.bands
-  return words[type] ?? faultTitle(type).toLowerCase()
+  const labels: { readonly [type: string]: string } = texts.bands
+  return labels[type] ?? faultTitle(type).toLowerCase()
 }
 
 /** Describes, for the top bar, whether the replay matches the recorded digest. */
-export function digestWords(
+export function describeDigest(
   replayed: Pick<Replayed, 'digest' | 'digestOk' | 'digestsCompared' | 'facts' | 'fromCache'>,
 ): string {
   const facts = replayed.facts.length
@@ -20,7 +20,7 @@ export function digestWords(
 }
 
 /** Describes the versions that made a recording, and those of this page. */
-export function versionWords({ recorded, here }: Versions): [made: string, here: string] {
+export function describeVersions({ recorded, here }: Versions): [made: string, here: string] {
   return [texts.madeWith(recorded.simulation, recorded.mission), texts.madeWith(here.simulation, here.mission)]
 }
 
@@ -41,7 +41,7 @@ export function warnings(
 ): string[] {
   // A replay that hits the fact limit stops before its last digests, although the recording is intact.
   if (replayed.facts.length >= REPLAY_FACTS_MAX && replayed.version === 'same') return [texts.full]
-  const versions = versionWords(versionsOf(replayed.recording.header))
+  const versions = describeVersions(versionsOf(replayed.recording.header))
   return [
     replayed.divergedAtFact === null ? '' : texts.differs(replayed.divergedAtFact),
     replayed.damage === null ? '' : texts.damaged(replayed.damage),
@@ -51,5 +51,5 @@ export function warnings(
         ? ''
         : texts.otherVersion(...versions),
     replayed.closed || replayed.damage !== null ? '' : texts.unfinished,
-  ].filter(words => words !== '')
+  ].filter(warning => warning !== '')
 }

@@ -1,4 +1,4 @@
-import { describeViolation, factWords } from '../../localized/fact-words.ts'
+import { describeViolation, describeFact } from '../../localized/fact-words.ts'
 import { worstFirst } from '#shared/analysis/worst-first.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { watchTrials } from '#shared/analysis/trials.ts'
@@ -26,7 +26,7 @@ export interface ViolationWalkthrough {
   sentence: string
   prevention: string
   /** The witness, in causal order. */
-  steps: readonly { fact: Fact; words: string }[]
+  steps: readonly { fact: Fact; description: string }[]
 }
 
 /** A replayed round that can be inspected at any time. */
@@ -93,7 +93,7 @@ function walkOf(violation: FactOf<'breached'>, facts: readonly Fact[], mission: 
     prevention: mission.invariants[violation.claim]?.prevention ?? '',
     steps: violation.because.flatMap(n => {
       const fact = facts[n]
-      return fact === undefined ? [] : [{ fact, words: factWords(fact, mission, violation) }]
+      return fact === undefined ? [] : [{ fact, description: describeFact(fact, mission, violation) }]
     }),
   }
 }

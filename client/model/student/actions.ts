@@ -3,7 +3,7 @@ import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
 import type { InboxMessage, Level, NodeId, OpenRequest, Self, Shape } from '#shared/sim/model/types.ts'
-import { refusalWords } from '../../localized/refusals.ts'
+import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
 import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
@@ -78,7 +78,7 @@ function choicesOf(
       ...own,
       fills: Object.keys(filled),
       now: spec.now?.(self, target) ?? {},
-      refusal: refusal === null ? null : refusalWords(refusal, mission),
+      refusal: refusal === null ? null : describeRefusal(refusal, mission),
       warning: ready && level !== 'L0' ? (spec.warning?.(self, own.action) ?? null) : null,
     }
   }
@@ -89,10 +89,10 @@ function choicesOf(
     : (spec.consequence?.(self, on, aimed ? target : null) ?? (aimed && target !== null ? texts.toPeer(target) : null))
   const [{ name, field } = { name: '', field: null }] = asks
   const few = field?.type === 'choice' && field.options.length <= OPTIONS_MAX ? field : null
-  const words = spec.row?.(self) ?? few?.options
-  if (asks.length !== 1 || words === undefined)
+  const options = spec.row?.(self) ?? few?.options
+  if (asks.length !== 1 || options === undefined)
     return [choice({ id, number: spec.key ?? null, label: spec.label(self), consequence, action, asks, inRow: false })]
-  const row = words.flatMap((word, at) =>
+  const row = options.flatMap((word, at) =>
     word === null
       ? []
       : { word, at, ...(spec.option?.(self, word) ?? { label: few?.names?.[word] ?? word, consequence }) },

@@ -10,7 +10,7 @@ import { addressOfSeat, forgetSeat, keepSeat, keepTheme, keptSeat, keptTheme } f
 import type { KeptSeat, Theme } from '../../link/storage/seats.ts'
 import { inOrder } from '../../link/room/in-order.ts'
 import { missionToCome } from '../../localized/missions.ts'
-import { refusalWords } from '../../localized/refusals.ts'
+import { describeRefusal } from '../../localized/refusals.ts'
 import { makeDials } from './sliders.ts'
 import type { Dials } from './sliders.ts'
 import { makeHands } from './selection.ts'
@@ -129,7 +129,7 @@ export function makeGame({
   const answer = (question: number | null, option: number, confidence: number): Promise<string | null> =>
     link
       .request('answer', { question, option, confidence })
-      .then(given => (given.ok ? null : refusalWords(given.reason, null)))
+      .then(given => (given.ok ? null : describeRefusal(given.reason, null)))
   return {
     code,
     link,

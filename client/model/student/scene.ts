@@ -60,7 +60,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
     }
   }
   // Even without suspecting a silent peer, a node does not know that it is alive.
-  const words =
+  const statusLines =
     silentMs > peer.patienceMs
       ? [texts.silentFor(secondsText(silentMs, 'running')), texts.threeCauses]
       : [
@@ -69,7 +69,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
         ]
   // A low frame fits only the first line. For a responsive peer, its note is more useful than "alive".
   const inFrame = (note: string): string[] =>
-    silentMs > peer.patienceMs ? [...words.slice(0, 1), note] : [note, ...words.slice(0, 1)]
+    silentMs > peer.patienceMs ? [...statusLines.slice(0, 1), note] : [note, ...statusLines.slice(0, 1)]
   return {
     ...base,
     fill: peer.fill,
@@ -77,7 +77,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
     state: 'ok',
     ring: { fraction: freshness },
     freshness,
-    lines: peer.note === null ? words : now.framed === true ? inFrame(peer.note) : [...words, peer.note],
+    lines: peer.note === null ? statusLines : now.framed === true ? inFrame(peer.note) : [...statusLines, peer.note],
   }
 }
 

@@ -5,7 +5,7 @@
 import { signal } from '@preact/signals'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Answer } from '../../link/room/requests.ts'
-import { refusalWords } from '../../localized/refusals.ts'
+import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { keyAt } from './actions.ts'
 import type { Action, Choice, Picked, Hands } from './desk.ts'
@@ -72,7 +72,7 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
       sending.value = new Set([...sending.value].filter(one => one !== id))
       if (answer.ok) return
       setAsked(asked.filter(each => each !== one))
-      say(refusalWords(answer.reason, null))
+      say(describeRefusal(answer.reason, null))
     })
   }
 

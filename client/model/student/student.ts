@@ -4,7 +4,7 @@ import { applyPatch } from 'fast-json-patch'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 import { missionNow } from '../../localized/missions.ts'
-import { refusalWords } from '../../localized/refusals.ts'
+import { describeRefusal } from '../../localized/refusals.ts'
 import type { Moment } from '#shared/recording/seat-replay.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
@@ -15,7 +15,7 @@ import { texts } from '../../texts/play.ts'
 import { makeFlights } from './flights.ts'
 import type { Crash, Did, Outcome, Said, Seat, Student } from './known.ts'
 import { nodeClock } from './node-clock.ts'
-import { inOwnWords } from '../../texts/said.ts'
+import { translateServerText } from '../../texts/said.ts'
 
 export const OUTCOMES_KEPT = 6
 const OPERATIONS_KEPT = 64
@@ -116,7 +116,7 @@ export function makeStudent(
       case 'refused':
         if (!live) return
         onDid('refused')
-        return say(refusalWords(one.reason, here.mission), 'warning')
+        return say(describeRefusal(one.reason, here.mission), 'warning')
       case 'resumed':
         if (!live) return
         woke.value = { atMs: now(), pausedMs: one.pausedMs }
@@ -203,8 +203,8 @@ export function makeStudent(
         own === undefined ? null : { round: message.round, mission: message.mission, name: own.name, id: own.id }
     },
     notice(message) {
-      if (message.from === 'instructor') told.value = { key: ++count, text: inOwnWords(message.text) }
-      else say(inOwnWords(message.text), message.kind)
+      if (message.from === 'instructor') told.value = { key: ++count, text: translateServerText(message.text) }
+      else say(translateServerText(message.text), message.kind)
     },
     question: message => {
       question.value = message.question

@@ -36,7 +36,7 @@ export interface FaultThen {
   no: InputNo
   atMs: SimMs
   acts: boolean
-  words: string
+  description: string
 }
 
 /** Returns the faults that are active at `atMs` or start later. */
@@ -52,16 +52,16 @@ export function faultsFrom(round: Round, atMs: SimMs): FaultThen[] {
         no,
         atMs: seen.startedMs,
         acts: seen.startedMs < atMs,
-        words: `${bandWord(seen.type)} ${targetOf(seen)}`.trim(),
+        description: `${bandWord(seen.type)} ${targetOf(seen)}`.trim(),
       },
     ]
   })
 }
 
 /** Returns the alternative in which the fault ends at the fork or never starts. */
-export const withoutFault = ({ no, acts, words }: FaultThen): Alternative => ({
+export const withoutFault = ({ no, acts, description }: FaultThen): Alternative => ({
   key: `drop ${no}`,
-  label: acts ? texts.ends(words) : texts.never(words),
+  label: acts ? texts.ends(description) : texts.never(description),
   changes: [{ kind: 'drop-fault', input: no }],
 })
 

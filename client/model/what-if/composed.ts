@@ -6,7 +6,7 @@ import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { withoutFault } from './alternatives.ts'
 import type { Alternative, FaultThen } from './alternatives.ts'
-import { wordsOf } from '../faults/form.ts'
+import { summarizeParams } from '../faults/form.ts'
 import { faultName } from '../faults/groups.ts'
 import type { Round } from '../replay/replay.ts'
 
@@ -24,10 +24,11 @@ export function addedFault(
     Array.from({ length: taken.size + 1 }, (_, n) => `what-if-${type}${n === 0 ? '' : `-${n}`}`).find(
       id => !taken.has(id),
     ) ?? type
-  const words = `${faultName(type) ?? fault.title} ${wordsOf(fault, params, recording.header.nodes)}`.trim()
+  const description =
+    `${faultName(type) ?? fault.title} ${summarizeParams(fault, params, recording.header.nodes)}`.trim()
   return {
     key: `add ${JSON.stringify([type, params, durationMs])}`,
-    label: texts.also(words),
+    label: texts.also(description),
     changes: [{ kind: 'add-fault', fault: { kind: 'fault', atMs, id: free, type, params: { ...params }, durationMs } }],
   }
 }

@@ -1,5 +1,5 @@
 import { forkSteps, originOf, recordingOf } from '#shared/fork/run.ts'
-import { refusalWords } from '../../localized/refusals.ts'
+import { describeRefusal } from '../../localized/refusals.ts'
 import type { Forked } from '#shared/fork/run.ts'
 import { lived } from '#shared/fork/watch.ts'
 import { inputsOf } from '#shared/recording/format.ts'
@@ -96,7 +96,7 @@ export function* branchSteps(
                 atMs: input.atMs,
                 did: did(input),
                 cause,
-                why: why === null ? '' : refusalWords(why, round.mission),
+                why: why === null ? '' : describeRefusal(why, round.mission),
               },
             ]
           : []

@@ -5,7 +5,7 @@ import { stampText } from '#shared/sim/model/fields.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { Json, Self, Shape } from '#shared/sim/model/types.ts'
-import { refusalWords } from '../../localized/refusals.ts'
+import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/replay.ts'
 import type { Asked } from '../student/desk.ts'
 import { valueText } from '../student/sliders.ts'
@@ -104,6 +104,6 @@ export function refuserAt(round: Round, no: InputNo): (action: RecordedAction) =
   return action => {
     if (JSON.stringify(action) === JSON.stringify(input.action)) return texts.compose.asDone
     const why = found.refusalOf(input.seat, action)
-    return why === null ? null : refusalWords(why, round.mission)
+    return why === null ? null : describeRefusal(why, round.mission)
   }
 }

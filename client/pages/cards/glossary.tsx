@@ -2,9 +2,9 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { and } from '#shared/i18n/format.ts'
 import { glossaryOf, lookUp } from '#shared/lesson/reading/glossary.ts'
 import { CardLinks } from '../../components/cards/card-links.tsx'
-import { stops, wordsOf } from '../../localized/course.ts'
+import { stops, getCourseEntryText } from '../../localized/course.ts'
 import { loadAll } from '../../localized/missions.ts'
-import { readingWords } from '../../localized/reading.ts'
+import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { language } from '../../texts/language.ts'
 
@@ -12,7 +12,7 @@ type OfMissions = Parameters<typeof glossaryOf>[1]
 
 const missionNames = (ids: readonly string[]): string =>
   and(
-    stops.filter(({ id }) => ids.includes(id)).map(stop => texts.notes.quoted(wordsOf(stop).name)),
+    stops.filter(({ id }) => ids.includes(id)).map(stop => texts.notes.quoted(getCourseEntryText(stop).name)),
     language === 'es' ? 'y' : 'and',
   )
 
@@ -29,7 +29,7 @@ export function Glossary() {
     )
   }, [])
   const found = lookUp(
-    glossaryOf(readingWords.terms, typeof ofMissions === 'string' ? {} : ofMissions, language),
+    glossaryOf(readingText.terms, typeof ofMissions === 'string' ? {} : ofMissions, language),
     typed,
     language,
   )

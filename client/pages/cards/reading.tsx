@@ -3,7 +3,7 @@ import type { CardPart } from '#shared/lesson/cards/registry.ts'
 import { readings } from '#shared/lesson/reading/list.ts'
 import { CardLinks } from '../../components/cards/card-links.tsx'
 import { Cited } from '../../components/cards/cited.tsx'
-import { readingWords } from '../../localized/reading.ts'
+import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { texts as courseTexts } from '../../texts/course.ts'
 
@@ -19,9 +19,9 @@ export function Readings({ part }: { part: CardPart }) {
           <li key={id}>
             <span class="readings-minutes">{texts.minutes(minutes)}</span>
             <span class="readings-source">
-              <Cited id={source} where={readingWords.readings[id].where} url={url} />
+              <Cited id={source} where={readingText.readings[id].where} url={url} />
             </span>
-            <p>{readingWords.readings[id].question}</p>
+            <p>{readingText.readings[id].question}</p>
           </li>
         ))}
     </ul>

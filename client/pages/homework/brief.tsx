@@ -4,12 +4,12 @@ import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../components/controls.tsx'
 import { momentText } from '../../components/homework/exercise-words.ts'
 import { Notice } from '../../components/slips.tsx'
-import { sheetWords } from '../../localized/sheets.ts'
+import { getSheetText } from '../../localized/sheets.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/homework.ts'
 import { language } from '../../texts/language.ts'
 import { texts as playTexts } from '../../texts/play.ts'
-import { inOwnWords } from '../../texts/said.ts'
+import { translateServerText } from '../../texts/said.ts'
 import type { Homework } from './homework.ts'
 
 /** Shows the exercise, the student's name and their attempts so far. */
@@ -23,7 +23,7 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
   const play = (event: Event): void => {
     event.preventDefault()
     const cleaned = cleanName(name)
-    if (seat === null && !cleaned.ok) return setRefused(inOwnWords(cleaned.reason))
+    if (seat === null && !cleaned.ok) return setRefused(translateServerText(cleaned.reason))
     // Not awaited: when offline, the name goes into the submission code, and submitting retries the enrolment.
     void homework.takeSeat()
     onPlay()
@@ -50,7 +50,7 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
               <dd>
                 <b>{sheetTitle(sheet, language)}</b>
                 <br />
-                {sheetWords(sheet).takes} {sheetWords(sheet).task}
+                {getSheetText(sheet).takes} {getSheetText(sheet).task}
               </dd>
             </>
           ))}

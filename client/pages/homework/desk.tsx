@@ -12,7 +12,7 @@ import { NotYours } from '../../components/sheets/parts/origin.tsx'
 import { Counted, Rubric } from '../../components/sheets/rubric.tsx'
 import { SheetForm } from '../../components/sheets/sheet-form.tsx'
 import { Notice } from '../../components/slips.tsx'
-import { sheetWords } from '../../localized/sheets.ts'
+import { getSheetText } from '../../localized/sheets.ts'
 import { texts } from '../../texts/homework.ts'
 import { Brief } from './brief.tsx'
 import { HandIn } from './hand-in.tsx'
@@ -88,7 +88,7 @@ function Worksheet({ title, work, head, onChange }: WorksheetProps) {
         <h1>{title}</h1>
         <Example sheet={work.sheet} />
       </header>
-      <p>{sheetWords(work.sheet).task}</p>
+      <p>{getSheetText(work.sheet).task}</p>
       {work.from === null && <NotYours />}
       {head !== undefined && <OwnMark head={head} />}
       <SheetForm work={work} onChange={onChange} />

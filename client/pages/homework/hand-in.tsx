@@ -97,23 +97,23 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
 
 function CodeSheet({ made, mission, onClose }: { made: Made; mission: string; onClose: () => void }) {
   const { code, name, hasSheets, why } = made
-  const words = texts.code
+  const t = texts.code
   const save = (): void => saveFile(`netsplit-homework-${mission}-${name}.txt`, [`${code}\n`], 'text/plain')
   return (
-    <Sheet title={words.title} closeWords={words.close} onClose={onClose}>
+    <Sheet title={t.title} closeLabel={t.close} onClose={onClose}>
       {why !== null && (
         <Notice kind="error">
-          {words.notSent} {why}
+          {t.notSent} {why}
         </Notice>
       )}
-      <p>{words.send}</p>
-      <CopyText label={words.label(code.length)} text={code} copy={words.copy} rows={5}>
+      <p>{t.send}</p>
+      <CopyText label={t.label(code.length)} text={code} copy={t.copy} rows={5}>
         <Button icon="save" onClick={save}>
-          {words.save}
+          {t.save}
         </Button>
       </CopyText>
       <p class="quiet">
-        {hasSheets && words.longer} {code.length > CHAT_LENGTH_MAX && words.tooLongForChats} {words.private}
+        {hasSheets && t.longer} {code.length > CHAT_LENGTH_MAX && t.tooLongForChats} {t.private}
       </p>
     </Sheet>
   )

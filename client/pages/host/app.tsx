@@ -175,7 +175,7 @@ function Refused({ session }: { session: Session }) {
       <TopBar />
       <main>
         <h1>{elsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
-        <p>{elsewhere ? texts.link.elsewhereWords : session.link.refusal.value}</p>
+        <p>{elsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
         <div class="host-row">
           <Button kind="primary" onClick={() => location.reload()}>
             {elsewhere ? texts.link.bringBack : texts.link.again}

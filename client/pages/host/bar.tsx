@@ -57,7 +57,7 @@ export function Bar({ session, lobby }: InRound) {
           <Icon name={soundOn.value ? 'sound' : 'mute'} />
         </button>
         <TimeLeft session={session} lobby={lobby} />
-        <Button kind="quiet" label={texts.extendWords} title={texts.extendWords} onClick={() => extend(session)}>
+        <Button kind="quiet" label={texts.extendLabel} title={texts.extendLabel} onClick={() => extend(session)}>
           {texts.extend}
         </Button>
         <Segmented

@@ -14,7 +14,7 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/join.ts'
 import { Art } from './art.tsx'
 import { TeachForm } from './teach-form.tsx'
-import { inOwnWords } from '../../texts/said.ts'
+import { translateServerText } from '../../texts/said.ts'
 import type { LeftOut } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
@@ -159,7 +159,7 @@ function StudentForm({ start }: { start: string }) {
     if (held !== null) return location.assign(wayToPlay(code, held.name, true))
     const clean = cleanName(name)
     if (!clean.ok) {
-      setError(inOwnWords(clean.reason))
+      setError(translateServerText(clean.reason))
       nameField.current?.focus()
       return
     }

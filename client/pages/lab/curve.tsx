@@ -3,7 +3,7 @@ export interface CurveProps {
   label: string
   points: readonly { x: number; y: number }[]
   /** The point for the current settings, and its label. */
-  mark: { x: number; y: number; words: string }
+  mark: { x: number; y: number; text: string }
   /** Formatters for the axis labels. */
   xText: (value: number) => string
   yText: (value: number) => string
@@ -64,7 +64,7 @@ export function Curve({ label, points, mark, xText, yText }: CurveProps) {
           y={top + 12}
           text-anchor={mark.x > (from + to) / 2 ? 'end' : 'start'}
         >
-          {mark.words}
+          {mark.text}
         </text>
       )}
     </svg>

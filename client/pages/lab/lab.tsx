@@ -10,8 +10,8 @@ import { Strips } from './strips.tsx'
 import { inPercent, inSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-const secondsWords = (seconds: number): string => texts.seconds(inSeconds(seconds * 1_000, 'hundredths'))
-const percentWords = (share: number, decimals = 1): string => texts.percent(inPercent(share, decimals))
+const secondsLabel = (seconds: number): string => texts.seconds(inSeconds(seconds * 1_000, 'hundredths'))
+const percentLabel = (share: number, decimals = 1): string => texts.percent(inPercent(share, decimals))
 
 /** `/lab`: the failure-detector timeout experiment. The charts are recomputed as the sliders move. */
 export function LabPage() {
@@ -24,11 +24,11 @@ export function LabPage() {
   const spoken = (say: typeof texts.shareSpoken, value: (point: LabPoint) => string): string => {
     const [first, last] = [curve[0] ?? here, curve.at(-1) ?? here]
     return say(
-      secondsWords(first.timeoutS),
+      secondsLabel(first.timeoutS),
       value(first),
-      secondsWords(last.timeoutS),
+      secondsLabel(last.timeoutS),
       value(last),
-      secondsWords(here.timeoutS),
+      secondsLabel(here.timeoutS),
       value(here),
     )
   }
@@ -50,7 +50,7 @@ export function LabPage() {
           max={2}
           step={0.01}
           value={settings.timeoutS}
-          text={secondsWords(settings.timeoutS)}
+          text={secondsLabel(settings.timeoutS)}
           onInput={timeoutS => change({ timeoutS })}
         />
         <Slider
@@ -59,7 +59,7 @@ export function LabPage() {
           max={1}
           step={0.01}
           value={settings.intervalS}
-          text={secondsWords(settings.intervalS)}
+          text={secondsLabel(settings.intervalS)}
           onInput={intervalS => change({ intervalS })}
         />
         <Slider
@@ -68,7 +68,7 @@ export function LabPage() {
           max={1}
           step={0.01}
           value={settings.slowShare}
-          text={percentWords(settings.slowShare, 0)}
+          text={percentLabel(settings.slowShare, 0)}
           onInput={slowShare => change({ slowShare })}
         />
         <Slider
@@ -77,7 +77,7 @@ export function LabPage() {
           max={2}
           step={0.01}
           value={minExtraS}
-          text={secondsWords(minExtraS)}
+          text={secondsLabel(minExtraS)}
           onInput={value => change({ extraS: [value, Math.max(value, maxExtraS)] })}
         />
         <Slider
@@ -86,7 +86,7 @@ export function LabPage() {
           max={2}
           step={0.01}
           value={maxExtraS}
-          text={secondsWords(maxExtraS)}
+          text={secondsLabel(maxExtraS)}
           onInput={value => change({ extraS: [Math.min(value, minExtraS), value] })}
         />
         <div class="lab-buttons">
@@ -106,10 +106,10 @@ export function LabPage() {
         <dl class="lab-figures">
           <div>
             <dd>
-              <b>{percentWords(here.suspectedShare)}</b>
+              <b>{percentLabel(here.suspectedShare)}</b>
             </dd>
             <dt>
-              {texts.wrongly} <small>{texts.calculus(percentWords(expected))}</small>
+              {texts.wrongly} <small>{texts.calculus(percentLabel(expected))}</small>
             </dt>
           </div>
           <div>
@@ -125,10 +125,10 @@ export function LabPage() {
               {texts.shareTitle} <small>{texts.shareNote}</small>
             </h2>
             <Curve
-              label={spoken(texts.shareSpoken, point => percentWords(point.suspectedShare))}
+              label={spoken(texts.shareSpoken, point => percentLabel(point.suspectedShare))}
               points={curve.map(point => ({ x: point.timeoutS, y: point.suspectedShare * 100 }))}
-              mark={{ x: here.timeoutS, y: here.suspectedShare * 100, words: percentWords(here.suspectedShare) }}
-              xText={secondsWords}
+              mark={{ x: here.timeoutS, y: here.suspectedShare * 100, text: percentLabel(here.suspectedShare) }}
+              xText={secondsLabel}
               yText={value => texts.percent(String(Math.round(value * 10) / 10))}
             />
           </section>
@@ -137,11 +137,11 @@ export function LabPage() {
               {texts.delayTitle} <small>{texts.delayNote}</small>
             </h2>
             <Curve
-              label={spoken(texts.delaySpoken, point => secondsWords(point.detectionS))}
+              label={spoken(texts.delaySpoken, point => secondsLabel(point.detectionS))}
               points={curve.map(point => ({ x: point.timeoutS, y: point.detectionS }))}
-              mark={{ x: here.timeoutS, y: here.detectionS, words: secondsWords(here.detectionS) }}
-              xText={secondsWords}
-              yText={secondsWords}
+              mark={{ x: here.timeoutS, y: here.detectionS, text: secondsLabel(here.detectionS) }}
+              xText={secondsLabel}
+              yText={secondsLabel}
             />
           </section>
         </div>

@@ -38,7 +38,7 @@ export function App() {
       <TopBar left={<b>{texts.title}</b>} />
       <main class="marks-plain">
         <h1>{texts.noKey.title}</h1>
-        <p>{texts.noKey.words}</p>
+        <p>{texts.noKey.description}</p>
         <HeldList page={pathTo('/host')} Beside={MarksLink} />
       </main>
     </div>

@@ -5,21 +5,17 @@ import { sumText } from '../../model/cluster/figure-words.ts'
 
 /** Once par is computed, shows how the score adds up and whether it differs from par by more than chance. */
 export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par: Range | null }) {
-  const words = texts.againstPar
+  const t = texts.againstPar
   return (
     <p class="against-par" aria-live="polite">
       {par !== null && (
         <>
           <b>
-            {earned < par.low
-              ? words.below(par.total - earned)
-              : earned > par.high
-                ? words.above(earned - par.total)
-                : words.level}
+            {earned < par.low ? t.below(par.total - earned) : earned > par.high ? t.above(earned - par.total) : t.level}
           </b>{' '}
           {sum !== undefined && `${sumText(sum)} = ${earned}. `}
-          {sum !== undefined && sum.forfeited > 0 && `${words.stoodIn} `}
-          {words.what(par.total, par.low, par.high)}
+          {sum !== undefined && sum.forfeited > 0 && `${t.stoodIn} `}
+          {t.what(par.total, par.low, par.high)}
         </>
       )}
     </p>

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks'
 import { texts } from '../../texts/play.ts'
 import type { Seat } from '../../model/student/known.ts'
-import { refusalWords } from '../../localized/refusals.ts'
+import { describeRefusal } from '../../localized/refusals.ts'
 import { GUESS_SHORTCUTS } from './asleep.tsx'
 import type { Game } from '../../model/student/game.ts'
 import { Icon } from '../../components/icon.tsx'
@@ -50,7 +50,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
     const given = await game.link.request('bet', { bet: asked.bet, values: asked.values, answer, agoMs })
     if (given.ok) return
     setPlaced(null)
-    student.say(refusalWords(given.reason, null), 'warning')
+    student.say(describeRefusal(given.reason, null), 'warning')
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>

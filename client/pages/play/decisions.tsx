@@ -11,7 +11,7 @@ export const MISSED_SHOWN = 3
 /**
  * Describes briefly what prompted a decision. Timers are not named, because the chosen action identifies them better.
  */
-function aboutWords(mission: Mission, about: string): string {
+function describeTrigger(mission: Mission, about: string): string {
   const [on = '', name = ''] = about.split(' ')
   if (on === 'message') return mission.messages[name]?.name ?? name
   if (on === 'alarm') return texts.decidedOn.timer
@@ -46,7 +46,7 @@ export function Decisions({
               return (
                 <li key={fact}>
                   <b>{texts.decidedAt(clockText(atMs, 'm:ss'))}</b>{' '}
-                  <span class="mono">{aboutWords(mission, about)}</span>:{' '}
+                  <span class="mono">{describeTrigger(mission, about)}</span>:{' '}
                   {choice === 'nothing' ? texts.didNothing : (mission.actions[choice]?.label(selfAt(atMs)) ?? choice)}
                   {rule !== undefined && (
                     <small>

@@ -13,7 +13,7 @@ import { texts } from '../../texts/solo.ts'
 import { Round } from './round/round.tsx'
 import './tutorial.css'
 
-const words = texts.tutorial
+const t = texts.tutorial
 const mission = tutorialMission as unknown as Mission
 const SEED = 7
 const NODES = 3
@@ -77,7 +77,7 @@ export function Tutorial({ name, onClose }: { name: string; onClose: (done: bool
   }, [])
 
   if (seat === null) return null
-  const [title = '', note = ''] = words.steps[progress.step]
+  const [title = '', note = ''] = t.steps[progress.step]
   const n = STEPS.indexOf(progress.step) + 1
   const done = progress.step === 'done'
   return (
@@ -86,19 +86,19 @@ export function Tutorial({ name, onClose }: { name: string; onClose: (done: bool
       lobby={link.lobby.value}
       seat={seat}
       coach={
-        <section class={done ? 'coach coach-done' : 'coach'} aria-label={words.mission.title}>
+        <section class={done ? 'coach coach-done' : 'coach'} aria-label={t.mission.title}>
           <div role="status">
-            <small>{words.stepOf(n, STEPS.length)}</small>
-            <b>{done ? words.doneTitle : title}</b>
-            <span>{done ? words.done : note}</span>
+            <small>{t.stepOf(n, STEPS.length)}</small>
+            <b>{done ? t.doneTitle : title}</b>
+            <span>{done ? t.done : note}</span>
           </div>
           {done ? (
             <Button kind="primary" onClick={() => onClose(true)}>
-              {words.back}
+              {t.back}
             </Button>
           ) : (
             <Button kind="quiet" onClick={() => onClose(false)}>
-              {words.skip}
+              {t.skip}
             </Button>
           )}
         </section>

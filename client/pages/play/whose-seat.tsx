@@ -16,17 +16,17 @@ interface Props {
  * Asks before taking a seat from a URL that this browser does not hold, since the URL may have been shared in a chat.
  */
 export function WhoseSeat({ carried, own, onTake, onLeave }: Props) {
-  const words = texts.whoseSeat
+  const t = texts.whoseSeat
   return (
     <FogPanel>
       <main class="play-refused">
         <Wordmark sizePx={40} />
-        <h1>{own === null ? words.title(carried.name) : words.notYours}</h1>
-        <p>{own === null ? words.putsOut : words.givesUp(own.name)}</p>
+        <h1>{own === null ? t.title(carried.name) : t.notYours}</h1>
+        <p>{own === null ? t.putsOut : t.givesUp(own.name)}</p>
         <Button kind="primary" onClick={onLeave}>
-          {own === null ? words.ownName : joinTexts.back(own.name)}
+          {own === null ? t.ownName : joinTexts.back(own.name)}
         </Button>
-        <Button onClick={onTake}>{own === null ? words.take(carried.name) : words.change}</Button>
+        <Button onClick={onTake}>{own === null ? t.take(carried.name) : t.change}</Button>
       </main>
     </FogPanel>
   )

@@ -92,42 +92,41 @@ export function lineFinding(
   serverAddress: string,
   done: boolean,
 ): Finding {
-  const words = texts.line
+  const t = texts.line
   const sorted = [...roundTripsMs].sort((a, b) => a - b)
   const median = sorted[sorted.length >> 1]
   const worstMs = Math.max(waitsMs, sorted.at(-1) ?? 0)
-  const details = median === undefined ? null : words.metrics(String(Math.round(median)), String(Math.round(worstMs)))
-  const cut = finding('bad', words.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), words.askCut(serverAddress), details)
+  const details = median === undefined ? null : t.metrics(String(Math.round(median)), String(Math.round(worstMs)))
+  const cut = finding('bad', t.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), t.askCut(serverAddress), details)
   switch (state) {
     // A connection that has not opened by the end counts as blocked.
     case 'opening':
       if (cutAfterMs !== null)
-        return done ? cut : finding('measuring', words.tryingAgain(inSeconds(cutAfterMs, 'whole')), null, details)
-      return done ? finding('bad', words.shut, words.askShut(serverAddress)) : finding('measuring', words.opening)
+        return done ? cut : finding('measuring', t.tryingAgain(inSeconds(cutAfterMs, 'whole')), null, details)
+      return done ? finding('bad', t.shut, t.askShut(serverAddress)) : finding('measuring', t.opening)
     case 'silent':
-      return finding('bad', words.silent, words.askSilent(serverAddress))
+      return finding('bad', t.silent, t.askSilent(serverAddress))
     case 'shut':
-      return finding('bad', words.shut, words.askShut(serverAddress))
+      return finding('bad', t.shut, t.askShut(serverAddress))
     case 'busy':
-      return finding('untested', words.busy, words.askBusy)
+      return finding('untested', t.busy, t.askBusy)
     case 'cut':
       return cut
     case 'open':
       if (median === undefined)
         return waitsMs > stallMsMax || done
-          ? finding('bad', words.mute, words.askMute(serverAddress))
-          : finding('measuring', words.opening)
-      if (worstMs > stallMsMax)
-        return finding('fair', words.stalls(inSeconds(worstMs, 'whole')), words.askBetter, details)
+          ? finding('bad', t.mute, t.askMute(serverAddress))
+          : finding('measuring', t.opening)
+      if (worstMs > stallMsMax) return finding('fair', t.stalls(inSeconds(worstMs, 'whole')), t.askBetter, details)
       if (cutAfterMs !== null)
         return finding(
           done ? 'fair' : 'measuring',
-          words.back(inSeconds(cutAfterMs, 'whole')),
-          done ? words.askBack : null,
+          t.back(inSeconds(cutAfterMs, 'whole')),
+          done ? t.askBack : null,
           details,
         )
-      if (median > slowMs) return finding('fair', words.slow, words.askBetter, details)
-      return done ? finding('good', words.good, null, details) : finding('measuring', words.open, null, details)
+      if (median > slowMs) return finding('fair', t.slow, t.askBetter, details)
+      return done ? finding('good', t.good, null, details) : finding('measuring', t.open, null, details)
   }
 }
 
@@ -142,44 +141,40 @@ export const lineNeedsMs = ({ state, openMs, cutAfterMs }: LineSeen): number =>
  * Assesses the test join. If the connection itself failed, its finding has the reason and joining counts as untested.
  */
 function joinFinding({ state, why, lacks, keepsNothing }: JoinSeen, line: Finding, done: boolean): Finding {
-  const words = texts.join
+  const t = texts.join
   const another = boot.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari)
   if (lacks.length > 0) return finding('bad', boot.lacks(lacks.join(', ')), another)
-  if (state === 'failed') return finding('bad', words.failed, another, why)
-  if (state === 'proxy') return finding('bad', words.proxy, why)
-  if (state === 'joined')
-    return keepsNothing ? finding('fair', words.keepsNothing, words.askKeeps) : finding('good', words.good)
-  if (!done) return finding('measuring', words.joining)
-  if (line.verdict === 'bad' || line.verdict === 'untested') return finding('untested', words.noLine)
-  return state === 'joining'
-    ? finding('untested', words.late)
-    : finding('bad', words.unreached, words.askUnreached, why)
+  if (state === 'failed') return finding('bad', t.failed, another, why)
+  if (state === 'proxy') return finding('bad', t.proxy, why)
+  if (state === 'joined') return keepsNothing ? finding('fair', t.keepsNothing, t.askKeeps) : finding('good', t.good)
+  if (!done) return finding('measuring', t.joining)
+  if (line.verdict === 'bad' || line.verdict === 'untested') return finding('untested', t.noLine)
+  return state === 'joining' ? finding('untested', t.late) : finding('bad', t.unreached, t.askUnreached, why)
 }
 
 export function pictureFinding({ renderer, framesPerSecond, failed }: PictureSeen, done: boolean): Finding {
-  const words = texts.picture
-  if (failed) return finding('bad', words.failed, words.askFailed)
-  if (done && renderer === null) return finding('untested', words.late, words.askLate)
+  const t = texts.picture
+  if (failed) return finding('bad', t.failed, t.askFailed)
+  if (done && renderer === null) return finding('untested', t.late, t.askLate)
   if (renderer === null || framesPerSecond === null)
-    return finding(done ? 'fair' : 'measuring', done ? words.slow : words.loading, done ? words.askSlow : null)
-  const details = words.metrics(String(Math.round(framesPerSecond)), words.how[renderer])
+    return finding(done ? 'fair' : 'measuring', done ? t.slow : t.loading, done ? t.askSlow : null)
+  const details = t.metrics(String(Math.round(framesPerSecond)), t.how[renderer])
   const isSlow = framesPerSecond < framesPerSecondMin
   return done
-    ? finding(isSlow ? 'fair' : 'good', isSlow ? words.slow : words.good, isSlow ? words.askSlow : null, details)
-    : finding('measuring', words.counting, null, details)
+    ? finding(isSlow ? 'fair' : 'good', isSlow ? t.slow : t.good, isSlow ? t.askSlow : null, details)
+    : finding('measuring', t.counting, null, details)
 }
 
 export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen, done: boolean): Finding {
-  const words = texts.clock
-  const details = aheadMs === null ? words.unknown : words.metrics(inSeconds(Math.abs(aheadMs), 'whole'))
-  if (!done) return finding('measuring', words.watching, null, aheadMs === null ? null : details)
-  if (wasAway) return finding('fair', words.away, words.askAway, details)
+  const t = texts.clock
+  const details = aheadMs === null ? t.unknown : t.metrics(inSeconds(Math.abs(aheadMs), 'whole'))
+  if (!done) return finding('measuring', t.watching, null, aheadMs === null ? null : details)
+  if (wasAway) return finding('fair', t.away, t.askAway, details)
   // Check for a jump first: a laptop that slept also stalls its timers, and the jump is more informative.
-  if (jumpedMs > jumpMsMax) return finding('fair', words.jumped(inSeconds(jumpedMs, 'whole')), words.askJumped, details)
-  if (heldUpMs > heldUpMsMax)
-    return finding('fair', words.heldUp(inSeconds(heldUpMs, 'whole')), words.askHeldUp, details)
-  if (aheadMs !== null && Math.abs(aheadMs) > wrongMsMax) return finding('fair', words.wrong, words.askWrong, details)
-  return finding('good', words.good, null, details)
+  if (jumpedMs > jumpMsMax) return finding('fair', t.jumped(inSeconds(jumpedMs, 'whole')), t.askJumped, details)
+  if (heldUpMs > heldUpMsMax) return finding('fair', t.heldUp(inSeconds(heldUpMs, 'whole')), t.askHeldUp, details)
+  if (aheadMs !== null && Math.abs(aheadMs) > wrongMsMax) return finding('fair', t.wrong, t.askWrong, details)
+  return finding('good', t.good, null, details)
 }
 
 export type Findings = { readonly [Part in keyof Seen]: Finding }

@@ -50,10 +50,10 @@ export function PrivacyPage() {
           <section>
             <h2>{server.title}</h2>
             <dl>
-              {[server.name, server.rounds, server.work, server.survey, server.address].map(([what, words]) => (
+              {[server.name, server.rounds, server.work, server.survey, server.address].map(([what, text]) => (
                 <div key={what}>
                   <dt>{what}</dt>
-                  <dd>{words}</dd>
+                  <dd>{text}</dd>
                 </div>
               ))}
             </dl>
@@ -61,7 +61,7 @@ export function PrivacyPage() {
           <section>
             <h2>{until.title}</h2>
             <p>
-              <b>{until.words(keeps === null ? texts.unknownDays : texts.days(keeps.keepDays))}</b>
+              <b>{until.description(keeps === null ? texts.unknownDays : texts.days(keeps.keepDays))}</b>
             </p>
             {keeps !== null && keeps.keepWorkDays > keeps.keepDays && (
               <p>{until.withWork(texts.days(keeps.keepWorkDays))}</p>
@@ -74,17 +74,17 @@ export function PrivacyPage() {
           <section>
             <h2>{who.title}</h2>
             <ul>
-              {[who.instructor, who.work, who.you, who.links, who.owner].map(words => (
-                <li key={words}>{words}</li>
+              {[who.instructor, who.work, who.you, who.links, who.owner].map(text => (
+                <li key={text}>{text}</li>
               ))}
             </ul>
           </section>
           <section>
             <h2>{browser.title}</h2>
-            <p>{browser.words}</p>
+            <p>{browser.description}</p>
             <ul>
-              {browser.kept.map(words => (
-                <li key={words}>{words}</li>
+              {browser.kept.map(text => (
+                <li key={text}>{text}</li>
               ))}
             </ul>
             <p>{browser.forget}</p>
@@ -110,7 +110,7 @@ function Classes() {
     <section class="privacy-classes">
       <h2>{texts.classes.title}</h2>
       <p role="status">{said}</p>
-      {classes.length > 0 && <p>{texts.classes.words}</p>}
+      {classes.length > 0 && <p>{texts.classes.description}</p>}
       {classes.map(({ code, secret, title }) => (
         <details
           key={code}

@@ -10,7 +10,7 @@ import { RoundPage } from './round/round.tsx'
 import { ownPath } from '../../link/page/paths.ts'
 
 /** Progress text appears only after this delay, so that fast loads do not flash it. */
-const wordsAfterMs = 400
+const PROGRESS_DELAY_MS = 400
 
 /** The replay page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
@@ -43,9 +43,9 @@ export function App() {
       return <Open onFile={openFile} />
     case 'fetching':
     case 'replaying':
-      return <Waiting words={loading.words} />
+      return <Waiting text={loading.statusText} />
     case 'failed':
-      return <FailedPage words={loading.words} onFile={openFile} {...(loading.retry ? { onRetry: openId } : {})} />
+      return <FailedPage text={loading.statusText} onFile={openFile} {...(loading.retry ? { onRetry: openId } : {})} />
     case 'ready':
       return (
         <RoundPage
@@ -60,10 +60,10 @@ export function App() {
   }
 }
 
-function Waiting({ words }: { words: string }) {
+function Waiting({ text }: { text: string }) {
   const [late, setLate] = useState(false)
   useEffect(() => {
-    const timer = setTimeout(() => setLate(true), wordsAfterMs)
+    const timer = setTimeout(() => setLate(true), PROGRESS_DELAY_MS)
     return () => clearTimeout(timer)
   }, [])
   return (
@@ -71,14 +71,14 @@ function Waiting({ words }: { words: string }) {
       <TopBar left={<b>{texts.title}</b>} />
       <FogPanel>
         <main class="replay-card" aria-busy="true">
-          {late && <Notice>{words}</Notice>}
+          {late && <Notice>{text}</Notice>}
         </main>
       </FogPanel>
     </div>
   )
 }
 
-function FailedPage({ words, onFile, onRetry }: { words: string; onFile: (file: File) => void; onRetry?: () => void }) {
+function FailedPage({ text, onFile, onRetry }: { text: string; onFile: (file: File) => void; onRetry?: () => void }) {
   return (
     <Open
       onFile={onFile}
@@ -95,7 +95,7 @@ function FailedPage({ words, onFile, onRetry }: { words: string; onFile: (file: 
                 ),
               })}
         >
-          <b>{words}</b>
+          <b>{text}</b>
         </Notice>
       }
     />

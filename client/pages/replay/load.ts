@@ -18,9 +18,9 @@ config({ jitless: true })
 /** The state of loading a recording. */
 export type Loading =
   | { state: 'idle' }
-  | { state: 'fetching'; words: string }
-  | { state: 'replaying'; words: string }
-  | { state: 'failed'; words: string; retry: boolean }
+  | { state: 'fetching'; statusText: string }
+  | { state: 'replaying'; statusText: string }
+  | { state: 'failed'; statusText: string; retry: boolean }
   | {
       state: 'ready'
       round: Round
@@ -46,8 +46,8 @@ export function idOf(path: string): string | null {
 class Failed extends Error {
   readonly retry: boolean
 
-  constructor(words: string, retry = false) {
-    super(words)
+  constructor(message: string, retry = false) {
+    super(message)
     this.retry = retry
   }
 }
@@ -55,7 +55,7 @@ class Failed extends Error {
 /** Fetches and replays a recording, reporting each state to `onState`. Never rejects. */
 export async function loadId(id: string, tell: (now: Loading) => void, signal: AbortSignal): Promise<void> {
   await orFail(tell, signal, async () => {
-    tell({ state: 'fetching', words: texts.fetching(0, 0) })
+    tell({ state: 'fetching', statusText: texts.fetching(0, 0) })
     const path = pathTo(`/api/recordings/${encodeURIComponent(id)}`)
     const response = await fetch(path, { signal, headers: await keysFor(id) }).catch(() => {
       throw new Failed(texts.failed.network, true)
@@ -65,7 +65,7 @@ export async function loadId(id: string, tell: (now: Loading) => void, signal: A
     if (response.status === 409) throw new Failed(texts.failed.running, true)
     if (!response.ok) throw new Failed(texts.failed.network, true)
     const text = await textOf(response, (share, bytes) =>
-      tell({ state: 'fetching', words: texts.fetching(share, bytes) }),
+      tell({ state: 'fetching', statusText: texts.fetching(share, bytes) }),
     )
     await show(text, `${id}.jsonl`, tell, signal, id)
   })
@@ -74,7 +74,7 @@ export async function loadId(id: string, tell: (now: Loading) => void, signal: A
 /** Reads and replays a local file, which may be gzipped. Never rejects. */
 export async function loadFile(file: File, tell: (now: Loading) => void, signal: AbortSignal): Promise<void> {
   await orFail(tell, signal, async () => {
-    tell({ state: 'fetching', words: texts.fetching(0, 0) })
+    tell({ state: 'fetching', statusText: texts.fetching(0, 0) })
     if (file.size > BYTES_MAX) throw new Failed(texts.failed.unreadable)
     const packed = await isGzip(file).catch(() => {
       throw new Failed(texts.failed.unreadable)
@@ -112,8 +112,8 @@ async function orFail(tell: (now: Loading) => void, signal: AbortSignal, work: (
     if (!(error instanceof Failed)) console.error(error)
     tell(
       error instanceof Failed
-        ? { state: 'failed', words: error.message, retry: error.retry }
-        : { state: 'failed', words: texts.failed.broken, retry: false },
+        ? { state: 'failed', statusText: error.message, retry: error.retry }
+        : { state: 'failed', statusText: texts.failed.broken, retry: false },
     )
   }
 }
@@ -171,7 +171,7 @@ async function replayedOf(
 ): Promise<Replayed> {
   const isOwn = versionOf(recording.header) === 'same'
   const again = await inSlices(replaySteps(recording, damage), signal, share =>
-    tell({ state: 'replaying', words: texts.replaying(share) }),
+    tell({ state: 'replaying', statusText: texts.replaying(share) }),
   ).catch((error: unknown) => {
     // If another version's inputs fail to replay, its stored facts may still be available.
     if (isOwn || signal.aborted) throw error

@@ -15,8 +15,8 @@ export function Open({ onFile, failure }: { onFile: (file: File) => void; failur
             </div>
           )}
           <h1>{texts.open.title}</h1>
-          <p class="quiet">{texts.open.words}</p>
-          <FilePick words={texts.open.button} kind="button button-primary" onFile={onFile} />
+          <p class="quiet">{texts.open.description}</p>
+          <FilePick label={texts.open.button} kind="button button-primary" onFile={onFile} />
           <p class="quiet">{texts.open.drop}</p>
         </main>
       </FogPanel>

@@ -39,7 +39,7 @@ export function App() {
       <TopBar left={<b>{texts.title}</b>} />
       <main class="report-paper report-open" aria-busy={waiting}>
         {waiting ? (
-          <Notice>{making?.state === 'waiting' ? making.words : ''}</Notice>
+          <Notice>{making?.state === 'waiting' ? making.statusText : ''}</Notice>
         ) : (
           <>
             {failed !== null && (
@@ -56,13 +56,13 @@ export function App() {
                       }
                     : {})}
                 >
-                  <b>{failed.words}</b>
+                  <b>{failed.statusText}</b>
                 </Notice>
               </div>
             )}
             <h1>{texts.open.title}</h1>
-            <p class="quiet">{texts.open.words}</p>
-            <FilePick words={texts.open.button} kind="button button-primary" onFile={begin} />
+            <p class="quiet">{texts.open.description}</p>
+            <FilePick label={texts.open.button} kind="button button-primary" onFile={begin} />
             <p class="quiet">{texts.open.drop}</p>
           </>
         )}

@@ -33,7 +33,7 @@ export function useClass(first: Loaded, wanted: boolean): WholeClass {
             if (mine.signal.aborted) return
             if (now.state === 'ready') setReports(before => new Map([...before, [id, now.loaded]]))
             if (now.state === 'failed')
-              setFailed(before => new Map([...before, [id, texts.wholeClass.failed(name, now.words)]]))
+              setFailed(before => new Map([...before, [id, texts.wholeClass.failed(name, now.statusText)]]))
           },
           mine.signal,
         )

@@ -3,7 +3,7 @@ import { metricGroups, valueText } from '#shared/report/lines.ts'
 import { namedSeats } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import { Notice } from '../../components/index.ts'
-import { reportWords } from '../../localized/report-words.ts'
+import { reportText } from '../../localized/report-words.ts'
 import { texts as all } from '../../texts/report.ts'
 import { Glance, Heading } from './cluster.tsx'
 import { MetricCards } from './figures.tsx'
@@ -35,7 +35,7 @@ const short: { readonly [key: string]: string } = {
   p999: 'p99.9',
   errors: texts.errors,
   leaderless: all.leaderless,
-  queueMost: reportWords.seats.queueMost,
+  queueMost: reportText.seats.queueMost,
   quality: all.quality,
   breaches: all.broke,
 }
@@ -43,7 +43,7 @@ const short: { readonly [key: string]: string } = {
 /** Returns one row's formatted values in column order, with null for a missing one. */
 function rowOf(reports: readonly Report[]): (string | null)[] {
   const lines = new Map(
-    metricGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
+    metricGroups(reports, reportText).flatMap(group => group.lines.map(line => [line.key, line] as const)),
   )
   const together = (keys: readonly string[]): string | null =>
     keys.every(key => lines.get(key)?.value === null)
@@ -90,9 +90,9 @@ export function ClassView({
         facts={texts.facts(loaded.length)}
       />
       {progress !== null && <Notice>{progress}</Notice>}
-      {failed.map(words => (
-        <div class="report-warnings" role="alert" key={words}>
-          <p>{words}</p>
+      {failed.map(errorText => (
+        <div class="report-warnings" role="alert" key={errorText}>
+          <p>{errorText}</p>
         </div>
       ))}
       <Glance reports={reports} />

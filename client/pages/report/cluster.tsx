@@ -7,8 +7,8 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { ViolationItem, Lamp, Plate } from '../../components/index.ts'
 import { safetyText, standingText } from '../../model/cluster/standing-words.ts'
-import { versionWords } from '../../model/replay/replay-words.ts'
-import { reportWords } from '../../localized/report-words.ts'
+import { describeVersions } from '../../model/replay/replay-words.ts'
+import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 import { MetricCards, MissionMetrics } from './figures.tsx'
 import type { Loaded } from './load-report.ts'
@@ -101,7 +101,7 @@ export function Heading({
 export function Warnings({ report }: { report: Report }) {
   const said = [
     report.damage !== null ? texts.damaged(report.damage) : !report.trusted ? texts.untrusted : null,
-    report.factsOnly ? texts.factsOnly(...versionWords(report.versions)) : null,
+    report.factsOnly ? texts.factsOnly(...describeVersions(report.versions)) : null,
     report.closed ? null : texts.unfinished,
   ].filter(one => one !== null)
   return said.length === 0 ? null : (
@@ -130,7 +130,7 @@ function HowEarned({ report, mission, withPar }: { report: Report; mission: Miss
 /** Shows the most important metrics. */
 export function Glance({ reports, par = null }: { reports: readonly Report[]; par?: Par | null }) {
   const lines = new Map(
-    metricGroups(reports, reportWords).flatMap(group => group.lines.map(line => [line.key, line] as const)),
+    metricGroups(reports, reportText).flatMap(group => group.lines.map(line => [line.key, line] as const)),
   )
   const quality = qualityTogether(reports)
   const [only] = reports
@@ -187,7 +187,7 @@ export function ViolationList({
         <div key={one.fact} class="report-breach">
           <ViolationItem
             invariant={one.invariant}
-            severity={reportWords.severities[one.severity]}
+            severity={reportText.severities[one.severity]}
             time={clockText(one.atMs)}
             sentence={one.sentence}
           />

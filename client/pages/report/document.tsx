@@ -6,7 +6,7 @@ import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button, Segmented, TopBar } from '../../components/index.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
-import { reportWords } from '../../localized/report-words.ts'
+import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 import { ClusterView } from './cluster.tsx'
 import { useClass } from './class-load.ts'
@@ -90,10 +90,10 @@ export function Document({ loaded }: { loaded: Loaded }) {
         <SaveTables
           onClose={() => setSaving(false)}
           tables={REPORT_TABLES.map(table => ({
-            title: reportWords.tables[table],
+            title: reportText.tables[table],
             file: `${stem}-${table}`,
             refusal: view === 'class' ? whole.progress : null,
-            csv: dialect => reportCsv(table, shown, loaded.mission.title, reportWords, dialect),
+            csv: dialect => reportCsv(table, shown, loaded.mission.title, reportText, dialect),
           }))}
         />
       )}

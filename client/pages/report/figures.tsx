@@ -4,7 +4,7 @@ import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { capital } from '#shared/i18n/format.ts'
 import { Verdict } from '../../components/verdict.tsx'
 import { formatMetric, objectiveText } from '../../model/cluster/figure-words.ts'
-import { reportWords } from '../../localized/report-words.ts'
+import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 
 /** Lists metrics with their values, or the reason why a value is missing. */
@@ -25,7 +25,7 @@ export function Lines({ lines }: { lines: readonly Line[] }) {
 export function MetricCards({ reports }: { reports: readonly Report[] }) {
   return (
     <div class="report-cards">
-      {metricGroups(reports, reportWords).map(({ key, title, lines }) => {
+      {metricGroups(reports, reportText).map(({ key, title, lines }) => {
         // If all values are missing for the same reason, show it once.
         const [why] = lines.map(line => line.why)
         const same = why !== null && why !== undefined && lines.every(line => line.why === why)
@@ -60,7 +60,7 @@ export function MissionMetrics({ metrics }: { metrics: readonly MissionMetric[] 
             <td>{metric.value === null ? <i class="quiet">{texts.none}</i> : <b>{formatMetric(metric, '')}</b>}</td>
             <td>{objectiveText(metric) ?? <span class="quiet">{texts.noObjective}</span>}</td>
             <td>
-              <Verdict objective={metric.objective} value={metric.value} words />
+              <Verdict objective={metric.objective} value={metric.value} showText />
             </td>
           </tr>
         ))}

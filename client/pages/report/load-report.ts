@@ -30,8 +30,8 @@ export interface Loaded extends Named {
 
 /** The state of loading a report. */
 export type Making =
-  | { state: 'waiting'; words: string }
-  | { state: 'failed'; words: string; retry: boolean }
+  | { state: 'waiting'; statusText: string }
+  | { state: 'failed'; statusText: string; retry: boolean }
   | { state: 'ready'; loaded: Loaded }
 
 /**
@@ -49,14 +49,14 @@ export async function loadReport(
   const come: { ready: Extract<Loading, { state: 'ready' }> | null } = { ready: null }
   const hear = (now: Loading): void => {
     if (now.state === 'ready') come.ready = now
-    else if (now.state === 'failed') tell({ state: 'failed', words: now.words, retry: now.retry })
-    else if (now.state !== 'idle') tell({ state: 'waiting', words: now.words })
+    else if (now.state === 'failed') tell({ state: 'failed', statusText: now.statusText, retry: now.retry })
+    else if (now.state !== 'idle') tell({ state: 'waiting', statusText: now.statusText })
   }
   await (typeof source === 'string' ? loadId(source, hear, signal) : loadFile(source, hear, signal))
   const { ready } = come
   if (ready === null) return
   try {
-    tell({ state: 'waiting', words: texts.reckoning })
+    tell({ state: 'waiting', statusText: texts.reckoning })
     const { round, name } = ready
     const report = await inSlices(
       reportSteps(round.replayed, round.mission, { describeViolation }),
@@ -89,7 +89,7 @@ export async function loadReport(
   } catch (error) {
     if (signal.aborted) return
     console.error(error)
-    tell({ state: 'failed', words: replayTexts.failed.broken, retry: false })
+    tell({ state: 'failed', statusText: replayTexts.failed.broken, retry: false })
   }
 }
 

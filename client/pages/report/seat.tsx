@@ -1,7 +1,7 @@
 import { seatLines } from '#shared/report/lines.ts'
 import type { NamedSeat } from '#shared/report/names.ts'
 import { NodeGlyph } from '../../components/index.ts'
-import { reportWords } from '../../localized/report-words.ts'
+import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 import { Decisions } from '../play/decisions.tsx'
 import { ViolationList, Warnings } from './cluster.tsx'
@@ -19,7 +19,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
   const earned = report.metrics.earned.seats[seat.seat]
   const parHere = par?.seats[seat.seat]
   const violations = report.violations.filter(({ fact }) => seat.violations.some(one => one.fact === fact))
-  const who = (playedBy: 'student' | 'bot'): string => reportWords.playedBy[playedBy]
+  const who = (playedBy: 'student' | 'bot'): string => reportText.playedBy[playedBy]
   return (
     <article class="report-seat">
       <header class="report-head">
@@ -70,7 +70,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
         </div>
         <section>
           <h2>{texts.nodeMetrics}</h2>
-          <Lines lines={seatLines(seat, report, reportWords)} />
+          <Lines lines={seatLines(seat, report, reportText)} />
         </section>
       </div>
     </article>

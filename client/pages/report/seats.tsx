@@ -3,7 +3,7 @@ import type { NamedSeat } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { NodeGlyph } from '../../components/index.ts'
-import { reportWords } from '../../localized/report-words.ts'
+import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 
 const columns = texts.seatColumns
@@ -60,7 +60,7 @@ export function SeatTable({
                 </span>
               </th>
               {names && <td class="report-name">{name ?? ''}</td>}
-              <td>{reportWords.playedBy[seat.playedBy]}</td>
+              <td>{reportText.playedBy[seat.playedBy]}</td>
               <td>{seat.decided}</td>
               <td>
                 {seat.quality === null || seat.quality.offered === 0 ? (

@@ -18,19 +18,21 @@ export function LatencyStrip({ clients: { tookMs, latencyMs } }: { clients: Requ
     if (last !== undefined && at - last.at < ROOM) last.labels.push(`p${percent}`)
     else marks.push({ at, labels: [`p${percent}`], ms })
   }
-  const words = marks.map(({ labels, ms }) => `${labels.join(', ')}: ${valueText({ value: ms, unit: 'ms' }) ?? ''}`)
+  const markerTexts = marks.map(
+    ({ labels, ms }) => `${labels.join(', ')}: ${valueText({ value: ms, unit: 'ms' }) ?? ''}`,
+  )
   return (
     <figure class="report-strip">
       <figcaption>
         {texts.strip} <span class="quiet">{texts.stripNote}</span>
       </figcaption>
-      <div role="img" aria-label={`${texts.strip} ${words.join('; ')}`}>
+      <div role="img" aria-label={`${texts.strip} ${markerTexts.join('; ')}`}>
         {tookMs.map((ms, at) => (
           <i key={at} style={{ left: `${(ms / maxMs) * 100}%` }} />
         ))}
         {marks.map(({ at }, n) => (
           <span key={n} class={at > 0.8 ? 'is-late' : ''} style={{ left: `${at * 100}%` }}>
-            {words[n]}
+            {markerTexts[n]}
           </span>
         ))}
       </div>

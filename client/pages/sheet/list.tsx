@@ -7,14 +7,14 @@ import { exercisePath } from '#shared/wire/homework.ts'
 import { readOccasion } from '#shared/wire/work.ts'
 import type { Occasion } from '#shared/wire/work.ts'
 import { Button } from '../../components/controls.tsx'
-import { handedWords } from '../../components/sheets/desk/hand-in.tsx'
+import { describeSubmission } from '../../components/sheets/desk/hand-in.tsx'
 import { OwnMark } from '../../components/sheets/desk/notes.tsx'
 import { missionName, PrintedSheet } from '../../components/sheets/desk/printed-sheet.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { draftSlot } from '../../link/storage/drafts.ts'
-import { sheetWords } from '../../localized/sheets.ts'
+import { getSheetText } from '../../localized/sheets.ts'
 import { draftIn } from '../../model/sheets/draft.ts'
 import { piecesOf } from '../../model/sheets/occasion.ts'
 import { language } from '../../texts/language.ts'
@@ -46,7 +46,7 @@ function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
               <a href={pathOf(sitter.access.code, sheet, occasion) + location.hash}>
                 {'round' in occasion ? say.afterRound(occasion.round) : say.homework}
               </a>{' '}
-              {head.handed === null ? say.begun : handedWords(head)}
+              {head.handed === null ? say.begun : describeSubmission(head)}
               <OwnMark head={head} />
             </div>
           )
@@ -97,7 +97,7 @@ export function SheetList({
                   <h2>
                     <a href={sheetPath({ code, sheet, isHanded }) + location.hash}>{sheetTitle(sheet, language)}</a>
                   </h2>
-                  <p>{sheetWords(sheet).task}</p>
+                  <p>{getSheetText(sheet).task}</p>
                   <small>{filledBy(sheet)}</small>
                 </div>
                 <div>

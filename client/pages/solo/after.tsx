@@ -102,7 +102,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                     const one = all[0]
                     return one === undefined ? null : (
                       <li key={invariant}>
-                        <b>{mission.invariants[invariant]?.words}</b>{' '}
+                        <b>{mission.invariants[invariant]?.statement}</b>{' '}
                         <span class="quiet">{texts.times(all.length)}</span>
                         <p>{describeViolation(one, mission)}</p>
                         <p class="quiet">{mission.invariants[invariant]?.prevention}</p>

@@ -120,7 +120,7 @@ export function Choose({
               class="solo-short"
               mission={mission}
               value={choice.position}
-              words={texts.position}
+              labels={texts.position}
               onChange={(id, next) =>
                 change({ position: id, ...(next && { nodes: next.nodes, minutes: next.minutes, hidden: false }) })
               }

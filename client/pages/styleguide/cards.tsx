@@ -92,7 +92,7 @@ export function Cards() {
           severity="severe"
           time="Heron 02:36.2"
           sentence="A, cut off since 02:14, answered blue to get color."
-          witnessWords="Show the witness, 5 facts"
+          witnessLabel="Show the witness, 5 facts"
           onWitness={nothing}
         />
         <h3>Rift</h3>

@@ -4,7 +4,7 @@ import { texts } from '../../texts/reveal.ts'
 import { useKeys } from '../../components/hooks/use-keys.ts'
 import { allMissions } from '../../localized/all-missions.ts'
 import { Mark } from '../../components/stage/brand.tsx'
-import { HighlightPicture, highlightWords } from './highlight.tsx'
+import { HighlightPicture, describeHighlight } from './highlight.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { Par } from '#shared/report/par.ts'
 import { ParAxis } from './par-axis.tsx'
@@ -90,7 +90,7 @@ export function AfterRound({
         </footer>
       </main>
     )
-  const words = highlight === null ? null : highlightWords(highlight, mission)
+  const caption = highlight === null ? null : describeHighlight(highlight, mission)
   const results = view.clusters.flatMap(({ recording, score }) => {
     const par = pars.get(recording ?? '')
     return par === undefined || score === null ? [] : [{ earned: score.earned, par }]
@@ -99,16 +99,16 @@ export function AfterRound({
     <main class="wall wall-reveal">
       <header class="wall-head">
         <Mark sizePx={42} />
-        <h1>{words?.title ?? texts.lifting}</h1>
+        <h1>{caption?.title ?? texts.lifting}</h1>
         {highlight !== null && <span>{texts.projector.at(clockText(highlight.map.atMs, 'm:ss'))}</span>}
       </header>
-      {words?.promise !== undefined && <p class="wall-promise">{words.promise}</p>}
+      {caption?.promise !== undefined && <p class="wall-promise">{caption.promise}</p>}
       {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}
       {/* Show all results at once: their order of arrival would identify the clusters. */}
       <ParAxis count={ids.length} results={results.length < (recordings?.length ?? Infinity) ? [] : results} />
       <footer class="wall-foot">
         <Icon name={name === 'toAnswer' ? 'help' : 'eye'} sizePx={34} />
-        <b role="status">{name === 'toAnswer' ? words?.question : words?.answer}</b>
+        <b role="status">{name === 'toAnswer' ? caption?.question : caption?.answer}</b>
         {next}
       </footer>
     </main>

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
 import { texts } from '../../texts/reveal.ts'
-import { describeViolation, factWords } from '../../localized/fact-words.ts'
+import { describeViolation, describeFact } from '../../localized/fact-words.ts'
 import type { Highlight } from '#shared/reveal/highlight.ts'
 import { TrueMapPicture } from '../../components/stage/true-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -15,7 +15,7 @@ import type { Spot } from '../../stage/scene.ts'
 import { between } from '../../stage/layout.ts'
 
 /** Returns the title, question and answer for the highlighted moment of a round. */
-export function highlightWords(
+export function describeHighlight(
   highlight: Highlight,
   mission: Mission,
 ): { title: string; promise?: string; question: string; answer: string } {
@@ -25,7 +25,7 @@ export function highlightWords(
       const { violation } = highlight
       return {
         title: say.broke,
-        promise: mission.invariants[violation.claim]?.words ?? violation.claim,
+        promise: mission.invariants[violation.claim]?.statement ?? violation.claim,
         question: say.violationQuestion,
         answer: describeViolation(violation, mission),
       }
@@ -103,7 +103,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
             )
           })}
       </TrueMapPicture>
-      {map.nodes.map(({ id, words, state }) => {
+      {map.nodes.map(({ id, summary, state }) => {
         const { x = 0, y = 0, r = 0 } = spots[id] ?? {}
         const own = witness.filter(({ node }) => node === id)
         const deed =
@@ -112,11 +112,11 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
         return (
           <b key={id} style={{ left: `${x}px`, top: `${y + r * 1.62}px` }}>
             {deed !== undefined ? (
-              factWords(deed, mission, violation)
+              describeFact(deed, mission, violation)
             ) : state === 'ok' ? (
               <>
                 <span class="sr-only">{id}: </span>
-                {words}
+                {summary}
               </>
             ) : (
               texts.sight[state](id)

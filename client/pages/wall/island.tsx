@@ -16,10 +16,10 @@ type Outcome = NonNullable<ProjectorCluster['play']>['last'][number]
 
 /** Draws a client request as a ticket: filled if answered, hollow if it timed out, torn if the answer was wrong. */
 export function Ticket({ outcome }: { outcome: Outcome }) {
-  const words = outcome === 'answered' ? texts.answered : outcome === 'ran-out' ? texts.ranOut : texts.wrong
+  const label = outcome === 'answered' ? texts.answered : outcome === 'ran-out' ? texts.ranOut : texts.wrong
   const path = 'M-12-8H12V-2.4A2.4 2.4 0 0 0 12 2.4V8H-12V2.4A2.4 2.4 0 0 0-12-2.4z'
   return (
-    <svg class="wall-ticket" width="26" height="20" viewBox="-13 -10 26 20" role="img" aria-label={words}>
+    <svg class="wall-ticket" width="26" height="20" viewBox="-13 -10 26 20" role="img" aria-label={label}>
       <path d={path} fill={outcome === 'ran-out' ? 'none' : 'currentColor'} stroke="currentColor" stroke-width="1.8" />
       {outcome === 'wrong' && <path d="M2-11L-3-3L3 1L-3 11" fill="none" stroke="var(--stage)" stroke-width="3" />}
     </svg>

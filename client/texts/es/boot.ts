@@ -1,7 +1,7 @@
 import type { english } from '../boot.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   lacks: names => `A este navegador le falta lo que Netsplit necesita: ${names}.`,
   take: (chrome, firefox, safari) =>
     `Usa Chrome o Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, o uno más nuevo.`,

@@ -1,7 +1,7 @@
 import type { english } from '../card-links.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   glossary: 'Glosario',
   cards: count => (count === 1 ? 'Tarjeta:' : 'Tarjetas:'),
 }

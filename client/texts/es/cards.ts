@@ -1,7 +1,7 @@
 import type { english } from '../cards.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Netsplit: tarjetas de conceptos',
   title: 'Tarjetas de conceptos',
   lead: 'Una idea, una imagen, una pregunta. Elige una tarjeta y sigue con Espacio.',

@@ -1,9 +1,9 @@
 import type { english } from '../cockpit.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
 const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   none: 'aún nada',
   close: 'Cerrar',
   bar: {
@@ -11,7 +11,7 @@ export const texts: Words<typeof english> = {
     round: (mission, round) => `${mission} ronda ${round}`,
     left: 'quedan',
     extend: '+1 min',
-    extendWords: '+1 min: un minuto más para esta ronda',
+    extendLabel: '+1 min: un minuto más para esta ronda',
     speed: 'Velocidad',
     step: 'Paso',
     stepRefused: 'Primero pausa, después da un paso.',
@@ -39,14 +39,14 @@ export const texts: Words<typeof english> = {
     cutSince: clock => `cortada desde ${clock}`,
     healsIn: clock => `se arregla en ${clock}`,
     untilHealed: 'hasta arreglarlo',
-    oneWay: words => `un sentido, ${words}`,
+    oneWay: text => `un sentido, ${text}`,
   },
   cut: {
     button: 'Dibujar un corte',
     now: 'Dibújalo ahora',
-    words: 'Pulsa, traza una línea entre los nodos y suelta.',
+    description: 'Pulsa, traza una línea entre los nodos y suelta.',
     parts: (side, rest) => `Suelta para separar ${side} de ${rest}. Escape: sin corte.`,
-    wordsAll: 'Pulsa, traza una línea entre los nodos y suelta. Se cortan así todos los grupos.',
+    descriptionAll: 'Pulsa, traza una línea entre los nodos y suelta. Se cortan así todos los grupos.',
     byKey: 'O elige un lado por sus letras:',
     do: side => `Aislar ${side}`,
     needs: 'Elige al menos un nodo, y no todos.',
@@ -70,7 +70,7 @@ export const texts: Words<typeof english> = {
     as: node => `Ver como ${node}`,
     truth: 'Ver la verdad',
     seen: node => `Lo que sabe ${node}`,
-    words: node => `Los demás como ${node} cree que son. Su reloj, no el verdadero. Escape vuelve.`,
+    description: node => `Los demás como ${node} cree que son. Su reloj, no el verdadero. Escape vuelve.`,
     waiting: node => `Preguntando qué sabe ${node}.`,
   },
   attention: {
@@ -91,7 +91,7 @@ export const texts: Words<typeof english> = {
       'a-has-promised': 'Hasta que A dé una promesa.',
       'e-has-proposed': 'Hasta que E tenga las promesas de A y B, y proponga.',
     },
-    say: words => `Di: «${words}»`,
+    say: text => `Di: «${text}»`,
     lookLeft: (cluster, count) =>
       `${cluster}, mirad a la izquierda. ${count === 1 ? 'Os espera un mensaje' : `Os esperan ${count} mensajes`}.`,
     lookRight: (cluster, count) =>
@@ -204,7 +204,7 @@ export const texts: Words<typeof english> = {
     chooseOne: field => `${field}: elige al menos un nodo.`,
     touches: (nodes, of) => `${nodes} de ${of} nodos`,
     directions: (links, of) => `${links} de ${of} sentidos`,
-    touchesWords: parts => `Toca ${parts}.`,
+    affects: parts => `Toca ${parts}.`,
     students: (count, of) => `Lo notan ${count} de ${of} estudiantes.`,
   },
   done: {

@@ -1,9 +1,9 @@
 import type { english } from '../common.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
 const timesText = (times: number): string => (times === 1 ? 'una vez' : `${times} veces`)
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   onDisk: 'en el disco',
   inMemory: 'en la memoria',
   sum: {
@@ -84,7 +84,7 @@ export const texts: Words<typeof english> = {
       crashed: 'caído',
       paused: 'en pausa',
     },
-    cutWords: (one, other, oneWay) => `Corte: ${one} ${oneWay ? 'hacia' : 'de'} ${other}`,
+    describePartition: (one, other, oneWay) => `Corte: ${one} ${oneWay ? 'hacia' : 'de'} ${other}`,
   },
   link: {
     noClass: 'Este código no tiene clase. Mira el muro.',

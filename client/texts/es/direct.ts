@@ -1,7 +1,7 @@
 import type { english } from '../direct.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   close: 'Cerrar',
   runbook: 'Guion',
   minute: minute => `Guion, minuto ${minute}`,
@@ -19,7 +19,8 @@ export const texts: Words<typeof english> = {
   ask: {
     button: 'Congelar y preguntar',
     title: 'Congelar y preguntar',
-    words: 'El mundo sigue hasta que preguntes. Entonces se para, con la pregunta en todas las pantallas y en el muro.',
+    description:
+      'El mundo sigue hasta que preguntes. Entonces se para, con la pregunta en todas las pantallas y en el muro.',
     ready: 'Preguntas a mano',
     own: 'Una pregunta tuya',
     question: 'Pregunta',
@@ -41,7 +42,7 @@ export const texts: Words<typeof english> = {
     goOn: 'Seguir con la ronda',
     keepStill: 'Quitarla sin seguir',
     this: 'Preguntar a todos',
-    wordsAfter: 'La pregunta llega a todas las pantallas y al muro.',
+    descriptionOutsideRound: 'La pregunta llega a todas las pantallas y al muro.',
     sendAfter: 'Preguntar a la clase',
     takeOff: 'Quitarla',
   },
@@ -51,13 +52,13 @@ export const texts: Words<typeof english> = {
     bots: bots => (bots === 1 ? 'un bot juega 1 puesto' : `los bots juegan ${bots} puestos`),
     sharedLaptops: {
       label: 'Portátiles compartidos',
-      words: 'Varios puestos en un navegador: para dos estudiantes con un portátil, o para probar a solas.',
+      description: 'Varios puestos en un navegador: para dos estudiantes con un portátil, o para probar a solas.',
       no: 'no permitido',
       yes: 'permitido',
     },
     standIn: {
       label: 'Quien deja esperar',
-      words: 'Tras este tiempo su nodo juega según sus reglas, hasta que pulse una tecla.',
+      description: 'Tras este tiempo su nodo juega según sus reglas, hasta que pulse una tecla.',
       after: seconds => (seconds === 0 ? 'nunca' : `${seconds} s`),
     },
     filter: 'Buscar un nombre',
@@ -106,7 +107,7 @@ export const texts: Words<typeof english> = {
     label: 'Seguridad y p99 en las pantallas y en el muro',
     after: 'Tras la ronda',
     live: 'En directo',
-    words: 'Una puntuación en directo dice a un nodo lo que no puede saber.',
+    description: 'Una puntuación en directo dice a un nodo lo que no puede saber.',
   },
   minutes: { label: 'Duración', option: minutes => `${minutes} min` },
 }

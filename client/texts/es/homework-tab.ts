@@ -1,7 +1,7 @@
 import type { english } from '../homework-tab.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   list: 'Tareas de esta clase',
   handedOf: (handed, all) => `Entregadas: ${handed} de ${all}`,
   address: 'La dirección para tus estudiantes. También la ven en su página de juego.',

@@ -1,7 +1,7 @@
 import type { english } from '../homework.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Tarea, Netsplit',
   title: 'Tarea',
   unopened: {

@@ -1,7 +1,7 @@
 import type { english } from '../host.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Cabina, Netsplit',
   levels: {
     L0: 'Los estudiantes lo hacen todo a mano.',
@@ -11,7 +11,7 @@ export const texts: Words<typeof english> = {
   },
   open: {
     title: 'Abrir una clase',
-    words: 'Recibes un código para el muro. Los estudiantes entran con él; sin cuentas.',
+    description: 'Recibes un código para el muro. Los estudiantes entran con él; sin cuentas.',
     field: 'Nombre de la clase',
     defaultName: 'Sistemas distribuidos',
     button: 'Abrir la clase',
@@ -20,7 +20,7 @@ export const texts: Words<typeof english> = {
     classOf: code => ['Clase', code],
     another: 'Abrir otra clase',
     title: 'Este navegador no tiene la clave de la clase',
-    words:
+    description:
       'Solo puede dirigir una clase el navegador que la abrió. Usa el enlace completo con su clave, o abre otra clase.',
     field: 'El enlace con su clave',
     button: 'Usar este enlace',
@@ -35,7 +35,7 @@ export const texts: Words<typeof english> = {
     lost: 'El servidor no responde. La página vuelve sola; no se pierde nada de lo confirmado.',
     refused: 'La clase no dejó entrar a esta página.',
     elsewhere: 'La cabina está abierta en otra pestaña',
-    elsewhereWords: 'Esta página tiene la misma identidad que otra más reciente. La otra dirige ahora.',
+    elsewhereDescription: 'Esta página tiene la misma identidad que otra más reciente. La otra dirige ahora.',
     closed: 'Esta clase está cerrada.',
     workGoesOn: 'tus estudiantes aún pueden entregar trabajos, y tú corregirlos.',
     stays: 'Sus rondas siguen aquí. Este navegador guarda el camino de vuelta.',
@@ -62,7 +62,7 @@ export const texts: Words<typeof english> = {
     close: 'Cerrar la clase',
     reallyClose: 'Sí, cerrar para todos',
     keepOpen: 'Dejarla abierta',
-    closeWords:
+    closeDescription:
       'Tus estudiantes salen de la clase, y nadie puede entrar ya. Las repeticiones y los informes se quedan el tiempo que elijas aquí.',
   },
   join: {
@@ -95,7 +95,7 @@ export const texts: Words<typeof english> = {
     nodes: 'Nodos',
     speed: (times, seconds) => `El tiempo va a ${times}x: un minuto simulado dura ${seconds} s.`,
     brief: 'Instruir a la clase',
-    briefWords: 'Los estudiantes reciben la misión y sus reglas en sus pantallas. Los puestos quedan como están.',
+    briefDescription: 'Los estudiantes reciben la misión y sus reglas en sus pantallas. Los puestos quedan como están.',
     briefing: 'Instrucciones',
     change: 'Cambiar los ajustes',
     start: 'Empezar la ronda',
@@ -148,7 +148,7 @@ export const texts: Words<typeof english> = {
       remove: 'Quitar',
       done: 'Listo',
       undo: 'Deshacer',
-      words: 'Arrástralo, o flechas: un segundo, con Mayús diez. Supr lo quita.',
+      description: 'Arrástralo, o flechas: un segundo, con Mayús diez. Supr lo quita.',
       changed: 'El plan ha cambiado.',
     },
     mark: 'Marcar',
@@ -156,7 +156,7 @@ export const texts: Words<typeof english> = {
     marked: clock => `Marcado en ${clock}`,
     link: 'Enlace',
     linkLong: 'Un enlace a este plan',
-    linkWords: 'Lo hecho y lo que viene, para otra clase. Todo va en el enlace; ningún servidor lo guarda.',
+    linkDescription: 'Lo hecho y lo que viene, para otra clase. Todo va en el enlace; ningún servidor lo guarda.',
     tooLong: 'Este plan es demasiado largo para un enlace. Guárdalo en un archivo.',
     unfit: why => `El plan no sirve para esta ronda: ${why}`,
     brokenLink: 'El enlace no trae ningún plan que se pueda leer. Pídelo otra vez, o el plan en un archivo.',

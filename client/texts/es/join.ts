@@ -1,7 +1,7 @@
 import type { english } from '../join.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   joinPageTitle: 'Netsplit: entrar en una clase',
   joinTitle: 'Eres una máquina de cinco.',
   joinLead: 'Cumplid juntos una promesa, en una red que retrasa, pierde y se parte.',

@@ -1,7 +1,7 @@
 import type { english } from '../lab.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'El laboratorio, Netsplit',
   title: 'Laboratorio: latidos y esperas',
   lead: 'Tres nodos laten. De vez en cuando un latido llega tarde. Un observador pregunta una y otra vez cuánto lleva callado cada uno, y sospecha de quien calla más que la espera. Nadie se ha caído: aquí toda sospecha es un error.',

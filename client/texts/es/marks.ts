@@ -1,13 +1,14 @@
 import type { english } from '../marks.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Notas, Netsplit',
   title: 'Notas',
   toClass: 'A la clase',
   noKey: {
     title: '¿Qué clase?',
-    words: 'Este navegador no tiene la clave de la clase de esta dirección. Abre la clase con tu enlace y elige Notas.',
+    description:
+      'Este navegador no tiene la clave de la clase de esta dirección. Abre la clase con tu enlace y elige Notas.',
   },
   tabs: {
     label: 'Qué se muestra',
@@ -20,7 +21,7 @@ export const texts: Words<typeof english> = {
   sheets: {
     none: {
       title: 'Aún no hay ninguna hoja entregada',
-      words: 'Lo que entreguen tus estudiantes aparece aquí solo. Un borrador lo ve únicamente quien lo escribe.',
+      description: 'Lo que entreguen tus estudiantes aparece aquí solo. Un borrador lo ve únicamente quien lo escribe.',
     },
     which: 'Hoja de trabajo',
     afterRound: round => (round === 0 ? 'antes de la primera ronda' : `tras la ronda ${round}`),
@@ -67,7 +68,7 @@ export const texts: Words<typeof english> = {
   },
   students: {
     title: count => (count === 1 ? '1 estudiante' : `${count} estudiantes`),
-    words:
+    description:
       'Un navegador recuerda a su estudiante. A quien tiene otro portátil, o un navegador que lo ha olvidado, le devuelves tú su puesto, con todo su trabajo.',
     pieces: count => (count === 0 ? 'Ninguna entrega' : count === 1 ? '1 entrega' : `${count} entregas`),
     giveBack: 'Devolver el puesto',

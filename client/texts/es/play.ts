@@ -1,9 +1,9 @@
 import type { english } from '../play.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
 const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   whoseSeat: {
     title: name => `¿Eres ${name}, en otro portátil?`,
     putsOut: 'Esta dirección lleva a un puesto. Si lo ocupas, la persona que juega allí se queda fuera.',

@@ -1,7 +1,7 @@
 import type { english } from '../preflight.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Probar este portátil, Netsplit',
   title: '¿Funciona el juego aquí?',
   lead: 'Esta página entra como un estudiante, y prueba la conexión, la imagen y el reloj de este portátil. Déjala delante hasta que acabe.',

@@ -1,7 +1,7 @@
 import type { english } from '../privacy.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Qué guarda Netsplit',
   lead: 'No necesitas cuenta ni correo electrónico. Nada cuenta tus visitas, y ninguna otra empresa se entera de ellas: todo lo que carga una página viene de este servidor.',
   days: days => (days === 1 ? '1 día' : `${days} días`),
@@ -28,7 +28,7 @@ export const texts: Words<typeof english> = {
   },
   until: {
     title: 'Cuánto tiempo',
-    words: days =>
+    description: days =>
       `Una clase se borra ${days} después de su último uso, con sus nombres, sus trabajos, sus rondas y todos los enlaces a ellas.`,
     withWork: days =>
       `Si se ha entregado algún trabajo son ${days}, para que dure un semestre. Cada borrador, entrega o nota es un uso.`,
@@ -50,7 +50,7 @@ export const texts: Words<typeof english> = {
   },
   browser: {
     title: 'En tu navegador',
-    words: 'No hay cookies. Tu propio navegador recuerda, solo para este servidor:',
+    description: 'No hay cookies. Tu propio navegador recuerda, solo para este servidor:',
     kept: [
       'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta',
       'idioma, colores, sonido, qué curso sigues, y qué has practicado',
@@ -65,7 +65,7 @@ export const texts: Words<typeof english> = {
   },
   classes: {
     title: 'Tus clases',
-    words: 'Este navegador tiene las claves de estas clases.',
+    description: 'Este navegador tiene las claves de estas clases.',
     gone: title => `La clase ${title} está borrada.`,
   },
   keeping: {
@@ -90,14 +90,14 @@ export const texts: Words<typeof english> = {
     ends: 'La clase acaba ahora, para todos.',
     sureNames: {
       title: '¿Quitar todos los nombres para siempre?',
-      words:
+      description:
         'Desaparecen: el nombre de cada estudiante, el nombre de la clase, todas las hojas, tareas y notas, las preguntas que hiciste y el enlace de quien te ayuda. Tus estudiantes ya no encuentran sus propias rondas. Las repeticiones y los informes se quedan, y llaman a cada cual por la letra de su nodo.',
       yes: 'Sí, quitar los nombres',
       no: 'Dejarlos',
     },
     sureAll: {
       title: '¿Borrar la clase entera para siempre?',
-      words:
+      description:
         'Desaparecen: todos los nombres, todos los trabajos con sus notas, todas las rondas con sus repeticiones e informes, y cada enlace a ellas, para ti y para tus estudiantes. Nadie puede recuperarlos.',
       yes: 'Sí, borrar todo',
       no: 'No borrar',

@@ -1,13 +1,13 @@
 import type { english } from '../replay.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
 const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+(?!\d))/g, '.')
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Repetición, Netsplit',
   title: 'Repetición',
   which: (cluster, round, mission) => `${cluster}, ronda ${round}: ${mission}`,
-  whatIfOf: (clock, words) => `¿Y si, desde ${clock}? ${words}`,
+  whatIfOf: (clock, text) => `¿Y si, desde ${clock}? ${text}`,
   seed: seed => `Semilla ${seed}`,
   lookAt: 'Mirar a',
   all: 'todos',
@@ -191,7 +191,7 @@ export const texts: Words<typeof english> = {
   compare: {
     head: 'Comparar con otro grupo',
     close: 'Cerrar',
-    words: 'Dos rondas de una misión, una junto a otra, en el mismo momento de cada una.',
+    description: 'Dos rondas de una misión, una junto a otra, en el mismo momento de cada una.',
     same: 'la misma suerte que este',
     differs: 'otra suerte',
     file: 'Una grabación de este ordenador',
@@ -253,7 +253,7 @@ export const texts: Words<typeof english> = {
   replaying: share => `Jugándola otra vez, ${Math.round(share * 100)}%.`,
   open: {
     title: 'Ver una ronda otra vez',
-    words: 'Abre una grabación de este ordenador. Se juega otra vez en esta página y no va a ninguna parte.',
+    description: 'Abre una grabación de este ordenador. Se juega otra vez en esta página y no va a ninguna parte.',
     button: 'Elegir una grabación',
     drop: 'O suelta el archivo aquí.',
     other: 'Abrir otra',
@@ -333,7 +333,7 @@ export const texts: Words<typeof english> = {
       `Este archivo, desempaquetado, pasa de ${megabytes} MB. Ninguna grabación es tan grande, así que no se abrió.`,
     damaged: 'Este archivo está empaquetado con gzip, y dañado.',
     link: 'Un enlace a esta ronda',
-    linkWords:
+    linkDescription:
       'Quien tenga el enlace puede ver esta ronda durante el tiempo que elijas aquí. No lleva a ninguna otra ronda, ni a la clase.',
     only: 'Quien dirige la clase puede crear un enlace a ella.',
     names: 'Nombres',
@@ -349,7 +349,7 @@ export const texts: Words<typeof english> = {
     revokeThis: link => `Retirar: ${link}`,
     file: 'Un archivo',
     download: 'Descargar como un archivo (gzip)',
-    fileWords:
+    fileDescription:
       'Para el correo o una lección sin este servidor: se abre en cualquier página de repetición y en la línea de órdenes. Lleva tus marcas, y ningún nombre de estudiante salvo que se haya escrito ahí o en una pregunta.',
   },
   spaceTime: {
@@ -376,8 +376,8 @@ export const texts: Words<typeof english> = {
     again: 'otra vez (×2)',
     horizon: node => `Horizonte de ${node}: más allá, ${node} no puede saber`,
     way: node => `cómo pudo saberlo ${node}`,
-    litWords: fact => `Iluminado: el pasado y el futuro causal del hecho ${grouped(fact)}`,
-    logicalWords: 'Cada paso es uno más en la cadena de causas más larga',
+    causalConeCaption: fact => `Iluminado: el pasado y el futuro causal del hecho ${grouped(fact)}`,
+    logicalTimeCaption: 'Cada paso es uno más en la cadena de causas más larga',
     dense: 'Cuánto pasó en cada nodo. Acércate para ver mensajes.',
     stretch: (from, to) => `De ${from} a ${to}.`,
     stretchLogical: (from, to) => `Del tiempo lógico ${grouped(from)} al ${grouped(to)}.`,

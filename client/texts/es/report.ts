@@ -1,7 +1,7 @@
 import type { english } from '../report.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Informe, Netsplit',
   title: 'Informe',
   heading: (cluster, round) => `${cluster}, ronda ${round}`,
@@ -10,7 +10,7 @@ export const texts: Words<typeof english> = {
   reckoning: 'Calculando las cifras.',
   open: {
     title: 'Un informe de una ronda',
-    words: 'Abre una grabación de este ordenador. Se juega otra vez en esta página y no va a ninguna parte.',
+    description: 'Abre una grabación de este ordenador. Se juega otra vez en esta página y no va a ninguna parte.',
     button: 'Elegir una grabación',
     drop: 'O suelta aquí el archivo.',
   },
@@ -93,7 +93,7 @@ export const texts: Words<typeof english> = {
     heading: round => `Toda la clase, ronda ${round}`,
     facts: clusters => (clusters === 1 ? '1 grupo' : `${clusters} grupos`),
     loading: (n, of, name) => `Grupo ${n} de ${of}: ${name}`,
-    failed: (name, words) => `Aquí falta ${name}. ${words}`,
+    failed: (name, errorText) => `Aquí falta ${name}. ${errorText}`,
     byCluster: 'Grupo por grupo',
     all: 'Todos juntos',
     note: 'Los percentiles son de todas las respuestas juntas.',

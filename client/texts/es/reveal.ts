@@ -1,8 +1,8 @@
 import type { english } from '../reveal.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 import { and } from '#shared/i18n/format.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   lifting: 'La niebla se levanta.',
   headline: {
     nearly: 'No todo era como pensabas.',
@@ -54,7 +54,7 @@ export const texts: Words<typeof english> = {
     noted: hold => `La última nota de tu nodo: «${hold}»`,
     paused: 'Tu nodo estaba en pausa.',
     broke: 'Eso rompió una garantía.',
-    promise: words => `La garantía: «${words}»`,
+    promise: text => `La garantía: «${text}»`,
     cost: points => `Coste: ${points}.`,
     watch: time => `Ver ${time} desde arriba`,
     doubtful: 'Merece otra mirada',

@@ -1,7 +1,7 @@
 import type { english } from '../session.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   label: 'Sesión',
   titles: {
     lesson: 'La clase',
@@ -132,7 +132,7 @@ export const texts: Words<typeof english> = {
     isBlanked: 'El muro está en negro. Los estudiantes siguen viendo esto.',
     ask: 'Preguntar a todos',
     oneScreen: 'Una pantalla',
-    oneScreenWords: 'Si el proyector es una segunda pantalla, abre el muro allí. Con una sola pantalla, pulsa W.',
+    oneScreenHint: 'Si el proyector es una segunda pantalla, abre el muro allí. Con una sola pantalla, pulsa W.',
     notesAgain: 'Volver a los apuntes',
     openProjector: 'Abrir el muro',
     here: count => `${count} aquí`,

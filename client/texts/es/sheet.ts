@@ -1,7 +1,7 @@
 import type { english } from '../sheet.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   seeIt: 'verlo',
   seeItAt: time => `verlo: la repetición en ${time}, en otra pestaña`,
   notYours: 'no es de tu ronda',

@@ -1,7 +1,7 @@
 import type { english } from '../slides.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   join: hostname => `Únete en ${hostname} con`,
   blank: 'El muro está en negro.',
   sheet: {

@@ -1,7 +1,7 @@
 import type { english } from '../solo.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'Netsplit: practicar a solas',
   title: 'Practicar a solas',
   lead: 'Eres un nodo y los demás son bots. Todo el mundo corre en esta página: no hace falta clase ni red.',

@@ -1,7 +1,7 @@
 import type { english } from '../survey.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   close: 'Cerrar',
   times: { before: 'Antes del curso', after: 'Después del curso' },
   student: {
@@ -21,7 +21,7 @@ export const texts: Words<typeof english> = {
     solved: 'Las respuestas correctas',
   },
   instructor: {
-    words:
+    description:
       'Las mismas ocho preguntas al principio y al final del curso, sin nombres. Cada cual responde a su ritmo, entre rondas o en casa, mientras las dejes abiertas.',
     notBegun: 'Sin empezar.',
     open: answered => `Abiertas. Respuestas hasta ahora: ${answered}.`,
@@ -44,7 +44,8 @@ export const texts: Words<typeof english> = {
     after: 'Después',
     right: percent => `${percent}% de aciertos`,
     gain: 'Ganancia',
-    gainWords: 'La parte que la clase ha aprendido de lo que quedaba por aprender: (después − antes) / (1 − antes).',
+    gainDescription:
+      'La parte que la clase ha aprendido de lo que quedaba por aprender: (después − antes) / (1 − antes).',
     bands: 'Hake (1998) llama baja a una ganancia menor de 0,3, y alta a una desde 0,7.',
     noGain: 'Antes ya eran correctas todas las respuestas, así que no había nada que ganar.',
     notYet: 'Hacen falta las sumas de las dos veces.',
@@ -54,7 +55,7 @@ export const texts: Words<typeof english> = {
     idea: 'Idea errónea, y la respuesta que la muestra',
     fate: 'Qué fue de ella',
     fates: { stayed: 'Sigue', came: 'Apareció', shrank: 'Bajó', went: 'Se fue', rare: 'Rara' },
-    fateWords: oneIn =>
+    fateDescription: oneIn =>
       `Una clase tiene una idea errónea cuando la elige más de 1 de cada ${oneIn}. «Bajó»: aún la tiene, con la mitad de la proporción o menos.`,
     card: 'Tarjeta que la trata',
     share: (count, of) => `${count} de ${of}`,

@@ -1,7 +1,7 @@
 import type { english } from '../tables.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   title: 'Tablas para una hoja de cálculo',
   close: 'Cerrar',
   oneEach: 'Cada tabla es un archivo CSV.',

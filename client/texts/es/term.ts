@@ -1,9 +1,9 @@
-import { termWords } from '#shared/lesson/term/words-es.ts'
+import { termText } from '#shared/lesson/term/words-es.ts'
 import type { english } from '../term.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
-  words: termWords,
+export const texts: Translation<typeof english> = {
+  text: termText,
   title: 'Tabla del curso',
   empty: 'Aún no hay nada. Aquí estarán las rondas terminadas y todo lo que se entregue.',
   noStudents: 'Esta clase no tiene nombres, así que no tiene tabla.',
@@ -47,7 +47,7 @@ export const texts: Words<typeof english> = {
   close: 'Cerrar',
   points: {
     title: 'Puntos',
-    words: 'Cada nota se convierte en puntos, igual en todas las fichas y tareas. Las rondas en clase no dan puntos.',
+    text: 'Cada nota se convierte en puntos, igual en todas las fichas y tareas. Las rondas en clase no dan puntos.',
     rule: 'Lo que no se entregó, o no está calificado, no tiene puntos. No es un 0.',
     byQuality: 'Una ronda de tarea recibe su nota según la calidad de las decisiones',
     from: level => `${level} desde (%)`,

@@ -1,7 +1,7 @@
 import type { english } from '../wall.ts'
-import type { Words } from '../language.ts'
+import type { Translation } from '../language.ts'
 
-export const texts: Words<typeof english> = {
+export const texts: Translation<typeof english> = {
   pageTitle: 'El muro, Netsplit',
   open: hostname => ['Abre', hostname, 'y escribe'],
   here: (here, seats) => [String(here), here <= seats ? `de ${seats} ya están aquí` : 'ya están aquí'],

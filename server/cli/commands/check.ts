@@ -38,7 +38,7 @@ the smallest set of operations found that still is one, in a sentence and as a t
   FILE             a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one a line or all in one list; history.txt;
                    jepsen.log); a recording, whose customers' operations are judged; or - for stdin
   --check NAME     what must hold (${DEFAULT_CHECK}):
-${table(Object.entries(checks).map(([name, { words }]) => [name, words]))
+${table(Object.entries(checks).map(([name, { statement }]) => [name, statement]))
   .map(line => `                   ${line}`)
   .join('\n')}
   --model NAME     the object: ${Object.keys(models).join(', ')}

@@ -1,11 +1,11 @@
 import { faults } from '#shared/faults/index.ts'
 import { idOf } from '#shared/chaos/plan-runner.ts'
 import { monkeySteps } from '#shared/chaos/random-plan.ts'
-import { planErrorWords } from '#shared/describe/plan-errors.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { readPlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
-import { conditionWords, stepSentence } from '#shared/describe/plans.ts'
+import { describeCondition, stepSentence } from '#shared/describe/plans.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { catalogueLines } from '../catalogue.ts'
@@ -80,7 +80,9 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
   const text = encodePlan(plan)
   const read = readPlan(text, { mission: mission, nodes })
   if (!read.ok)
-    throw new UsageError(`This monkey's plan is too long for a file: ${planErrorWords(read.error)} Take fewer minutes.`)
+    throw new UsageError(
+      `This monkey's plan is too long for a file: ${formatPlanError(read.error)} Take fewer minutes.`,
+    )
   return { lines: [text.trimEnd()], status: 0 }
 }
 
@@ -93,7 +95,7 @@ function timeline({ title, scenario: missionId, seed, steps }: ChaosPlan): strin
       clockText(step.atMs),
       idOf(step, place),
       lastsText(step),
-      stepSentence(step) + (step.when !== undefined ? ` Waits: ${conditionWords(step.when)}.` : ''),
+      stepSentence(step) + (step.when !== undefined ? ` Waits: ${describeCondition(step.when)}.` : ''),
     ])
   return [
     `${title} (${missionId ?? 'any mission'}), ${count(steps.length, 'step')}, ${seed === null ? 'each round draws afresh' : `seed ${seed}`}`,

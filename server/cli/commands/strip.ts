@@ -1,6 +1,6 @@
 import { encodeRecording } from '#shared/recording/format.ts'
 import { readRecording } from '#shared/recording/replay.ts'
-import { withoutTypedWords } from '#shared/recording/anonymise.ts'
+import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import { fromWhereTheUserIs, readText, writeText } from '../files.ts'
 import { count } from '../print.ts'
 import { parse, UsageError } from '../usage.ts'
@@ -35,7 +35,7 @@ export function runStrip(
   const read = readRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const { header, entries } = read.recording
-  const strip = withoutTypedWords()
+  const strip = createAnonymiser()
   const stripped = entries.map(strip)
   const text = encodeRecording({ header, entries: stripped })
   const status = read.damage === null ? 0 : 1

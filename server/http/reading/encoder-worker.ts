@@ -7,7 +7,7 @@ import { buffer } from 'node:stream/consumers'
 import { parentPort } from 'node:worker_threads'
 import type { MessagePort } from 'node:worker_threads'
 import { createGzip } from 'node:zlib'
-import { withoutTypedWords } from '#shared/recording/anonymise.ts'
+import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import { encodeLine } from '#shared/recording/format.ts'
 import type { Entry, Header } from '#shared/recording/format.ts'
 
@@ -32,7 +32,7 @@ export interface Encoded {
 
 async function encode({ port, header, isWhole }: EncodingJob): Promise<Encoded> {
   const playedSeats = new Set(header.settings.playedBy.flatMap((by, seat) => (by === 'student' ? [seat] : [])))
-  const strip = withoutTypedWords()
+  const strip = createAnonymiser()
   const lineOf = (body: string): string => {
     // The cast is safe because only this program writes the store. A replay validates each line anyway.
     const entry = JSON.parse(body) as Entry

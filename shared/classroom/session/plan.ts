@@ -116,6 +116,6 @@ export const STEPS_MAX = 16
 export const CUES_MAX = 12
 export const STEP_MINUTES_MAX = 120
 /** Maximum length of an instructor's text for a step, in characters. */
-export const STEP_WORDS_LENGTH_MAX = 200
+export const STEP_TEXT_LENGTH_MAX = 200
 /** Maximum size of a plan in bytes of UTF-8 JSON. A plan must fit in one message. */
 export const SESSION_BYTES_MAX = 7_000

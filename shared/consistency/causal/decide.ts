@@ -22,7 +22,7 @@ export type CausalVerdict =
   | { verdict: 'violated'; registers: Registers; found: CausalBreak }
 
 /** Memory limit for the vector clocks of one order, in 32-bit words (256 MB). Above it the verdict is `unknown`. */
-const WORDS_MAX = 1 << 26
+const CLOCK_INT32S_MAX = 1 << 26
 const BUDGET_WHY = 'The budget ended before the search did.'
 
 /**
@@ -34,7 +34,7 @@ export function decideCausal(operations: readonly Operation[], init: Json, level
   const layout = layoutOf(registers)
   const thin = layout.reads.find(at => registers.sources[at]!.length === 0)
   if (thin !== undefined) return { verdict: 'violated', registers, found: { kind: 'thin-air-read', read: thin } }
-  if (registers.operations.length * registers.lanes.length > WORDS_MAX)
+  if (registers.operations.length * registers.lanes.length > CLOCK_INT32S_MAX)
     return {
       verdict: 'unknown',
       why: `There are too many clients for so many operations: ${registers.operations.length} operations of ${registers.lanes.length} clients, each unanswered write counted as one more.`,

@@ -15,7 +15,7 @@ const LINE_ROOM = 13
 export interface Arrows {
   lines: string[]
   labels: string[]
-  reasons: { letter: string; words: string }[]
+  reasons: { letter: string; text: string }[]
 }
 
 /**
@@ -43,7 +43,7 @@ export function arrows(
     return [
       {
         letter: GLYPHS.charAt(n),
-        words: `${a.number ?? '?'} before ${b.number ?? '?'}: ${edge.why}`,
+        text: `${a.number ?? '?'} before ${b.number ?? '?'}: ${edge.why}`,
         route: router.route(a, b, nth, edges.filter(one => pairOf(one) === pairOf(edge)).length),
       },
     ]
@@ -82,7 +82,7 @@ export function arrows(
         `<path d="${route.path}" fill="none" stroke="${colour.order}" stroke-width="2" marker-end="url(#netsplit-arrow)"/>`,
     ),
     labels,
-    reasons: all.map(({ letter: glyph, words }) => ({ letter: glyph, words })),
+    reasons: all.map(({ letter: glyph, text }) => ({ letter: glyph, text })),
   }
 }
 

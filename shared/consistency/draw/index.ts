@@ -12,7 +12,7 @@ import { COLOURS as colour, FONT, MONO } from './paper.ts'
 import { cut, escaped, widthOf, wrapped } from './text.ts'
 
 /** The captions of a diagram. */
-export interface DrawingWords {
+export interface DiagramCaptions {
   /** The heading, e.g. `Linearizability: violated`. */
   title: string
   /** The origin of the history. */
@@ -44,19 +44,19 @@ const REASONS_IN_ONE_COLUMN = 3
  * concurrent operations are grey, and the edges of a cycle are arrows. At most 30 witness operations and 12 others are
  * drawn, and the others add rows only up to a total of 9. The legend says how many were omitted.
  */
-export function drawWitness(witness: Witness, history: History, words: DrawingWords): string {
+export function drawWitness(witness: Witness, history: History, captions: DiagramCaptions): string {
   const model = models[history.model.type]?.make(history.model.init)
   assert(model !== undefined, `a history that was read has a model, not ${history.model.type}`)
   const layout = layoutOf(witness, history, model, PLOT_FROM, PLOT_TO)
-  const clientWords = words.client ?? ((client: number): string => `client ${client}`)
+  const clientName = captions.client ?? ((client: number): string => `client ${client}`)
   const parts: string[] = []
   const text = (x: number, y: number, size: number, fill: string, value: string, more = ''): void => {
     parts.push(`<text x="${num(x)}" y="${num(y)}" font-size="${size}" fill="${fill}"${more}>${escaped(value)}</text>`)
   }
 
   let y = MARGIN + 14
-  text(MARGIN, y, 15, colour.fault, cut(words.title, 640, 15), ' font-weight="700"')
-  text(WIDTH - MARGIN, y, 13, colour.quiet, cut(words.source, 460, 13), ' text-anchor="end"')
+  text(MARGIN, y, 15, colour.fault, cut(captions.title, 640, 15), ' font-weight="700"')
+  text(WIDTH - MARGIN, y, 13, colour.quiet, cut(captions.source, 460, 13), ' text-anchor="end"')
   y += 14
   for (const line of wrapped(witness.sentence, WIDTH - 2 * MARGIN, SENTENCE_SIZE, SENTENCE_LINES_MAX))
     text(MARGIN, (y += 27), SENTENCE_SIZE, colour.ink, line, ' font-weight="600"')
@@ -82,13 +82,13 @@ export function drawWitness(witness: Witness, history: History, words: DrawingWo
       y + ROW_GAP / 2 + laneHeight / 2 + 5,
       15,
       colour.ink,
-      cut(clientWords(row.client), PLOT_FROM - MARGIN - 10, 15),
+      cut(clientName(row.client), PLOT_FROM - MARGIN - 10, 15),
       ' font-weight="600"',
     )
     for (const bar of row.bars) {
       const middle = y + ROW_GAP / 2 + bar.lane * laneHeight + laneHeight / 2
       middles.set(bar, middle)
-      barMarks.push(barMarkup(bar, middle, barHeight, clientWords(row.client), layout.spacing))
+      barMarks.push(barMarkup(bar, middle, barHeight, clientName(row.client), layout.spacing))
     }
     y += height
   })
@@ -97,9 +97,9 @@ export function drawWitness(witness: Witness, history: History, words: DrawingWo
   y = bottom + 52
   const half = (WIDTH - 2 * MARGIN) / 2
   const columns =
-    reasons.length > REASONS_IN_ONE_COLUMN && reasons.every(({ words: why }) => widthOf(why, 14) < half - 40) ? 2 : 1
+    reasons.length > REASONS_IN_ONE_COLUMN && reasons.every(({ text: why }) => widthOf(why, 14) < half - 40) ? 2 : 1
   const inColumn = Math.ceil(reasons.length / columns)
-  reasons.forEach(({ letter: glyph, words: why }, n) => {
+  reasons.forEach(({ letter: glyph, text: why }, n) => {
     const x = MARGIN + Math.floor(n / inColumn) * half
     const lineY = y + 24 * ((n % inColumn) + 1)
     parts.push(drawGlyph(glyph, x + 9, lineY - 5))
@@ -112,8 +112,8 @@ export function drawWitness(witness: Witness, history: History, words: DrawingWo
 
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${num(height)}" width="${WIDTH}" height="${num(height)}" role="img" aria-labelledby="netsplit-title netsplit-words" font-family="${FONT}">`,
-    `<title id="netsplit-title">${escaped(`${words.title}. ${witness.sentence}`)}</title>`,
-    `<desc id="netsplit-words">${escaped(inWords(layout, clientWords))}</desc>`,
+    `<title id="netsplit-title">${escaped(`${captions.title}. ${witness.sentence}`)}</title>`,
+    `<desc id="netsplit-words">${escaped(describeBars(layout, clientName))}</desc>`,
     `<defs><linearGradient id="netsplit-open"><stop offset="0.6" stop-color="${colour.wash}"/><stop offset="1" stop-color="${colour.paper}"/></linearGradient>`,
     `<linearGradient id="netsplit-open-quiet"><stop offset="0.6" stop-color="${colour.raised}"/><stop offset="1" stop-color="${colour.paper}"/></linearGradient>`,
     `<marker id="netsplit-arrow" viewBox="0 0 10 10" refX="9" refY="5" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0 10 5 0 10z" fill="${colour.order}"/></marker></defs>`,
@@ -161,7 +161,7 @@ function barMarkup(bar: Bar, middle: number, height: number, client: string, spa
   const line = (text: string, lineY: number, fill: string, weight = ''): string =>
     `<text x="${num(labelX)}" y="${num(lineY)}" font-size="${size}" font-family="${MONO}" fill="${fill}"${weight}>${escaped(cut(text, toX - labelX - (open ? 12 : 4), size, true))}</text>`
   return [
-    `<g><title>${escaped(barWords(bar, client))}</title>`,
+    `<g><title>${escaped(describeBar(bar, client))}</title>`,
     shape,
     ...(own
       ? [
@@ -190,15 +190,15 @@ const torn = (height: number): string =>
   Array.from({ length: TEETH }, (_, n) => `l${n % 2 === 0 ? -7 : 7} ${num(-height / TEETH)}`).join('')
 
 /** Describes an operation for tooltips and screen readers. */
-function barWords({ number, key, label, ret, relaxed, operation }: Bar, client: string): string {
+function describeBar({ number, key, label, ret, relaxed, operation }: Bar, client: string): string {
   const end = ret === null ? 'never answered' : `to ${ret}${relaxed ? ', and may as well happen later' : ''}`
   return `${number === null ? '' : `${number}: `}${client}, ${key === null ? '' : `${key}: `}${label}, from ${operation.call} ${end}`
 }
 
-const inWords = ({ bars }: Layout, client: (n: number) => string): string =>
+const describeBars = ({ bars }: Layout, client: (n: number) => string): string =>
   bars
     .filter(({ number }) => number !== null)
-    .map(bar => `${barWords(bar, client(bar.operation.client))}.`)
+    .map(bar => `${describeBar(bar, client(bar.operation.client))}.`)
     .join(' ')
 
 /** Draws vertical guides at the start and end of each witness operation, to show which operations overlap. */

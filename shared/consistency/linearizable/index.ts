@@ -7,7 +7,7 @@ import { Meter } from '../verdict.ts'
 import { decide } from './decide/index.ts'
 import { inTime } from './order.ts'
 import { isLinearizable } from './search.ts'
-import { linearizableWords, witnessOf } from './explain/witness.ts'
+import { linearizabilityText, witnessOf } from './explain/witness.ts'
 
 /**
  * Step budget of each partition in the first pass, and its growth factor per pass. This keeps one hard partition from
@@ -87,6 +87,6 @@ function run({ model: { type, init }, operations }: History, budget: Budget): Ve
  */
 export const linearizable: Check = {
   title: 'Linearizability',
-  ...linearizableWords,
+  ...linearizabilityText,
   run,
 }

@@ -11,49 +11,49 @@ const SLOTS_MAX = 1 << 22
  * with three words per slot. It clears itself when full, so use it only for values that can be recomputed.
  */
 export class Pairs {
-  private words = new Int32Array(3 * 16).fill(UNSET)
+  private cells = new Int32Array(3 * 16).fill(UNSET)
   private mask = 15
   private count = 0
 
   get(a: number, b: number): number {
-    return this.words[this.place(a, b) + 2] as number
+    return this.cells[this.place(a, b) + 2] as number
   }
 
   /** `value` must be at least -1. */
   set(a: number, b: number, value: number): void {
     const place = this.place(a, b)
-    const { words } = this
-    if (words[place + 2] === UNSET && ++this.count * 2 > this.mask) {
-      if (words.length < 3 * SLOTS_MAX) this.grow()
+    const { cells } = this
+    if (cells[place + 2] === UNSET && ++this.count * 2 > this.mask) {
+      if (cells.length < 3 * SLOTS_MAX) this.grow()
       else this.forget()
       this.set(a, b, value)
       return
     }
-    words[place] = a
-    words[place + 1] = b
-    words[place + 2] = value
+    cells[place] = a
+    cells[place + 1] = b
+    cells[place + 2] = value
   }
 
   /** Returns the offset of the pair's slot, or of the empty slot where it belongs. */
   private place(a: number, b: number): number {
-    const { words, mask } = this
+    const { cells, mask } = this
     let slot = finish(mix(a, b)) & mask
     for (;;) {
       const at = 3 * slot
-      if (words[at + 2] === UNSET || (words[at] === a && words[at + 1] === b)) return at
+      if (cells[at + 2] === UNSET || (cells[at] === a && cells[at + 1] === b)) return at
       slot = (slot + 1) & mask
     }
   }
 
   private forget(): void {
-    this.words.fill(UNSET)
+    this.cells.fill(UNSET)
     this.count = 0
   }
 
   private grow(): void {
-    const old = this.words
+    const old = this.cells
     this.mask = this.mask * 4 + 3
-    this.words = new Int32Array(3 * (this.mask + 1)).fill(UNSET)
+    this.cells = new Int32Array(3 * (this.mask + 1)).fill(UNSET)
     this.count = 0
     for (let at = 0; at < old.length; at += 3)
       if (old[at + 2] !== UNSET) this.set(old[at] as number, old[at + 1] as number, old[at + 2] as number)

@@ -1,7 +1,7 @@
 import { finish, mix } from '../../sim/engine/hash.ts'
 
 /** Memory limit in 32-bit words (256 MB). Beyond it, the search returns `unknown`. */
-const WORDS_MAX = 1 << 26
+const INT32S_MAX = 1 << 26
 
 /**
  * `new`: the configuration must be explored. `known`: a visited configuration equals or dominates it. `stopped`: memory
@@ -19,15 +19,15 @@ export type Met = 'new' | 'known' | 'stopped'
  * of a group is [next member, ...bit set of used operations].
  */
 export class Visited {
-  private readonly usedWords: number
-  private words = new Int32Array(1 << 8)
+  private readonly bitsetLength: number
+  private cells = new Int32Array(1 << 8)
   /** The next free offset. Offset 0 is reserved as the null pointer. */
   private end = 1
   private slots = new Int32Array(1 << 5)
   private groups = 0
 
   constructor(unanswered: number) {
-    this.usedWords = (unanswered + 31) >>> 5
+    this.bitsetLength = (unanswered + 31) >>> 5
   }
 
   /**
@@ -51,19 +51,19 @@ export class Visited {
       const group = this.slots[slot] as number
       if (group === 0) break
       if (this.isGroup(group, mixed, state, toCome, start, end))
-        return this.usedWords === 0 ? 'known' : this.meetMember(group, used, spend)
+        return this.bitsetLength === 0 ? 'known' : this.meetMember(group, used, spend)
       slot = (slot + 1) & mask
     }
     const count = end - start
-    if (!this.reserve(5 + count + this.usedWords)) return 'stopped'
+    if (!this.reserve(5 + count + this.bitsetLength)) return 'stopped'
     const group = this.end
-    this.words[group] = mixed
-    this.words[group + 1] = state
-    this.words[group + 2] = count
-    this.words[group + 3] = 0
-    for (let i = 0; i < count; i++) this.words[group + 4 + i] = toCome[start + i] as number
+    this.cells[group] = mixed
+    this.cells[group + 1] = state
+    this.cells[group + 2] = count
+    this.cells[group + 3] = 0
+    for (let i = 0; i < count; i++) this.cells[group + 4 + i] = toCome[start + i] as number
     this.end = group + 4 + count
-    if (this.usedWords > 0) this.addMember(group, used)
+    if (this.bitsetLength > 0) this.addMember(group, used)
     this.slots[slot] = group
     if (++this.groups * 2 > this.slots.length) this.growSlots()
     return 'new'
@@ -77,48 +77,48 @@ export class Visited {
     start: number,
     end: number,
   ): boolean {
-    const { words } = this
-    if (words[group] !== mixed || words[group + 1] !== state || words[group + 2] !== end - start) return false
-    for (let i = start, at = group + 4; i < end; i++, at++) if (words[at] !== toCome[i]) return false
+    const { cells } = this
+    if (cells[group] !== mixed || cells[group + 1] !== state || cells[group + 2] !== end - start) return false
+    for (let i = start, at = group + 4; i < end; i++, at++) if (cells[at] !== toCome[i]) return false
     return true
   }
 
   private meetMember(group: number, used: Int32Array, spend: () => boolean): Met {
     let link = group + 3
     let looked = 0
-    for (let member = this.words[link] as number; member !== 0; member = this.words[link] as number) {
+    for (let member = this.cells[link] as number; member !== 0; member = this.cells[link] as number) {
       if ((++looked & 7) === 0 && !spend()) return 'stopped'
       let fewer = true
       let more = true
-      for (let i = 0; i < this.usedWords && (fewer || more); i++) {
-        const theirs = this.words[member + 1 + i] as number
+      for (let i = 0; i < this.bitsetLength && (fewer || more); i++) {
+        const theirs = this.cells[member + 1 + i] as number
         const ours = used[i] as number
         if ((theirs & ~ours) !== 0) fewer = false
         if ((ours & ~theirs) !== 0) more = false
       }
       if (fewer) return 'known'
       // The new configuration dominates this member, so unlink the member.
-      if (more) this.words[link] = this.words[member] as number
+      if (more) this.cells[link] = this.cells[member] as number
       else link = member
     }
-    if (!this.reserve(1 + this.usedWords)) return 'stopped'
+    if (!this.reserve(1 + this.bitsetLength)) return 'stopped'
     this.addMember(group, used)
     return 'new'
   }
 
   private addMember(group: number, used: Int32Array): void {
-    this.words[this.end] = this.words[group + 3] as number
-    for (let i = 0; i < this.usedWords; i++) this.words[this.end + 1 + i] = used[i] as number
-    this.words[group + 3] = this.end
-    this.end += 1 + this.usedWords
+    this.cells[this.end] = this.cells[group + 3] as number
+    for (let i = 0; i < this.bitsetLength; i++) this.cells[this.end + 1 + i] = used[i] as number
+    this.cells[group + 3] = this.end
+    this.end += 1 + this.bitsetLength
   }
 
   private reserve(more: number): boolean {
-    if (this.end + more <= this.words.length) return true
-    if (this.end + more > WORDS_MAX) return false
-    const grown = new Int32Array(Math.min(WORDS_MAX, Math.max(2 * this.words.length, this.end + more)))
-    grown.set(this.words)
-    this.words = grown
+    if (this.end + more <= this.cells.length) return true
+    if (this.end + more > INT32S_MAX) return false
+    const grown = new Int32Array(Math.min(INT32S_MAX, Math.max(2 * this.cells.length, this.end + more)))
+    grown.set(this.cells)
+    this.cells = grown
     return true
   }
 
@@ -128,7 +128,7 @@ export class Visited {
     const mask = this.slots.length - 1
     for (const group of old) {
       if (group === 0) continue
-      let slot = (this.words[group] as number) & mask
+      let slot = (this.cells[group] as number) & mask
       while (this.slots[slot] !== 0) slot = (slot + 1) & mask
       this.slots[slot] = group
     }

@@ -2,14 +2,15 @@ import { hashOf } from '../json.ts'
 import type { Operation } from '../history.ts'
 import type { Model, ModelKind } from '../model.ts'
 import { otherF, takesNothing } from './refusals.ts'
-import { wasWords } from './replaced.ts'
+import { formatPreviousValue } from './replaced.ts'
 
 const textOf = (value: unknown): string => value as string
 
 function describe(operation: Operation): string {
   const { f, key, arg, result } = operation
   const where = JSON.stringify(key ?? '')
-  if (f !== 'get') return `${f} ${JSON.stringify(arg)} ${f === 'put' ? 'at' : 'to'} ${where}${wasWords(operation)}`
+  if (f !== 'get')
+    return `${f} ${JSON.stringify(arg)} ${f === 'put' ? 'at' : 'to'} ${where}${formatPreviousValue(operation)}`
   return result === undefined ? `get ${where}` : `get ${JSON.stringify(result)} from ${where}`
 }
 

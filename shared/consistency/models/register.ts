@@ -2,12 +2,12 @@ import type { Operation } from '../history.ts'
 import { hashOf, sameJson, valueText } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import { otherF, takesNothing } from './refusals.ts'
-import { wasWords } from './replaced.ts'
+import { formatPreviousValue } from './replaced.ts'
 
 /** Returns a label for a read or a write. */
 export function describeAccess(operation: Operation): string {
   const { f, arg, result } = operation
-  if (f === 'write') return `write ${valueText(arg)}${wasWords(operation)}`
+  if (f === 'write') return `write ${valueText(arg)}${formatPreviousValue(operation)}`
   return result === undefined ? 'read' : `read ${valueText(result)}`
 }
 

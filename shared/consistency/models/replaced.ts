@@ -8,4 +8,5 @@ export const mayAnswerOld = ({ f }: Pick<Operation, 'f'>): boolean => f === 'wri
 export const answersOld = (operation: Operation): boolean => operation.result !== undefined && mayAnswerOld(operation)
 
 /** Returns a suffix with an update's previous value, such as ` (was 2)`, or an empty string if it has no result. */
-export const wasWords = ({ result }: Operation): string => (result === undefined ? '' : ` (was ${valueText(result)})`)
+export const formatPreviousValue = ({ result }: Operation): string =>
+  result === undefined ? '' : ` (was ${valueText(result)})`

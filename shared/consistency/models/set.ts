@@ -29,7 +29,7 @@ const withElement = (elements: readonly Json[], element: Json): readonly Json[] 
 const DESCRIBED_MAX = 10
 
 /** Formats a result, such as `[1,2]` or `500 elements`. */
-const elementsWords = (list: Json | undefined): string =>
+const formatElements = (list: Json | undefined): string =>
   sizeOf(list) > DESCRIBED_MAX ? `${sizeOf(list)} elements` : valueText(list)
 
 /** The state is a sorted list without duplicates. */
@@ -43,7 +43,7 @@ const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
   equal: sameJson,
   hash: hashOf,
   describe: ({ f, arg, result }) =>
-    f === 'add' ? `add ${valueText(arg)}` : result === undefined ? 'read' : `read ${elementsWords(result)}`,
+    f === 'add' ? `add ${valueText(arg)}` : result === undefined ? 'read' : `read ${formatElements(result)}`,
   partition: ({ key }) => key ?? '',
   pure: ({ f }) => f === 'read',
   // A set only grows.

@@ -1,7 +1,7 @@
 import { finish, mix } from '../../sim/engine/hash.ts'
 
 /** Memory limit for the stored configurations, in 32-bit words (256 MB). Above it the verdict is `unknown`. */
-const WORDS_MAX = 1 << 26
+const INT32S_MAX = 1 << 26
 
 /**
  * The set of configurations that a search has visited: an open-addressing hash set of fixed-width rows. Rows are
@@ -30,8 +30,8 @@ export class Configurations {
     }
     const start = this.count * width
     if (start + width > this.rows.length) {
-      if (start + width > WORDS_MAX) return 'full'
-      const grown = new Int32Array(Math.min(WORDS_MAX, Math.max(2 * this.rows.length, start + width)))
+      if (start + width > INT32S_MAX) return 'full'
+      const grown = new Int32Array(Math.min(INT32S_MAX, Math.max(2 * this.rows.length, start + width)))
       grown.set(this.rows)
       this.rows = grown
     }
@@ -46,9 +46,9 @@ export class Configurations {
     return true
   }
 
-  private slotOf(words: Int32Array, start: number): number {
+  private slotOf(cells: Int32Array, start: number): number {
     let hash = 0
-    for (let at = start; at < start + this.width; at++) hash = mix(hash, words[at]!)
+    for (let at = start; at < start + this.width; at++) hash = mix(hash, cells[at]!)
     return finish(hash) & (this.slots.length - 1)
   }
 

@@ -1,13 +1,13 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, inWords, lasting, someNodes, whole } from '../common.ts'
+import { includes, formatNodes, lasting, someNodes, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
 /** A single jump of a node's clock. The offset remains after the fault ends. */
 export const clockBump = {
   title: 'Bump a clock',
   sentence: params =>
-    `At ${inWords(params['nodes'])}, the clock jumps ${whole(params, 'byMs') < 0 ? 'back' : 'ahead'} by ${inSeconds(Math.abs(whole(params, 'byMs')))} s.`,
+    `At ${formatNodes(params['nodes'])}, the clock jumps ${whole(params, 'byMs') < 0 ? 'back' : 'ahead'} by ${inSeconds(Math.abs(whole(params, 'byMs')))} s.`,
   fields: { ...someNodes, byMs: integer('By', 'ms', -60_000, 60_000, 10_000, 100) },
   presets: [
     { title: '10 s ahead', params: { nodes: ['any'], byMs: 10_000 } },

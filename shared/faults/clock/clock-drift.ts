@@ -1,12 +1,12 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, inWords, lasting, someNodes, whole } from '../common.ts'
+import { includes, formatNodes, lasting, someNodes, whole } from '../common.ts'
 
 /** A clock that runs fast or slow. The accumulated offset remains after the fault ends. */
 export const clockDrift = {
   title: 'Let a clock drift',
   sentence: params =>
-    `At ${inWords(params['nodes'])}, the clock ${whole(params, 'msPerSecond') < 0 ? 'loses' : 'gains'} ${Math.abs(whole(params, 'msPerSecond'))} ms a second.`,
+    `At ${formatNodes(params['nodes'])}, the clock ${whole(params, 'msPerSecond') < 0 ? 'loses' : 'gains'} ${Math.abs(whole(params, 'msPerSecond'))} ms a second.`,
   fields: { ...someNodes, msPerSecond: integer('Gains, each second', 'ms', -300, 300, 50) },
   presets: [
     { title: '5% fast', params: { nodes: ['any'], msPerSecond: 50 } },

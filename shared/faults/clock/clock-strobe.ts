@@ -1,13 +1,13 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, inWords, lasting, someNodes, whole } from '../common.ts'
+import { includes, formatNodes, lasting, someNodes, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
 /** A clock that jumps ahead and back periodically. */
 export const clockStrobe = {
   title: 'Strobe a clock',
   sentence: params =>
-    `At ${inWords(params['nodes'])}, the clock jumps by ${inSeconds(whole(params, 'byMs'))} s and back again every ${inSeconds(whole(params, 'everyMs'))} s.`,
+    `At ${formatNodes(params['nodes'])}, the clock jumps by ${inSeconds(whole(params, 'byMs'))} s and back again every ${inSeconds(whole(params, 'everyMs'))} s.`,
   fields: {
     ...someNodes,
     byMs: integer('By', 'ms', 100, 60_000, 4_000, 100),

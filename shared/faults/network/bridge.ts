@@ -1,10 +1,10 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { invalid, inWords, includes, lasting } from '../common.ts'
+import { invalid, formatNodes, includes, lasting } from '../common.ts'
 
 /** A partial partition: two sides cannot reach each other, but one node reaches both. */
 export const bridge = {
   title: 'Bridge',
-  sentence: params => `Only ${String(params['bridge'])} connects ${inWords(params['side'])} with the rest.`,
+  sentence: params => `Only ${String(params['bridge'])} connects ${formatNodes(params['side'])} with the rest.`,
   fields: { bridge: { type: 'node', label: 'The bridge' }, side: { type: 'nodes', label: 'One side', proper: true } },
   presets: [
     {

@@ -1,6 +1,6 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../common.ts'
+import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
 
 /**
  * Burst loss. Each link is a Gilbert-Elliott channel with a good and a bad state (`sim/network/links.ts`); `p`, `r`,
@@ -10,7 +10,7 @@ import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../c
 export const burstLoss = {
   title: 'Loss in spells',
   sentence: params =>
-    `Messages ${wayInWords(params)} meet bad spells of about ${Math.round(100 / whole(params, 'r'))} s, in which ${whole(params, 'lossBad')}% are lost; between them, ${whole(params, 'lossGood')}%.`,
+    `Messages ${formatLinks(params)} meet bad spells of about ${Math.round(100 / whole(params, 'r'))} s, in which ${whole(params, 'lossBad')}% are lost; between them, ${whole(params, 'lossGood')}%.`,
   fields: {
     ...between,
     p: integer('Begins (p), each second', '%', 1, 99, 5),

@@ -1,6 +1,6 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../common.ts'
+import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
 
 const CAUGHT = 'caught by a checksum'
 const THROUGH = 'let through'
@@ -12,7 +12,7 @@ const THROUGH = 'let through'
 export const corrupt = {
   title: 'Corrupt messages',
   sentence: params =>
-    `Of the messages ${wayInWords(params)}, ${whole(params, 'share')}% are damaged. ${params['damage'] === THROUGH ? 'Nobody can tell which.' : 'A checksum shows it, and they are thrown away.'}`,
+    `Of the messages ${formatLinks(params)}, ${whole(params, 'share')}% are damaged. ${params['damage'] === THROUGH ? 'Nobody can tell which.' : 'A checksum shows it, and they are thrown away.'}`,
   fields: {
     ...between,
     share: integer('Share damaged', '%', 1, 100, 10),

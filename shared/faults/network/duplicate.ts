@@ -1,11 +1,11 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../common.ts'
+import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
 
 /** Duplication: some messages are delivered twice, each time with an independent latency. */
 export const duplicate = {
   title: 'Duplicate messages',
-  sentence: params => `Of the messages ${wayInWords(params)}, ${whole(params, 'share')}% arrive twice.`,
+  sentence: params => `Of the messages ${formatLinks(params)}, ${whole(params, 'share')}% arrive twice.`,
   fields: { ...between, share: integer('Share doubled', '%', 1, 100, 30) },
   presets: [{ title: 'A third, everywhere', params: { ...everyLink, share: 33 } }],
   ...lasting,

@@ -1,13 +1,13 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { inWords, includes, lasting, whole } from '../common.ts'
+import { formatNodes, includes, lasting, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
 /** A partition that heals and returns periodically. */
 export const flapping = {
   title: 'Flapping cut',
   sentence: params =>
-    `The network between ${inWords(params['side'])} and the rest is cut for ${inSeconds(whole(params, 'everyMs'))} s and open for as long, over and over.`,
+    `The network between ${formatNodes(params['side'])} and the rest is cut for ${inSeconds(whole(params, 'everyMs'))} s and open for as long, over and over.`,
   fields: {
     side: { type: 'nodes', label: 'One side', proper: true },
     everyMs: integer('Turns every', 'ms', 500, 60_000, 5_000, 500),

@@ -1,14 +1,14 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, leadersWords, names, wayInWords } from '../common.ts'
+import { between, everyLink, lasting, LEADER_LINKS, names, formatLinks } from '../common.ts'
 
 /** A fault that buffers messages on a link and delivers them all at once, in order, when it ends. */
 export const hold = {
   title: 'Hold, then release',
-  sentence: params => `Messages ${wayInWords(params)} are kept back, and all arrive at once when this is over.`,
+  sentence: params => `Messages ${formatLinks(params)} are kept back, and all arrive at once when this is over.`,
   fields: between,
   presets: [
     { title: 'Hold everything', params: everyLink },
-    { title: 'Hold what the leader says', unled: 'Hold what one says', params: leadersWords },
+    { title: 'Hold what the leader says', unled: 'Hold what one says', params: LEADER_LINKS },
   ],
   ...lasting,
   composes:

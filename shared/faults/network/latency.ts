@@ -1,7 +1,7 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault, FaultParams } from '../../sim/model/fault.ts'
 import type { LatencyShape } from '../../sim/model/types.ts'
-import { between, everyLink, lasting, leadersWords, names, ppm, wayInWords, whole } from '../common.ts'
+import { between, everyLink, lasting, LEADER_LINKS, names, ppm, formatLinks, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
 const SHAPES = ['constant', 'uniform', 'normal', 'exponential', 'log-normal', 'pareto'] as const
@@ -27,7 +27,7 @@ const slow = { extraMs: 2_500, spreadMs: 1_000, share: 100, shape: 'log-normal',
 export const latency = {
   title: 'Slow links',
   sentence: params =>
-    `${whole(params, 'share') === 100 ? `Messages ${wayInWords(params)}` : `Of the messages ${wayInWords(params)}, ${whole(params, 'share')}%`} take about ${inSeconds(whole(params, 'extraMs'))} s longer, one way.`,
+    `${whole(params, 'share') === 100 ? `Messages ${formatLinks(params)}` : `Of the messages ${formatLinks(params)}, ${whole(params, 'share')}%`} take about ${inSeconds(whole(params, 'extraMs'))} s longer, one way.`,
   fields: {
     ...between,
     extraMs: integer('Extra, one way', 'ms', 1, 40_000, slow.extraMs),
@@ -37,7 +37,7 @@ export const latency = {
     correlation: integer('How alike from second to second', '%', 0, 99, slow.correlation),
   },
   presets: [
-    { title: 'Slow, not dead', params: { ...leadersWords, ...slow, extraMs: 25_000, spreadMs: 5_000, share: 30 } },
+    { title: 'Slow, not dead', params: { ...LEADER_LINKS, ...slow, extraMs: 25_000, spreadMs: 5_000, share: 30 } },
     { title: 'Slow everywhere', params: { ...everyLink, ...slow } },
     { title: 'Heavy tail', params: { ...everyLink, ...slow, extraMs: 500, spreadMs: 1_500, shape: 'pareto' } },
     { title: 'Spells of delay', params: { ...everyLink, ...slow, shape: 'exponential', correlation: 90 } },

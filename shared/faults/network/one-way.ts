@@ -1,10 +1,11 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, inWords, lasting, names } from '../common.ts'
+import { between, formatNodes, lasting, names } from '../common.ts'
 
 /** An asymmetric partition: messages are dropped in one direction only. */
 export const oneWay = {
   title: 'Cut one way',
-  sentence: params => `Nothing from ${inWords(params['from'])} reaches ${inWords(params['to'])}. The way back is open.`,
+  sentence: params =>
+    `Nothing from ${formatNodes(params['from'])} reaches ${formatNodes(params['to'])}. The way back is open.`,
   fields: between,
   presets: [
     { title: 'The leader is not heard', unled: 'One is not heard', params: { from: ['leader'], to: ['others'] } },

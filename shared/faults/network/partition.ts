@@ -1,10 +1,10 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { inWords, includes, lasting } from '../common.ts'
+import { formatNodes, includes, lasting } from '../common.ts'
 
 /** A symmetric partition between one set of nodes and the rest. */
 export const partition = {
   title: 'Cut the network',
-  sentence: params => `Nothing passes between ${inWords(params['side'])} and the rest.`,
+  sentence: params => `Nothing passes between ${formatNodes(params['side'])} and the rest.`,
   fields: { side: { type: 'nodes', label: 'One side', proper: true } },
   presets: [
     { title: 'In halves', params: { side: ['half'] } },

@@ -1,6 +1,6 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, leadersWords, names, wayInWords, whole } from '../common.ts'
+import { between, everyLink, lasting, LEADER_LINKS, names, formatLinks, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
 const MINUTE_MS = 60_000
@@ -14,7 +14,7 @@ const intervalMs = (perMinute: number): number => Math.round(MINUTE_MS / perMinu
 export const rate = {
   title: 'Narrow links',
   sentence: params =>
-    `Each link ${wayInWords(params)} lets one message pass every ${inSeconds(intervalMs(whole(params, 'perMinute')))} s; ${whole(params, 'queue')} may wait, then the ${String(params['drop'])} is dropped.`,
+    `Each link ${formatLinks(params)} lets one message pass every ${inSeconds(intervalMs(whole(params, 'perMinute')))} s; ${whole(params, 'queue')} may wait, then the ${String(params['drop'])} is dropped.`,
   fields: {
     ...between,
     perMinute: integer('Messages a minute', '', 1, 6_000, 12),
@@ -26,7 +26,7 @@ export const rate = {
     {
       title: 'The leader is throttled',
       unled: 'One is throttled',
-      params: { ...leadersWords, perMinute: 6, queue: 2, drop: 'oldest' },
+      params: { ...LEADER_LINKS, perMinute: 6, queue: 2, drop: 'oldest' },
     },
   ],
   ...lasting,

@@ -1,12 +1,12 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, names, ppm, wayInWords, whole } from '../common.ts'
+import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
 
 /** Reordering: some messages are held at the receiving end until later messages on the link have overtaken them. */
 export const reorder = {
   title: 'Reorder messages',
   sentence: params =>
-    `Of the messages ${wayInWords(params)}, ${whole(params, 'share')}% arrive only after the next ${whole(params, 'gap') === 1 ? 'one' : `${whole(params, 'gap')} that are sent`}.`,
+    `Of the messages ${formatLinks(params)}, ${whole(params, 'share')}% arrive only after the next ${whole(params, 'gap') === 1 ? 'one' : `${whole(params, 'gap')} that are sent`}.`,
   fields: {
     ...between,
     share: integer('Share overtaken', '%', 1, 100, 25),

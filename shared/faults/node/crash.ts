@@ -1,10 +1,10 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, inWords, someNodes } from '../common.ts'
+import { includes, formatNodes, someNodes } from '../common.ts'
 
 /** A process crash. Memory and inbox are lost. The machine stays up, so even unsynced writes reach the disk. */
 export const crash = {
   title: 'Crash',
-  sentence: params => `Crash of ${inWords(params['nodes'])}: memory is lost, the disk is kept.`,
+  sentence: params => `Crash of ${formatNodes(params['nodes'])}: memory is lost, the disk is kept.`,
   fields: someNodes,
   presets: [
     { title: 'Crash the leader', unled: 'Crash one', params: { nodes: ['leader'] } },

@@ -1,5 +1,5 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, inWords, someNodes } from '../common.ts'
+import { includes, formatNodes, someNodes } from '../common.ts'
 import { PAUSE_MS_MAX } from '../../sim/model/limits.ts'
 
 /**
@@ -9,7 +9,7 @@ import { PAUSE_MS_MAX } from '../../sim/model/limits.ts'
 export const pause = {
   title: 'Pause',
   sentence: params =>
-    `Pause of ${inWords(params['nodes'])}: nothing moves there, and nobody there notices while it lasts.`,
+    `Pause of ${formatNodes(params['nodes'])}: nothing moves there, and nobody there notices while it lasts.`,
   fields: someNodes,
   presets: [
     { title: 'The 45 s collector pause', params: { nodes: ['leader'] }, durationMs: 45_000 },

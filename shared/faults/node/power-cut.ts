@@ -1,11 +1,11 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, inWords, someNodes } from '../common.ts'
+import { includes, formatNodes, someNodes } from '../common.ts'
 
 /** A power failure: a crash that also loses the writes that were not yet synced to disk. */
 export const powerCut = {
   title: 'Crash, last write lost',
   sentence: params =>
-    `Power cut at ${inWords(params['nodes'])}: memory is lost, and what was not yet synced to the disk.`,
+    `Power cut at ${formatNodes(params['nodes'])}: memory is lost, and what was not yet synced to the disk.`,
   fields: someNodes,
   presets: [
     { title: 'The leader loses power', unled: 'One loses power', params: { nodes: ['leader'] } },

@@ -1,10 +1,10 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, inWords, someNodes } from '../common.ts'
+import { includes, formatNodes, someNodes } from '../common.ts'
 
 /** A crash that ends before most peers detect it. Memory is still lost. */
 export const restart = {
   title: 'Restart',
-  sentence: params => `Restart of ${inWords(params['nodes'])}: memory is lost, the disk is kept.`,
+  sentence: params => `Restart of ${formatNodes(params['nodes'])}: memory is lost, the disk is kept.`,
   fields: someNodes,
   presets: [
     { title: 'Restart the leader', unled: 'Restart one', params: { nodes: ['leader'] } },

@@ -1,6 +1,6 @@
 import { integer } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, inWords, lasting, someNodes, whole } from '../common.ts'
+import { includes, formatNodes, lasting, someNodes, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
 /**
@@ -10,7 +10,7 @@ import { inSeconds } from '../../i18n/format.ts'
 export const slowNode = {
   title: 'Slow node',
   sentence: params =>
-    `At ${inWords(params['nodes'])}, each thing that comes takes ${inSeconds(whole(params, 'workMs'))} s.`,
+    `At ${formatNodes(params['nodes'])}, each thing that comes takes ${inSeconds(whole(params, 'workMs'))} s.`,
   fields: { ...someNodes, workMs: integer('Each thing takes', 'ms', 100, 20_000, 3_000, 100) },
   presets: [
     { title: 'A slow leader', unled: 'A slow node', params: { nodes: ['leader'], workMs: 3_000 } },

@@ -1,7 +1,7 @@
 import type { FaultParams } from '../../sim/model/fault.ts'
 import type { FaultId, faults } from '../index.ts'
 import { whole } from '../common.ts'
-import type { FaultWordsOf } from './fault-words.ts'
+import type { FaultTextOf } from './fault-words.ts'
 import { and, inSeconds } from '../../i18n/format.ts'
 
 const nodes = (value: unknown): string => and(Array.isArray(value) ? value.map(String) : [], 'y')
@@ -18,7 +18,7 @@ const some = { nodes: 'Nodos' }
 const counted = { messages: 'mensajes' }
 
 /** The Spanish text of every fault. */
-export const spanish: { readonly [F in FaultId]: FaultWordsOf<(typeof faults)[F]> } = {
+export const spanish: { readonly [F in FaultId]: FaultTextOf<(typeof faults)[F]> } = {
   partition: {
     title: 'Cortar la red',
     sentence: p => `Nada pasa entre ${nodes(p['side'])} y el resto.`,

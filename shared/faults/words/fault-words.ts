@@ -1,7 +1,7 @@
 import type { Fault, FaultParams, Invalid } from '../../sim/model/fault.ts'
 
 /** The translated text of a fault. */
-export interface FaultWords {
+export interface FaultText {
   title: string
   sentence(params: FaultParams): string
   /** A label for each field. */
@@ -30,9 +30,9 @@ type EachNamed<List extends readonly unknown[]> = {
  * each validation error. It is `never` for a fault that is not declared `as const satisfies Fault`, because the names
  * cannot be inferred.
  */
-export type FaultWordsOf<F extends Fault> = string extends keyof F['fields']
+export type FaultTextOf<F extends Fault> = string extends keyof F['fields']
   ? never
-  : Omit<FaultWords, 'fields' | 'options' | 'presets' | 'invalid'> & {
+  : Omit<FaultText, 'fields' | 'options' | 'presets' | 'invalid'> & {
       fields: TextFor<keyof F['fields'] & string>
       presets: EachNamed<F['presets']>
     } & ([OptionsOf<F>] extends [never] ? { options?: never } : { options: TextFor<OptionsOf<F>> }) &

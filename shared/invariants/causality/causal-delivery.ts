@@ -1,7 +1,7 @@
 import type { Invariant, Folds, Trials } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryAt, entryOf, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -153,8 +153,8 @@ const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
  * An applied operation stays applied, even after a crash. Only the first operation that a node lacks from an origin's
  * log is reported, and only once; the next can be reported after the node has applied it.
  */
-export const causalDelivery = (deliveries: Shows<Delivery>, own: OwnWords = {}): Invariant<State> => ({
-  words: 'No operation is applied at a node before one in its causal past.',
+export const causalDelivery = (deliveries: Shows<Delivery>, own: TextOverrides = {}): Invariant<State> => ({
+  statement: 'No operation is applied at a node before one in its causal past.',
   severity: 'severe',
   concept: 'causal order',
   prevention: 'Hold an operation back until everything that its maker knew has been applied here.',

@@ -1,7 +1,7 @@
 import type { Invariant, Judge } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryOf, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -53,8 +53,8 @@ function edge(first: Mark, second: Mark, judge: Judge): void {
  * transitive, so every path between a violating pair contains a violating edge, which is detected no later than the
  * pair would be. O(1) per edge; stores one record per event.
  */
-export const clockCondition = (events: Shows<Stamped>, own: OwnWords = {}): Invariant<State> => ({
-  words: 'What happened before has the lower Lamport stamp.',
+export const clockCondition = (events: Shows<Stamped>, own: TextOverrides = {}): Invariant<State> => ({
+  statement: 'What happened before has the lower Lamport stamp.',
   severity: 'severe',
   concept: 'logical clocks',
   prevention: 'Count every event, and on whatever you are told take the maximum of both clocks first.',

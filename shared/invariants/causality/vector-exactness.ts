@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryAt, entryOf, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -45,7 +45,7 @@ function vectorBelow(a: readonly number[], b: readonly number[]): boolean {
   return below
 }
 
-const inWords = (vector: readonly number[]): string => `[${vector.join(', ')}]`
+const formatVector = (vector: readonly number[]): string => `[${vector.join(', ')}]`
 
 /**
  * Checks that vector clocks characterize causality: V(e) < V(f) if and only if e happened before f (Fidge, "Timestamps
@@ -65,8 +65,8 @@ const inWords = (vector: readonly number[]): string => `[${vector.join(', ')}]`
  * Time per fact depends only on the square of the cluster size and on the event's edges, plus a scan of one node's
  * events for a violation. Stores two vectors per event.
  */
-export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}): Invariant<State> => ({
-  words: 'One vector is below another exactly when its event happened before the other.',
+export const vectorExactness = (events: Shows<VectorStamped>, own: TextOverrides = {}): Invariant<State> => ({
+  statement: 'One vector is below another exactly when its event happened before the other.',
   severity: 'severe',
   concept: 'vector clocks',
   prevention:
@@ -88,11 +88,11 @@ export const vectorExactness = (events: Shows<VectorStamped>, own: OwnWords = {}
         first: first.name,
         firstNode,
         firstMs: first.atMs,
-        firstVector: inWords(first.vector),
+        firstVector: formatVector(first.vector),
         second: name,
         secondNode: node,
         secondMs: mark.atMs,
-        secondVector: inWords(vector),
+        secondVector: formatVector(vector),
         happened,
         below,
       })

@@ -50,8 +50,8 @@ export function joined<T>(...all: readonly Folds<T>[]): Folds<T> {
 }
 
 /** A mission's overrides for the text of a shared invariant. */
-export interface OwnWords {
-  words?: string
+export interface TextOverrides {
+  statement?: string
   concept?: string
   prevention?: string
 }

@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { candidatesTry } from './candidates.ts'
 import type { Leads, Votes } from './terms.ts'
 
@@ -14,8 +14,12 @@ interface State {
  * actions as leader, and `votes` the votes cast. Every candidate of a term after the first exercises the invariant.
  * O(1) per fact.
  */
-export const electionSafety = (leads: Shows<Leads>, votes: Shows<Votes>, own: OwnWords = {}): Invariant<State> => ({
-  words: 'At most one node leads a term.',
+export const electionSafety = (
+  leads: Shows<Leads>,
+  votes: Shows<Votes>,
+  own: TextOverrides = {},
+): Invariant<State> => ({
+  statement: 'At most one node leads a term.',
   severity: 'severe',
   concept: 'leader election',
   prevention: 'Lead only with a majority of votes; two majorities always share a node, and that node votes once.',

@@ -4,7 +4,7 @@ import { termAt } from './log-tree.ts'
 import { noteDisk, watchDisks } from './logs.ts'
 import type { Committed, DiskLog, DiskLogs } from './logs.ts'
 import { foldsOf, joined } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import type { Leads } from './terms.ts'
 import { trials } from '../common/trials.ts'
 import { inOrder } from '../common/witness.ts'
@@ -107,9 +107,9 @@ export const leaderCompleteness = (
   disks: Shows<DiskLog>,
   leads: Shows<Leads>,
   commits: Shows<Committed>,
-  own: OwnWords = {},
+  own: TextOverrides = {},
 ): Invariant<State> => ({
-  words: 'What was committed in a term is in the log of every leader of a later term.',
+  statement: 'What was committed in a term is in the log of every leader of a later term.',
   severity: 'severe',
   concept: 'replicated log',
   prevention:

@@ -4,7 +4,7 @@ import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { keptSince } from './disks.ts'
 import type { DiskLog, LogEntry } from './logs.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { trials } from '../common/trials.ts'
 import { withSort } from '../common/words.ts'
 
@@ -26,8 +26,8 @@ interface State {
  * its command and the term of the previous entry. The full property follows by induction. Past logs are compared as
  * well as current ones. `disks` extracts the persisted logs. O(1) per persisted entry.
  */
-export const logMatching = (disks: Shows<DiskLog>, own: OwnWords = {}): Invariant<State> => ({
-  words: 'Two logs that have an entry of the same index and term are the same up to there.',
+export const logMatching = (disks: Shows<DiskLog>, own: TextOverrides = {}): Invariant<State> => ({
+  statement: 'Two logs that have an entry of the same index and term are the same up to there.',
   severity: 'severe',
   concept: 'replicated log',
   prevention:

@@ -5,7 +5,7 @@ import { termAt } from './log-tree.ts'
 import { noteDisk, watchDisks } from './logs.ts'
 import type { Committed, DiskLog, DiskLogs } from './logs.ts'
 import { foldsOf, joined } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { eachTries } from '../common/trials.ts'
 import { inOrder } from '../common/witness.ts'
 
@@ -64,9 +64,9 @@ function lookForMajority(
 export const noLostCommit = (
   disks: Shows<DiskLog>,
   commits: Shows<Committed>,
-  own: OwnWords = {},
+  own: TextOverrides = {},
 ): Invariant<State> => ({
-  words: 'A committed entry is on the disks of a majority, for ever, and no other takes its place.',
+  statement: 'A committed entry is on the disks of a majority, for ever, and no other takes its place.',
   severity: 'severe',
   concept: 'commit',
   prevention:

@@ -1,7 +1,7 @@
 import type { Invariant, Trials } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryAt } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -50,8 +50,8 @@ function rivalsTry(votes: Shows<Votes>, asked: Shows<VoteAsked>): Trials {
  * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `requests` the delivered
  * vote requests. O(1) per fact.
  */
-export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: OwnWords = {}): Invariant<State> => ({
-  words: 'Every node votes for at most one candidate a term, crashes included.',
+export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: TextOverrides = {}): Invariant<State> => ({
+  statement: 'Every node votes for at most one candidate a term, crashes included.',
   severity: 'severe',
   concept: 'quorum',
   prevention: 'Write the vote to disk before you send it, and look there before you vote again.',

@@ -2,7 +2,7 @@ import { and } from '../../i18n/format.ts'
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { candidatesTry } from './candidates.ts'
 import type { Leads, VoteHeard, Votes } from './terms.ts'
 import { inOrder } from '../common/witness.ts'
@@ -22,9 +22,9 @@ export const quorumToLead = (
   heard: Shows<VoteHeard>,
   leads: Shows<Leads>,
   votes: Shows<Votes>,
-  own: OwnWords = {},
+  own: TextOverrides = {},
 ): Invariant<State> => ({
-  words: 'To lead a term, you need votes from more than half of all nodes.',
+  statement: 'To lead a term, you need votes from more than half of all nodes.',
   severity: 'severe',
   concept: 'quorum',
   prevention: 'Count the votes of this term, your own included, and lead only with more than half of all nodes.',

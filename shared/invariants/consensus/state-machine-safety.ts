@@ -4,7 +4,7 @@ import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import type { Applied } from './logs.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { trials } from '../common/trials.ts'
 import { withSort } from '../common/words.ts'
 
@@ -24,8 +24,8 @@ const eachOf = <T>(applies: Applies, take: (state: T, one: Applied, fact: Fact, 
  * Checks Raft's State Machine Safety: no two nodes apply different commands at the same index (Ongaro and Ousterhout,
  * 2014, Figure 3), and neither does one node before and after a crash. O(1) per applied command.
  */
-export const stateMachineSafety = (applies: Applies, own: OwnWords = {}): Invariant<State> => ({
-  words: 'All nodes apply the same command at the same index.',
+export const stateMachineSafety = (applies: Applies, own: TextOverrides = {}): Invariant<State> => ({
+  statement: 'All nodes apply the same command at the same index.',
   severity: 'severe',
   concept: 'replicated state machine',
   prevention: 'Apply only what is committed, in the order of the log.',

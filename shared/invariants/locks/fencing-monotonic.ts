@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryOf, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -29,8 +29,8 @@ interface State {
  * The highest token counts across crashes, so the store must persist it. Equal tokens are allowed, because a holder may
  * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
-export const fencingMonotonic = (writes: Shows<Fenced>, own: OwnWords = {}): Invariant<State> => ({
-  words: 'A storage never accepts a token below the highest that it has seen.',
+export const fencingMonotonic = (writes: Shows<Fenced>, own: TextOverrides = {}): Invariant<State> => ({
+  statement: 'A storage never accepts a token below the highest that it has seen.',
   severity: 'severe',
   concept: 'fencing token',
   prevention: 'Keep the highest token on disk, compare before every write, and refuse what is lower.',

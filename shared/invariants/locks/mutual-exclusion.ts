@@ -1,7 +1,7 @@
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryAt, entryOf, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -48,8 +48,8 @@ interface Holders {
  * Reports one violation per lock and pair of holders, and per grant if grants are numbered. Time per fact is linear in
  * the number of concurrent holders, which is one until the invariant is violated.
  */
-export const oneHolder = (holdings: Shows<Holding>, own: OwnWords = {}): Invariant<Holders> => ({
-  words: 'No two hold one lock at once.',
+export const oneHolder = (holdings: Shows<Holding>, own: TextOverrides = {}): Invariant<Holders> => ({
+  statement: 'No two hold one lock at once.',
   severity: 'severe',
   concept: 'mutual exclusion',
   prevention:
@@ -126,8 +126,8 @@ interface Places {
  * them believes (Kleppmann, "How to do distributed locking", 2016). A single stale write before or after all of the
  * later holder's writes is left to `fencingMonotonic`. Reports one violation per pair of grants. O(1) per fact.
  */
-export const writesApart = (writes: Shows<Landed>, own: OwnWords = {}): Invariant<Places> => ({
-  words: 'No write of another holder lands between the writes of one holder.',
+export const writesApart = (writes: Shows<Landed>, own: TextOverrides = {}): Invariant<Places> => ({
+  statement: 'No write of another holder lands between the writes of one holder.',
   severity: 'severe',
   concept: 'mutual exclusion',
   prevention:

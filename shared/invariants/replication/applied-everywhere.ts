@@ -2,7 +2,7 @@ import type { Invariant, ClusterInfo, Folds, Judge, Trials } from '../../sim/mod
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { Delivery } from '../causality/causal-delivery.ts'
 import { foldsOf, joined } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryOf, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -117,9 +117,9 @@ const updatesTry = (updates: Shows<Delivery>, withinMs: number): Trials =>
 export const appliedEverywhere = (
   updates: Shows<Delivery>,
   withinMs: number,
-  own: OwnWords = {},
+  own: TextOverrides = {},
 ): Invariant<State> => ({
-  words: `Every node applies every update within ${seconds(withinMs)}, or within that time of the last heal.`,
+  statement: `Every node applies every update within ${seconds(withinMs)}, or within that time of the last heal.`,
   severity: 'liveness',
   concept: 'convergence',
   prevention:

@@ -4,7 +4,7 @@ import { mixValue } from '../../sim/engine/digest.ts'
 import { finish, hashText } from '../../sim/engine/hash.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryAt } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -74,8 +74,8 @@ const digestOf = (state: Json): string => `${finish(mixValue(0, state))} ${hashO
  * one in 2^64 pairs). Reports one violation per pair of nodes. Time is linear in the size of the fact; stores one entry
  * per set.
  */
-export const strongConvergence = (replicas: Shows<Replica>, own: OwnWords = {}): Invariant<State> => ({
-  words: 'Nodes into which the same updates went have the same state.',
+export const strongConvergence = (replicas: Shows<Replica>, own: TextOverrides = {}): Invariant<State> => ({
+  statement: 'Nodes into which the same updates went have the same state.',
   severity: 'severe',
   concept: 'convergence',
   prevention: 'Merge so that neither the order of the updates, nor how often each arrives, makes a difference.',

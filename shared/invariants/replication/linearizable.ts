@@ -17,9 +17,9 @@ import { isLinearizable } from '../../consistency/linearizable/search.ts'
 import { explain } from '../../consistency/linearizable/explain/anomalies.ts'
 import type { Rules } from '../../consistency/linearizable/relax.ts'
 import { rulesFor } from '../../consistency/linearizable/useless.ts'
-import { linearizableWords, witnessOf } from '../../consistency/linearizable/explain/witness.ts'
-import { didWords } from '../../consistency/linearizable/explain/words.ts'
-import type { Words } from '../../consistency/linearizable/explain/words.ts'
+import { linearizabilityText, witnessOf } from '../../consistency/linearizable/explain/witness.ts'
+import { describeOperation } from '../../consistency/linearizable/explain/words.ts'
+import type { ClientNaming } from '../../consistency/linearizable/explain/words.ts'
 import type { Model } from '../../consistency/model.ts'
 import { models } from '../../consistency/models/index.ts'
 import { answered, called, startOnline } from '../../consistency/online/index.ts'
@@ -30,7 +30,7 @@ import { spendOf } from '../../consistency/verdict.ts'
 import { endOf, seeCall } from './calls.ts'
 import type { CallFact, OpenCalls } from './calls.ts'
 import { readsTry } from './reads-try.ts'
-import type { OwnWords } from '../common/observed.ts'
+import type { TextOverrides } from '../common/observed.ts'
 import { clientName } from '../common/words.ts'
 
 /** Plain JSON. If an object is no longer checked, `online.objects[...].stopReason` holds the reason. */
@@ -61,7 +61,7 @@ const FROM_START_MAX = 6
 /** The `shape` of a violation for which only the offending response can be reported. */
 const TOO_FAR = 'too-far'
 
-const words: Words = { client: clientName }
+const naming: ClientNaming = { client: clientName }
 
 /**
  * Checks that every client operation takes effect atomically between its invocation and its response (Herlihy and Wing,
@@ -82,7 +82,7 @@ const words: Words = { client: clientName }
  */
 export function linearizable<S extends Shape>(
   spec: HistorySpec<S>,
-  own: OwnWords = {},
+  own: TextOverrides = {},
   limits: OnlineLimits = ONLINE_LIMITS,
 ): Invariant<LinearizableState> {
   const kind = Object.hasOwn(models, spec.model) ? models[spec.model] : undefined
@@ -112,10 +112,10 @@ export function linearizable<S extends Shape>(
   }
 
   return {
-    words: own.words ?? linearizableWords.words,
+    statement: own.statement ?? linearizabilityText.statement,
     severity: 'severe',
     concept: own.concept ?? 'consistency',
-    prevention: own.prevention ?? linearizableWords.prevention,
+    prevention: own.prevention ?? linearizabilityText.prevention,
     init: () => ({ online: startOnline(limits), open: {} }),
     folds: { asked: see, requested: see, replied: see, expired: see, unreached: see },
     trials: readsTry(spec, model),
@@ -134,8 +134,8 @@ export function linearizable<S extends Shape>(
         from: readonly Json[]
       }
       if (shape === TOO_FAR)
-        return `${capital(didWords(operations[0] as Operation, words))}. No order of all that happened to ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
-      return explain(type, { operations, from, before: inTime }, words).sentence
+        return `${capital(describeOperation(operations[0] as Operation, naming))}. No order of all that happened to ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
+      return explain(type, { operations, from, before: inTime }, naming).sentence
     },
   }
 }
@@ -163,7 +163,7 @@ function report(judge: Judge, type: string, model: Model, evidence: Evidence, li
     return retellable(type, model, latest, limits) ?? smallest(type, model, latest, breaksOf(model))
   }
   const { operations, from } = isShown ? shown() : { operations: [evidence.answer], from: [] }
-  const shape = isShown ? explain(type, { operations, from, before: inTime }, words).shape : TOO_FAR
+  const shape = isShown ? explain(type, { operations, from, before: inTime }, naming).shape : TOO_FAR
   const last = lastOf(operations)
   const witness = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b)
   judge.reportViolation(
@@ -234,7 +234,7 @@ function retellable(
           before: inTime,
           breaks: breaksOf(model),
           fromStart: true,
-          words,
+          naming,
         }).operations,
     ) ??
     told(operations => {
@@ -290,7 +290,7 @@ function alone(model: Model, operations: readonly Operation[], limits: OnlineLim
  */
 function smallest(type: string, model: Model, { partition, operations, from }: Evidence, breaks: Breaks): Small {
   const start = [model.init]
-  const small = witnessOf({ type, model, partition, operations, from, before: inTime, breaks, words })
+  const small = witnessOf({ type, model, partition, operations, from, before: inTime, breaks, naming })
   const last = lastOf(small.operations)
   if (
     breaks(small.operations, start) === true &&

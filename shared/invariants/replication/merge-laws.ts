@@ -3,7 +3,7 @@ import type { Invariant } from '../../sim/model/claim.ts'
 import { drawBetween } from '../../sim/engine/random.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryAt } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { eachTries } from '../common/trials.ts'
@@ -89,9 +89,9 @@ const said = (value: Json | undefined): string => (value === undefined ? '' : (b
 export const mergeLaws = (
   shows: Shows<Merged>,
   merges: { readonly [by: string]: Merge },
-  own: OwnWords = {},
+  own: TextOverrides = {},
 ): Invariant<State> => ({
-  words: 'Merging is commutative, associative and idempotent, and loses nothing.',
+  statement: 'Merging is commutative, associative and idempotent, and loses nothing.',
   severity: 'severe',
   concept: 'merge',
   prevention:

@@ -4,7 +4,7 @@ import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { keptSince } from '../consensus/disks.ts'
 import type { Disk, Written } from '../consensus/disks.ts'
 import { foldsOf, joined } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryAt, entryOf } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -39,9 +39,9 @@ interface State {
 export const quorumBeforeAck = <E extends Written>(
   { disks, nameOf }: Stores<E>,
   answers: Shows<Answered>,
-  own: OwnWords = {},
+  own: TextOverrides = {},
 ): Invariant<State> => ({
-  words: 'A customer is answered only after more than half of all disks took what the answer rests on.',
+  statement: 'A customer is answered only after more than half of all disks took what the answer rests on.',
   severity: 'minor',
   concept: 'quorum',
   prevention: 'Write to disk, then acknowledge; wait for a majority of acknowledgements, then answer.',

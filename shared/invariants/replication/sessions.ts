@@ -5,7 +5,7 @@
 import type { Invariant, Judge } from '../../sim/model/claim.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
-import type { OwnWords, Shows } from '../common/observed.ts'
+import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryOf, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -16,7 +16,7 @@ import type { SessionStep, Version } from './session-step.ts'
 import { chainsEndingWith } from './session-chains.ts'
 import type { Chain, SeenStep } from './session-chains.ts'
 
-const versionWords = (version: Json | undefined): string =>
+const formatVersion = (version: Json | undefined): string =>
   Array.isArray(version) ? (version.length === 0 ? 'none' : version.join('-')) : String(version)
 
 /** Per session and object: the newest version in one kind of operation, and the first fact that reported it. */
@@ -33,7 +33,7 @@ function judgeChains(chains: readonly Chain[], judge: Judge): void {
   const { cause, write, readOfWrite, readOfCause } = broken
   const { session: reader, key, version, atMs } = readOfCause
   judge.reportViolation(
-    `${reader} ${key} ${versionWords(version as Json)} after ${write.key} ${versionWords(write.version as Json)}`,
+    `${reader} ${key} ${formatVersion(version as Json)} after ${write.key} ${formatVersion(write.version as Json)}`,
     [cause.fact, write.fact, readOfWrite.fact, readOfCause.fact].toSorted((a, b) => a - b),
     {
       session: cause.session,
@@ -48,7 +48,7 @@ function judgeChains(chains: readonly Chain[], judge: Judge): void {
 }
 
 interface Rule {
-  words: string
+  statement: string
   prevention: string
   /** The kind of operation whose newest version is remembered. */
   first: SessionStep['kind']
@@ -62,9 +62,9 @@ interface Rule {
  * `session-chains.ts`). Bounded time per fact; stores one entry per session and object.
  */
 const guarantee =
-  ({ words, prevention, first, then }: Rule) =>
-  (steps: Shows<SessionStep>, own: OwnWords = {}): Invariant<State> => ({
-    words,
+  ({ statement, prevention, first, then }: Rule) =>
+  (steps: Shows<SessionStep>, own: TextOverrides = {}): Invariant<State> => ({
+    statement,
     severity: 'severe',
     concept: 'session guarantees',
     prevention,
@@ -76,7 +76,7 @@ const guarantee =
       const ahead = newest === undefined ? -1 : compareVersions(newest.version, version)
       if (kind === then && newest !== undefined && (ahead > 0 || (ahead === 0 && kind === 'wrote'))) {
         judge.reportViolation(
-          `${session} ${key} ${versionWords(version as Json)} after ${versionWords(newest.version as Json)}`,
+          `${session} ${key} ${formatVersion(version as Json)} after ${formatVersion(newest.version as Json)}`,
           [newest.fact, fact.n],
           {
             session,
@@ -113,8 +113,8 @@ const guarantee =
       }),
     }),
     sentence(v) {
-      const version = versionWords(v['version'])
-      const newest = versionWords(v['newest'])
+      const version = formatVersion(v['version'])
+      const newest = formatVersion(v['newest'])
       if ('reader' in v)
         return (
           capital(`${v['session']} ${first} version ${newest} of ${v['key']} and then wrote ${v['written']}. `) +
@@ -136,7 +136,7 @@ const guarantee =
 
 /** Checks read-your-writes: a session never reads an older version than it has written. */
 export const readYourWrites = guarantee({
-  words: 'A session never reads an older version than it has written.',
+  statement: 'A session never reads an older version than it has written.',
   first: 'wrote',
   then: 'read',
   prevention: 'Remember the version of your last write, and read only from a copy that has it.',
@@ -144,7 +144,7 @@ export const readYourWrites = guarantee({
 
 /** Checks monotonic reads: a session never reads an older version than it has already read. */
 export const monotonicReads = guarantee({
-  words: 'A session never reads an older version than it has read.',
+  statement: 'A session never reads an older version than it has read.',
   first: 'read',
   then: 'read',
   prevention: 'Remember the newest version that you read, and read only from a copy that has it.',
@@ -152,7 +152,7 @@ export const monotonicReads = guarantee({
 
 /** Checks monotonic writes: every reader sees a session's writes in the order in which they were made. */
 export const monotonicWrites = guarantee({
-  words: 'Each write of a session comes after its earlier writes, for every reader.',
+  statement: 'Each write of a session comes after its earlier writes, for every reader.',
   first: 'wrote',
   then: 'wrote',
   prevention: 'Let a copy take a write only when it has the earlier writes of that session.',
@@ -160,7 +160,7 @@ export const monotonicWrites = guarantee({
 
 /** Checks writes-follow-reads: every reader sees a session's write ordered after what the session had read. */
 export const writesFollowReads = guarantee({
-  words: 'Each write of a session comes after what the session had read, for every reader.',
+  statement: 'Each write of a session comes after what the session had read, for every reader.',
   first: 'read',
   then: 'wrote',
   prevention: 'Let a copy take a write only when it has what its session had read before.',

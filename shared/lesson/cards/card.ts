@@ -16,7 +16,7 @@ interface Vote {
 }
 
 /** The text of a concept card in one language. Only `idea`, `question`, `labels` and `table` are projected. */
-export interface CardWords {
+export interface CardText {
   idea: readonly [first: string, second: string]
   say: string
   ask: string
@@ -36,9 +36,9 @@ export interface CardWords {
 }
 
 /** The text of the cards in one part of the deck. */
-export type PartWords = { readonly [Id in CardId]?: CardWords }
+export type DeckPartText = { readonly [Id in CardId]?: CardText }
 
 /** For each card in a catalogue, a function that draws its picture with the labels of any language. */
-export type Pictures<Catalogue extends PartWords> = {
+export type Pictures<Catalogue extends DeckPartText> = {
   readonly [Id in keyof Catalogue]: (say: Catalogue[Id] extends { labels: infer Labels } ? Labels : never) => CardMark[]
 }

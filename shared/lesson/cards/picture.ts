@@ -43,7 +43,7 @@ export type CardMark =
   | ({ kind: 'node'; at: Point; letter: string } & NodeLook)
   | { kind: 'packet'; at: Point; family: Family; letter: string; size: number }
   /** A packet that is wide enough for a caption. */
-  | ({ kind: 'slip'; at: Point; family: Family; words: string; width: number; height: number } & PacketLook)
+  | ({ kind: 'slip'; at: Point; family: Family; caption: string; width: number; height: number } & PacketLook)
   /** A fan-out with too many links to draw as arrows. */
   | { kind: 'fan'; from: Point; to: readonly Point[] }
   | { kind: 'event'; at: Point }
@@ -72,9 +72,9 @@ export const slip = (
   at: Point,
   width: number,
   family: Family,
-  words: string,
+  caption: string,
   look: PacketLook & { height?: number } = {},
-): CardMark => ({ kind: 'slip', at, family, words, width, height: 40, ...look })
+): CardMark => ({ kind: 'slip', at, family, caption, width, height: 40, ...look })
 
 export const fan = (from: Point, to: readonly Point[]): CardMark => ({ kind: 'fan', from, to })
 
@@ -101,12 +101,12 @@ export const tear = (x: number, top = 12, bottom = CANVAS.height + 10): CardMark
 export const tearRing = (at: Point, radius: number): CardMark => ({ kind: 'tear-ring', at, radius })
 
 /** Text in three levels of emphasis: `heading`, `label` and `note`. */
-export const heading = (at: Point, words: string, style: TextStyle = {}): PlainMark =>
-  text(at, words, { sizePx: 22, ink: 'strong', ...style })
-export const label = (at: Point, words: string, style: TextStyle = {}): PlainMark =>
-  text(at, words, { sizePx: 18, ink: 'strong', ...style })
-export const note = (at: Point, words: string, style: TextStyle = {}): PlainMark =>
-  text(at, words, { sizePx: 18, ...style })
+export const heading = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>
+  text(at, caption, { sizePx: 22, ink: 'strong', ...style })
+export const label = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>
+  text(at, caption, { sizePx: 18, ink: 'strong', ...style })
+export const note = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>
+  text(at, caption, { sizePx: 18, ...style })
 
 /** Draws a row's name at the left edge, with a remark below it. */
 export const rowName = (y: number, name: string, remark: string): PlainMark[] => [

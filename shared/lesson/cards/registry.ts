@@ -12,11 +12,11 @@ export interface CardPlace {
   minutes: number
   /** Ids of the missions that it supports. */
   missions: readonly string[] | 'all'
-  en: CardPlaceWords
-  es: CardPlaceWords
+  en: CardInfoText
+  es: CardInfoText
 }
 
-interface CardPlaceWords {
+interface CardInfoText {
   title: string
   /** The terms that it explains, spelled as in the glossary of a mission or of the lesson. */
   terms: readonly string[]

@@ -40,7 +40,7 @@ export function atLeast<Code extends string>(code: Code, have: number, want: num
 /**
  * The text that every worksheet has, in one language. Each worksheet adds its form's labels. Titles are in `ids.ts`.
  */
-export interface SheetWords<Answers = unknown, Code extends string = string> {
+export interface SheetText<Answers = unknown, Code extends string = string> {
   task: string
   /** What the worksheet uses from a round: "From your round it takes ..." */
   takes: string
@@ -56,7 +56,7 @@ export interface SheetWords<Answers = unknown, Code extends string = string> {
  * enters. Both are plain JSON with codes and values instead of localised text. Their schemas bound their size, because
  * they come back as untrusted input.
  */
-export interface Worksheet<Given = unknown, Answers = unknown, Words extends SheetWords = SheetWords> {
+export interface Worksheet<Given = unknown, Answers = unknown, Text extends SheetText = SheetText> {
   id: SheetId
   givenShape: z.ZodType<Given>
   /** Accepts anything that the form can produce, including incomplete answers. `evaluate` reports what is missing. */
@@ -80,5 +80,5 @@ export interface Worksheet<Given = unknown, Answers = unknown, Words extends She
    */
   check?(given: Given, answers: Answers): Count[]
   /** Lazy loaders, so that a page loads only one language. */
-  words: { readonly [language in 'en' | 'es']: () => Promise<{ words: Words }> }
+  text: { readonly [language in 'en' | 'es']: () => Promise<{ text: Text }> }
 }

@@ -40,13 +40,13 @@ const SUMMARY = [
 ] as const satisfies (keyof Summary)[]
 
 function studentRows({ rounds, items, rows }: Term, naming: Naming, points: Points): Cell[][] {
-  const { words } = naming
+  const { t } = naming
   return [
     [
-      words.student,
-      ...SUMMARY.map(key => (key === 'quality' ? inPercent(words.summary[key]) : words.summary[key])),
-      ...items.map(item => `${fullTitle(item, naming)} [${words.head.points}]`),
-      ...rounds.map(({ round }) => inPercent(`${words.round(round)}: ${words.summary.quality}`)),
+      t.student,
+      ...SUMMARY.map(key => (key === 'quality' ? inPercent(t.summary[key]) : t.summary[key])),
+      ...items.map(item => `${fullTitle(item, naming)} [${t.head.points}]`),
+      ...rounds.map(({ round }) => inPercent(`${t.round(round)}: ${t.summary.quality}`)),
     ],
     ...rows.map(row => {
       const summary = summaryOf(row, points)
@@ -68,8 +68,8 @@ const cells = <T>(columns: Columns<T>, one: T | null): Cell[] =>
   columns.map(([, cell]) => (one === null ? null : (cell(one) ?? null)))
 
 function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
-  const { words } = naming
-  const { head } = words
+  const { t } = naming
+  const { head } = t
   const columns: Columns<Extract<Part, { is: 'played' }>> = [
     [head.cluster, ({ cluster }) => cluster],
     [head.node, ({ node }) => node],
@@ -77,14 +77,14 @@ function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
     [inPercent(head.played), ({ played }) => played],
     [head.offered, ({ decisions }) => decisions?.offered],
     [head.agreed, ({ decisions }) => decisions?.agreed],
-    [inPercent(words.summary.quality), ({ decisions }) => qualityIn(decisions)],
+    [inPercent(t.summary.quality), ({ decisions }) => qualityIn(decisions)],
     [head.clusterEarned, ({ earned }) => earned],
     [head.par, ({ par }) => (par === 'pending' ? null : par?.total)],
     [head.low, ({ par }) => (par === 'pending' ? null : par?.low)],
     [head.high, ({ par }) => (par === 'pending' ? null : par?.high)],
   ]
   return [
-    [words.student, head.round, head.mission, head.part, ...headings(columns)],
+    [t.student, head.round, head.mission, head.part, ...headings(columns)],
     ...rows.flatMap(({ name, parts }) =>
       rounds.map(({ round, mission }, at) => {
         const part = parts[at] ?? { is: 'unknown' }
@@ -92,7 +92,7 @@ function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
           typedText(name),
           round,
           missionTitle(mission, naming),
-          words.parts[part.is],
+          t.parts[part.is],
           ...cells(columns, part.is === 'played' ? part : null),
         ]
       }),
@@ -101,23 +101,23 @@ function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
 }
 
 function workRows({ items, rows }: Term, naming: Naming, points: Points): Cell[][] {
-  const { words } = naming
-  const { head } = words
+  const { t } = naming
+  const { head } = t
   const lateness = (piece: HandedPiece): Cell => {
     const is = latenessOf(piece, naming)
-    return is === null ? null : words.lateness[is]
+    return is === null ? null : t.lateness[is]
   }
   const columns: Columns<HandedPiece> = [
-    [head.mark, ({ mark }) => mark && words.levels[mark.level]],
+    [head.mark, ({ mark }) => mark && t.levels[mark.level]],
     [head.points, piece => pointsFor(piece, points)],
     [head.line, ({ mark }) => mark && typedText(mark.line)],
     [head.lateness, lateness],
-    [inPercent(words.summary.quality), piece => qualityIn(homeworkResult(piece, naming))],
+    [inPercent(t.summary.quality), piece => qualityIn(homeworkResult(piece, naming))],
     [head.earned, piece => homeworkResult(piece, naming)?.earned],
     [head.par, piece => homeworkResult(piece, naming)?.par?.total],
   ]
   return [
-    [words.student, head.occasion, head.item, head.standing, ...headings(columns)],
+    [t.student, head.occasion, head.item, head.standing, ...headings(columns)],
     ...rows.flatMap(({ name, pieces }) =>
       items.map((item, at) => {
         const piece = pieces[at] ?? null
@@ -125,7 +125,7 @@ function workRows({ items, rows }: Term, naming: Naming, points: Points): Cell[]
           typedText(name),
           occasionTitle(item, naming),
           itemTitle(item, naming),
-          words.standings[piece === null ? 'none' : standingOf(piece)],
+          t.standings[piece === null ? 'none' : standingOf(piece)],
           ...cells(columns, piece),
         ]
       }),

@@ -5,14 +5,14 @@ import type { HandedPiece, Item } from '../../wire/work.ts'
 import { resultOf } from '../homework/result.ts'
 import type { HomeworkResult, Lateness } from '../homework/result.ts'
 import { isSheetId, sheetTitle } from '../sheets/ids.ts'
-import type { TermWords } from './words.ts'
+import type { TermText } from './words.ts'
 
 /** Titles of items and details of submissions, for the term table. */
 
 /** The viewer's language and text, and the class's homework, oldest first. */
 export interface Naming {
   language: 'en' | 'es'
-  words: TermWords
+  t: TermText
   exercises: readonly Exercise[]
 }
 
@@ -32,11 +32,11 @@ function exerciseOf({ occasion }: Item, { exercises }: Naming): Exercise | undef
 
 /** Describes when an item was assigned, e.g. `After round 3` or `Homework 2`. */
 export function occasionTitle(item: Item, naming: Naming): string {
-  const { words, exercises } = naming
+  const { t, exercises } = naming
   const when = readOccasion(item.occasion)
   const exercise = exerciseOf(item, naming)
-  if (when !== null && 'round' in when) return words.after(when.round)
-  return exercise === undefined ? words.someHomework : words.homework(exercises.indexOf(exercise) + 1)
+  if (when !== null && 'round' in when) return t.after(when.round)
+  return exercise === undefined ? t.someHomework : t.homework(exercises.indexOf(exercise) + 1)
 }
 
 /** Returns the occasion and the title, for a column heading in an export. */

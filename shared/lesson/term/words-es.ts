@@ -1,6 +1,6 @@
-import type { TermWords } from './words.ts'
+import type { TermText } from './words.ts'
 
-export const termWords: TermWords = {
+export const termText: TermText = {
   student: 'Estudiante',
   round: round => `Ronda ${round}`,
   homework: number => `Tarea ${number}`,

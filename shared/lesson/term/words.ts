@@ -1,7 +1,7 @@
-import type { Words } from '../../i18n/catalogue.ts'
+import type { Translation } from '../../i18n/catalogue.ts'
 
 /** The English labels of the term table, on the page and in exports. */
-export const termWords = {
+export const termText = {
   student: 'Student',
   round: (round: number): string => `Round ${round}`,
   homework: (number: number): string => `Homework ${number}`,
@@ -49,4 +49,4 @@ export const termWords = {
     line: 'Line back',
   },
 }
-export type TermWords = Words<typeof termWords>
+export type TermText = Translation<typeof termText>

@@ -49,7 +49,7 @@ export interface Tried {
 /** The translatable text of an invariant. */
 export interface InvariantText {
   /** The statement of the invariant, for the class. */
-  words: string
+  statement: string
   /** The rule that would have prevented a violation. */
   prevention: string
   /** Explains a violation with this round's names and times. The text must follow from the witness alone. */

@@ -2,7 +2,7 @@ import type { Attempts } from '../model/world.ts'
 import { ATTEMPTS_MAX } from '../model/limits.ts'
 
 const BUCKETS = 64
-const BUCKET_WORDS_MAX = (2 * ATTEMPTS_MAX) / BUCKETS
+const BUCKET_LENGTH_MAX = (2 * ATTEMPTS_MAX) / BUCKETS
 
 export function noAttempts(): Attempts {
   const attempts: Attempts = []
@@ -20,7 +20,7 @@ export function countAttempt(attempts: Attempts, hash: number): number {
     bucket[at + 1] = count
     return count
   }
-  if (bucket.length >= BUCKET_WORDS_MAX) bucket.splice(0, BUCKET_WORDS_MAX >> 1)
+  if (bucket.length >= BUCKET_LENGTH_MAX) bucket.splice(0, BUCKET_LENGTH_MAX >> 1)
   bucket.push(hash, 1)
   return 1
 }

@@ -6,7 +6,7 @@ import {
   SESSION_FORMAT,
   STEP_KINDS,
   STEP_MINUTES_MAX,
-  STEP_WORDS_LENGTH_MAX,
+  STEP_TEXT_LENGTH_MAX,
   STEPS_MAX,
   WHEN_LATE,
 } from '../../classroom/session/plan.ts'
@@ -55,8 +55,8 @@ const step = z.strictObject({
   minutes,
   cues: z.array(cue).min(1).max(CUES_MAX),
   script: id.exactOptional(),
-  students: line(STEP_WORDS_LENGTH_MAX, 0).exactOptional(),
-  say: line(STEP_WORDS_LENGTH_MAX, 0).exactOptional(),
+  students: line(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
+  say: line(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
 })
 
 export const sessionPlan = z.strictObject({

@@ -3,7 +3,7 @@ import { LINE_HEIGHT, layOut } from '#client/components/sheets/views/detector/la
 import { ARROWS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/shape.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 
-const WORDS = 'no new heartbeat for 18 s, twice Donaudampfschifffahrtsgesellschaftskapitän and it says so'
+const SAMPLE_TEXT = 'no new heartbeat for 18 s, twice Donaudampfschifffahrtsgesellschaftskapitän and it says so'
 
 test('draws every arrow with its full label, between its ends and without overlaps', () => {
   for (let seed = 1; seed <= 100; seed++) {
@@ -13,7 +13,7 @@ test('draws every arrow with its full label, between its ends and without overla
     const typed = Array.from({ length: pick(ARROWS_MAX) }, () => ({
       from: pick(5),
       to: pick(5),
-      when: WORDS.slice(0, pick(WHEN_CHARS_MAX)),
+      when: SAMPLE_TEXT.slice(0, pick(WHEN_CHARS_MAX)),
     }))
     const whole = typed.filter(({ from, to }) => states[from] !== '' && states[to] !== '')
     const { arrows, height } = layOut({ states, arrows: typed })
@@ -22,10 +22,10 @@ test('draws every arrow with its full label, between its ends and without overla
     ).toEqual(whole.map(({ from, to, when }) => `${from}${to}${when}`.replaceAll(/\s/g, '')).toSorted())
     for (const side of [-1, 1]) {
       let bottom = 0
-      for (const { wordsY, lines } of arrows.filter(one => one.side === side).toSorted((a, b) => a.wordsY - b.wordsY)) {
+      for (const { labelY, lines } of arrows.filter(one => one.side === side).toSorted((a, b) => a.labelY - b.labelY)) {
         const half = (Math.max(1, lines.length) * LINE_HEIGHT) / 2
-        expect(wordsY - half, `seed ${seed}`).toBeGreaterThan(bottom)
-        bottom = wordsY + half
+        expect(labelY - half, `seed ${seed}`).toBeGreaterThan(bottom)
+        bottom = labelY + half
       }
       expect(bottom).toBeLessThanOrEqual(height)
     }
@@ -36,7 +36,7 @@ test('draws every arrow with its full label, between its ends and without overla
             Math.max(other.fromY, other.toY) < Math.min(one.fromY, one.toY),
           `seed ${seed}: two arrows share a lane`,
         ).toBe(true)
-    for (const { fromY, wordsY, toY } of arrows.filter(({ from, to }) => from !== to))
-      expect((wordsY - fromY) * (toY - wordsY), `seed ${seed}`).toBeGreaterThan(0)
+    for (const { fromY, labelY, toY } of arrows.filter(({ from, to }) => from !== to))
+      expect((labelY - fromY) * (toY - labelY), `seed ${seed}`).toBeGreaterThan(0)
   }
 })

@@ -7,7 +7,7 @@ import {
   sessionInFile,
   sessionInFragment,
 } from '#client/link/storage/session-plans.ts'
-import { sessionErrorWords } from '#client/pages/host/session/plans/error-words.ts'
+import { formatSessionError } from '#client/pages/host/session/plans/error-words.ts'
 import { SESSION_BYTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
 import { encodeSession, readSession } from '#shared/lesson/sessions/read-plan.ts'
 import { coursePlans, readyPlans } from '#shared/lesson/sessions/ready.ts'
@@ -51,9 +51,9 @@ test.each([
     `${SESSION_BYTES_MAX} bytes`,
   ],
   ['a book', ' '.repeat(100_000), 'too large'],
-])('rejects %s with an explanation', (_what, text, words) => {
+])('rejects %s with an explanation', (_what, text, expected) => {
   const read = readSession(text)
-  expect(read.ok || sessionErrorWords(read.error)).toContain(words)
+  expect(read.ok || formatSessionError(read.error)).toContain(expected)
 })
 
 test('stores plans by title and preserves one that this version cannot read', () => {

@@ -243,7 +243,7 @@ describe('gzipped recording', () => {
     const maxMb = RECORDING_CHARS_MAX / 1_000_000
     expect(await loaded(new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))).toEqual({
       state: 'failed',
-      words: `This file holds more than ${maxMb} MB once it is unpacked. No recording does, so it was not opened.`,
+      statusText: `This file holds more than ${maxMb} MB once it is unpacked. No recording does, so it was not opened.`,
       retry: false,
     })
   })
@@ -255,7 +255,7 @@ describe('gzipped recording', () => {
     for (const bytes of [whole.subarray(0, whole.length - 20), bent, whole.subarray(0, 2)]) {
       expect(await loaded(new File([Uint8Array.from(bytes)], 'round.jsonl.gz'))).toEqual({
         state: 'failed',
-        words: texts.links.damaged,
+        statusText: texts.links.damaged,
         retry: false,
       })
     }

@@ -147,8 +147,8 @@ test.each([
   [{ state: 'unreached' }, 'bad', 'joining fails'],
   [{ state: 'joining' }, 'untested', 'Test again'],
   [{ keepsNothing: true }, 'fair', 'keeps nothing'],
-] as const)('a good connection is not enough when the join is %j', (seen, verdict, words) => {
+] as const)('a good connection is not enough when the join is %j', (seen, verdict, expectedText) => {
   const findings = findingsOf({ line, join: { ...join, ...seen }, picture, clock }, 'school.example', true)
   expect(overallOf(findings)).toBe(verdict)
-  expect(reportOf(findings, 'school.example', '', new Date(0))).toContain(words)
+  expect(reportOf(findings, 'school.example', '', new Date(0))).toContain(expectedText)
 })

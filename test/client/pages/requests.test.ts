@@ -1,7 +1,7 @@
 import { isValidElement, toChildArray } from 'preact'
 import type { ComponentChildren, ComponentProps, VNode } from 'preact'
 import { expect, test } from 'vitest'
-import { momentWords } from '#client/localized/reveal-words.ts'
+import { describeMoment } from '#client/localized/reveal-words.ts'
 import { Keys } from '#client/pages/play/round/keys.tsx'
 import { Requests } from '#client/pages/play/round/requests.tsx'
 import { runThrough } from '#shared/recording/run-steps.ts'
@@ -24,10 +24,10 @@ test.each([true, false])("highlights a ticket's buttons unless it is early: %s",
 test.each([
   ['L2', 'Your screen said'],
   ['L3', 'Your node’s last note'],
-] as const)('the debrief describes a client timeout at %s with: %s', (level, words) => {
+] as const)('the debrief describes a client timeout at %s with: %s', (level, expectedText) => {
   const mission = scenarios['paxos']!
   const hasty = { ...mission, workload: { ...mission.workload, deadlineMs: 5_000 } }
   const { recording } = sit(hasty, { seed: 1, level, seats: [0], durationMs: 60_000 })
   const left = runThrough(debriefSteps(hasty, recording, 0)).moments.find(({ kind }) => kind === 'left')
-  expect(momentWords(left!, hasty)[1]).toContain(words)
+  expect(describeMoment(left!, hasty)[1]).toContain(expectedText)
 })

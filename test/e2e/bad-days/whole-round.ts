@@ -20,14 +20,14 @@ export async function wholeRound(
     instructor,
   } = await classOf(url, 0)
   let stops = 0
-  const sees = async (selector: string, words = /./, meanwhile?: () => Promise<unknown>): Promise<void> => {
+  const sees = async (selector: string, pattern = /./, meanwhile?: () => Promise<unknown>): Promise<void> => {
     const look = async (): Promise<string> => {
       const seen = await browser.read(`${selector}, .trouble`)
-      if (!words.test(seen)) await meanwhile?.()
+      if (!pattern.test(seen)) await meanwhile?.()
       return seen
     }
     try {
-      await expect.poll(look, { message: selector, timeout: WAIT_MS, interval: 300 }).toMatch(words)
+      await expect.poll(look, { message: selector, timeout: WAIT_MS, interval: 300 }).toMatch(pattern)
       expect(await browser.read('.trouble')).toBe('')
     } finally {
       if (pictures !== undefined) writeFileSync(join(pictures, `${++stops}.png`), await browser.picture())

@@ -10,24 +10,24 @@ export function blemishes(page: Page): Promise<string[]> {
     const isIn = (inner: DOMRect, outer: DOMRect): boolean =>
       inner.left >= outer.left && inner.right <= outer.right && inner.top >= outer.top && inner.bottom <= outer.bottom
     /** Bounding box of the glyphs, without the font's padding above and below. */
-    const inkOf = (words: Element): DOMRect => {
+    const inkOf = (element: Element): DOMRect => {
       const range = document.createRange()
-      range.selectNodeContents(words)
-      const { x, y, width, height } = (words instanceof SVGElement ? words : range).getBoundingClientRect()
+      range.selectNodeContents(element)
+      const { x, y, width, height } = (element instanceof SVGElement ? element : range).getBoundingClientRect()
       return new DOMRect(x, y + height * 0.15, width, height * 0.7)
     }
     for (const card of document.querySelectorAll<HTMLElement>('.concept-card')) {
       const tell = (what: string): number => found.push(`${card.dataset['card']}: ${what}`)
       const all = [...card.querySelectorAll('.concept-idea span, .concept-ask, text, tbody :is(th, td)')]
-        .filter(words => words.textContent !== '')
-        .map(words => ({ words, said: `"${words.textContent}"`, ink: inkOf(words) }))
-      for (const [index, { words, said, ink }] of all.entries()) {
-        const frame = words.closest('.concept-picture')?.getBoundingClientRect() ?? card.getBoundingClientRect()
+        .filter(element => element.textContent !== '')
+        .map(element => ({ element, said: `"${element.textContent}"`, ink: inkOf(element) }))
+      for (const [index, { element, said, ink }] of all.entries()) {
+        const frame = element.closest('.concept-picture')?.getBoundingClientRect() ?? card.getBoundingClientRect()
         const margin = frame.width / 100
         const room = new DOMRect(frame.x + margin, frame.y, frame.width - 2 * margin, frame.height)
         if (!isIn(ink, room)) tell(`${said} leaves its place`)
-        const slipWidth = words.closest('.card-slip')?.querySelector('path')?.getBBox().width ?? Infinity
-        if (words instanceof SVGTextElement && words.getComputedTextLength() > slipWidth - 24)
+        const slipWidth = element.closest('.card-slip')?.querySelector('path')?.getBBox().width ?? Infinity
+        if (element instanceof SVGTextElement && element.getComputedTextLength() > slipWidth - 24)
           tell(`${said} is too wide for its packet`)
         for (const other of all.slice(index + 1))
           if (

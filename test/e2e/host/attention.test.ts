@@ -36,7 +36,7 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
     await page.locator('.tile', { hasText: '2 lead' }).waitFor()
     const reasons = (): Promise<string[]> => line.locator('b').allTextContents()
     await expect
-      .poll(async () => (await reasons()).map(words => words.replace(/,? \d+ s$/, '')), { timeout: 15_000 })
+      .poll(async () => (await reasons()).map(text => text.replace(/,? \d+ s$/, '')), { timeout: 15_000 })
       .toEqual([`${names[2]}: nobody leads`, `${names[5]}: 2 idle`, `${names[0]}: two leaders`])
 
     await line.getByRole('button', { name: /idle/ }).click()

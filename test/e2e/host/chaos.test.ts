@@ -139,7 +139,7 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
 
   test('previews and applies a fault, a drawn partition and a plan on all clusters', async () => {
     const page = await inRound('Only you', 6)
-    const tiles = (words: RegExp) => page.locator('.tile', { hasText: words })
+    const tiles = (pattern: RegExp) => page.locator('.tile', { hasText: pattern })
     await key(page, 'crash').click()
     await page.getByText("This is Heron's part").waitFor({ state: 'detached' })
     await page.getByRole('radio', { name: 'All clusters' }).click()

@@ -71,10 +71,10 @@ describe.skipIf(needs('chromium'))('a full class session', () => {
     await instructor.getByRole('dialog').waitFor({ state: 'detached' })
 
     await drawCut(instructor)
-    const words = (await instructor.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()) ?? ''
+    const partitionText = (await instructor.locator('.stage-twin li', { hasText: 'Cut:' }).textContent()) ?? ''
     const sides =
       /^Cut: ([A-G ]+) from ([A-G ]+),/
-        .exec(words)
+        .exec(partitionText)
         ?.slice(1, 3)
         .map(side => side.split(' ')) ?? []
     const minority = sides.find(side => side.length * 2 < clusterSize) ?? []

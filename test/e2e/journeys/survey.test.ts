@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
-import { words } from '#shared/lesson/survey/words/en.ts'
+import { surveyText } from '#shared/lesson/survey/words/en.ts'
 import { classOf, done } from '../../server/harness/classroom.ts'
 import { site } from '../browser.ts'
 
@@ -25,8 +25,8 @@ describe('the survey before the course', () => {
         await done(instructor.command({ kind: 'dismiss' }))
       }
       if (n === 5) await page.reload()
-      await page.locator('h3:focus', { hasText: words[id].ask }).waitFor()
-      const key = page.getByRole('button', { name: words[id].options[RIGHT_OPTIONS[n]!]! })
+      await page.locator('h3:focus', { hasText: surveyText[id].ask }).waitFor()
+      const key = page.getByRole('button', { name: surveyText[id].options[RIGHT_OPTIONS[n]!]! })
       await page.keyboard.press((await key.getAttribute('aria-keyshortcuts'))!)
       await page.getByText('your answer').waitFor()
       await page.keyboard.press('Enter')

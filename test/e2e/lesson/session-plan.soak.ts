@@ -39,14 +39,14 @@ describe.skipIf(needs('chromium'))('a session plan', () => {
     await other.locator('[data-card=silence]').waitFor()
     await other.keyboard.press('w')
     await other.locator('.one-screen [data-card=silence]').waitFor()
-    for (const words of [
+    for (const label of [
       'Ask on all screens',
       'Show the votes',
       'Show the answer',
       'Take the question off',
       'Quorums',
     ]) {
-      await other.locator('.one-screen > footer button', { hasText: `Space ${words}` }).waitFor()
+      await other.locator('.one-screen > footer button', { hasText: `Space ${label}` }).waitFor()
       await other.keyboard.press('Space')
     }
     await other.locator('.one-screen [data-card=quorum]').waitFor()

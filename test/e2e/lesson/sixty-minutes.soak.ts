@@ -72,8 +72,8 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
         await page.screenshot({ path: join(SHOTS, `${number}-${name}-${who}.png`) })
     }
     /** Presses Space once the instructor view announces `label` as the next step. */
-    async function next(words: string | RegExp): Promise<void> {
-      await instructorView.locator('.session-next', { hasText: words }).waitFor()
+    async function next(label: string | RegExp): Promise<void> {
+      await instructorView.locator('.session-next', { hasText: label }).waitFor()
       await instructorView.keyboard.press('Space')
     }
     const standsAt = (step: string): Promise<void> =>
@@ -188,7 +188,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await behind.getByText('A question is open.').waitFor()
     await shoot('called-back', { sheet: behind })
     await leave(behind)
-    for (const words of ['Show the votes', 'Show the answer', 'Take the question off']) await next(words)
+    for (const label of ['Show the votes', 'Show the answer', 'Take the question off']) await next(label)
     await instructorView.locator('.session-next', { hasText: 'Lamport clocks' }).waitFor()
     await cards('Concepts 2', 'lamport')
     await instructorView.reload()

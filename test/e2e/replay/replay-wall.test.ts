@@ -83,9 +83,9 @@ describe.skipIf(needs('chromium'))('the replay in projector mode', () => {
     await expect.poll(() => fact.textContent()).toContain('B led term 2 with 2 of 5 votes')
     const steps = await page.locator('.walk-steps ol li span').allInnerTexts()
     expect(steps.length).toBeGreaterThan(2)
-    for (const words of [...steps, steps[0] ?? '']) {
+    for (const sentence of [...steps, steps[0] ?? '']) {
       await keyboard.press('.')
-      await expect.poll(() => fact.textContent()).toContain(words)
+      await expect.poll(() => fact.textContent()).toContain(sentence)
     }
     await keyboard.press('.')
     await keyboard.press(',')

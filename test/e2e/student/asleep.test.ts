@@ -15,21 +15,21 @@ describe.skipIf(needs('chromium'))('a paused node', () => {
 
   test('keeps an action pending across a disconnect and a reload, and performs it once on resume', async () => {
     const { page, instructor } = await ann()
-    const words = page.locator('.asleep')
+    const overlay = page.locator('.asleep')
     const screen = (): Promise<string[]> => page.locator('.own-clock time, .now').allTextContents()
     await done(
       instructor.command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['A'] }, durationMs: 25_000 }),
     )
-    await words.getByText('A stands still, and does not know it.').waitFor()
+    await overlay.getByText('A stands still, and does not know it.').waitFor()
     const last = await screen()
-    const soFar = await words.locator('.asleep-time b').innerText()
-    await expect.poll(() => words.locator('.asleep-time b').innerText()).not.toBe(soFar)
+    const soFar = await overlay.locator('.asleep-time b').innerText()
+    await expect.poll(() => overlay.locator('.asleep-time b').innerText()).not.toBe(soFar)
     expect(await screen()).toEqual(last)
     await done(instructor.command({ kind: 'speed', speed: 0.25 }))
     await page.keyboard.press('5')
     await page.keyboard.press('y')
     const pressAgain = async (): Promise<void> => {
-      await words.getByText('You pressed').waitFor()
+      await overlay.getByText('You pressed').waitFor()
       await page.locator('.dock .key-pressed', { hasText: 'for term 1' }).waitFor()
       await page.keyboard.press('5')
     }
@@ -95,11 +95,11 @@ describe.skipIf(needs('chromium'))('a paused node', () => {
   test('does not advance a solo round while the laptop sleeps, and performs the pending action once', async () => {
     // A fake clock cannot be uninstalled, so do not use a pooled page.
     const page = await visit(at.browser, 'about:blank')
-    const words = page.locator('.asleep')
+    const overlay = page.locator('.asleep')
     const beats = page.locator('.plate > div', { hasText: 'Beats sent' }).locator('dd b')
     onTestFinished(() => page.context().close())
     const hurryUntil = async (isAsleep: boolean): Promise<void> => {
-      while ((await words.isVisible()) !== isAsleep) await page.clock.fastForward(3_000)
+      while ((await overlay.isVisible()) !== isAsleep) await page.clock.fastForward(3_000)
     }
     await page.clock.install()
     // With this seed the fault plan pauses A. At L0, heartbeats are sent only by hand.
@@ -108,11 +108,11 @@ describe.skipIf(needs('chromium'))('a paused node', () => {
     await beats.waitFor()
     await hurryUntil(true)
     await page.keyboard.press('6')
-    await words.getByText('You pressed').waitFor()
+    await overlay.getByText('You pressed').waitFor()
     await sleep(page)
     await page.keyboard.press('6')
-    expect(await words.getByText('You pressed').count()).toBe(1)
-    await expect.poll(() => words.locator('.asleep-time b').innerText()).toMatch(/^[12]?\d\ss$/)
+    expect(await overlay.getByText('You pressed').count()).toBe(1)
+    await expect.poll(() => overlay.locator('.asleep-time b').innerText()).toMatch(/^[12]?\d\ss$/)
     expect(await beats.innerText()).toBe('0')
     await hurryUntil(false)
     expect(await beats.innerText()).toBe('1')

@@ -150,7 +150,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
     await page.getByText('The round is under way. Press ?').waitFor()
     await page.keyboard.press('?')
     const sheet = page.getByRole('dialog', { name: 'Who leads?' })
-    for (const words of [
+    for (const text of [
       'Left: your peers tell you.',
       'Your cluster needs one leader',
       'One vote a term.',
@@ -161,7 +161,7 @@ describe.skipIf(needs('chromium'))('a student', () => {
       'A leader sends a heartbeat every 6 s.',
       'A numbered period',
     ])
-      await sheet.getByText(words).first().waitFor()
+      await sheet.getByText(text).first().waitFor()
   })
 
   test('without a seat is offered practice, whether returning to a full round or joining it', async () => {

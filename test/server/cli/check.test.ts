@@ -234,7 +234,7 @@ describe('options', () => {
           'all',
           {
             title: 'All',
-            words: '',
+            statement: '',
             concept: '',
             prevention: '',
             run: () => ({
@@ -274,7 +274,7 @@ describe('options', () => {
 
   test('--help names every check and every model', async () => {
     expect(await check('--help')).toEqual({ status: 0, out: `${checkHelp}\n`, err: '' })
-    for (const { words } of Object.values(checks)) expect(checkHelp).toContain(words)
+    for (const { statement } of Object.values(checks)) expect(checkHelp).toContain(statement)
     for (const name of [...Object.keys(checks), ...Object.keys(models)]) expect(checkHelp).toContain(name)
     // The help lists exactly the operations that each model accepts.
     for (const [name, kind] of Object.entries(models)) {
@@ -499,7 +499,7 @@ test('truncates long lists of operations and states, and counts the rest', () =>
   }))
   const broken = {
     title: 'All',
-    words: '',
+    statement: '',
     concept: '',
     prevention: '',
     run: () => ({

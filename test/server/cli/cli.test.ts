@@ -10,7 +10,7 @@ import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.t
 import { readRecording } from '#shared/recording/replay.ts'
 import { netsplit, program } from './run.ts'
 
-const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), words: z.string() })).min(1)
+const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), description: z.string() })).min(1)
 const violations = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))
 const simReport = z.object({
   seed: z.number(),
@@ -160,11 +160,11 @@ describe('netsplit sim', () => {
       ['--minutes', '1', '--out', '/nowhere/at/all.jsonl'],
       'Cannot write /nowhere/at/all.jsonl: there is no such file or folder.',
     ],
-  ])('%s: exit 2 and one clear line', async (_, args, words) => {
+  ])('%s: exit 2 and one clear line', async (_, args, text) => {
     const { status, out, err } = await netsplit(['sim', ...args])
     expect(status).toBe(2)
     expect(out).toBe('')
-    expect(err).toContain(words)
+    expect(err).toContain(text)
     expect(err.trimEnd().split('\n')).toHaveLength(1)
   })
 })
@@ -212,8 +212,8 @@ describe('netsplit replay', () => {
     ]) {
       mkdirSync(join(folder, 'a b'), { recursive: true })
       const { out } = await netsplit(['sim', '--minutes', '1', `--out=${name}`], folder)
-      const [, words = ''] = /npm run -s netsplit -- (replay .*)$/m.exec(out) ?? []
-      const said = execFileSync('/bin/sh', ['-c', `printf '%s\\n' ${words}`], { encoding: 'utf8' }).split('\n')
+      const [, text = ''] = /npm run -s netsplit -- (replay .*)$/m.exec(out) ?? []
+      const said = execFileSync('/bin/sh', ['-c', `printf '%s\\n' ${text}`], { encoding: 'utf8' }).split('\n')
       expect(said.slice(0, -1)).toHaveLength(2)
       expect((await netsplit(said.slice(0, -1), folder)).status).toBe(0)
       expect(join(folder, said[1] ?? '')).toBe(join(folder, name))
@@ -277,7 +277,7 @@ describe('netsplit replay', () => {
     expect((await netsplit(['replay', written('packed.jsonl.gz', packed), '--json'])).out).toBe(
       (await netsplit(['replay', file, '--json'])).out,
     )
-    for (const [name, bytes, words] of [
+    for (const [name, bytes, text] of [
       ['bomb.gz', gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1)), 'it is too large: more than 64 million bytes.'],
       ['cut.gz', packed.subarray(0, -9), 'it is packed with gzip, and damaged.'],
       ['bent.gz', bent, 'it is packed with gzip, and damaged.'],
@@ -286,7 +286,7 @@ describe('netsplit replay', () => {
       expect(await netsplit(['replay', path])).toEqual({
         status: 2,
         out: '',
-        err: `netsplit: Cannot read ${path}: ${words}\n`,
+        err: `netsplit: Cannot read ${path}: ${text}\n`,
       })
     }
   })
@@ -318,11 +318,11 @@ describe('netsplit replay', () => {
     ['a name of two lines', ['no\nwhere\u001b[2J'], 'Cannot read no?where?[2J: there is no such file or folder.'],
     ['a device without end', ['/dev/zero'], 'Cannot read /dev/zero: it is a device.'],
     ['a name too long', ['x'.repeat(300)], 'its name is too long.'],
-  ])('%s: exit 2 and one clear line', async (_, args, words) => {
+  ])('%s: exit 2 and one clear line', async (_, args, text) => {
     const { status, out, err } = await netsplit(['replay', ...args])
     expect(status).toBe(2)
     expect(out).toBe('')
-    expect(err).toContain(words)
+    expect(err).toContain(text)
     expect(err.trimEnd().split('\n')).toHaveLength(1)
   })
 })

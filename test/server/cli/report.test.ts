@@ -96,7 +96,7 @@ describe('netsplit report', () => {
     expect([cut.status, cut.out.includes('The round was not brought to its end.')]).toEqual([1, true])
     expect(cut.err).toMatch(/^netsplit: Damaged: Line 4 /)
     writeFileSync(join(folder, 'none.jsonl'), 'none')
-    for (const [args, words] of [
+    for (const [args, message] of [
       [['none.jsonl'], /Line 1 is damaged/],
       [['nowhere.jsonl'], /there is no such file/],
       [[], /Which recording\?/],
@@ -108,7 +108,7 @@ describe('netsplit report', () => {
     ] as const) {
       const { status, err } = await reported(...args)
       expect(status).toBe(2)
-      expect(err).toMatch(words)
+      expect(err).toMatch(message)
     }
   })
 

@@ -133,8 +133,8 @@ describe('the first failure', () => {
     expect(out).toMatch(
       /40 seeds in \d+\.\d s on 2 threads: [\d,]+ seeds a second, [\d,]+ facts a second, [\d,]+ times real time\.$/m,
     )
-    const [, words = ''] = /or: npm run -s netsplit -- (replay .*)$/m.exec(out) ?? []
-    const again = await netsplit([...words.split(' '), '--json'], folder)
+    const [, text = ''] = /or: npm run -s netsplit -- (replay .*)$/m.exec(out) ?? []
+    const again = await netsplit([...text.split(' '), '--json'], folder)
     expect(again.status).toBe(1)
     const found = replayed.parse(JSON.parse(again.out))
     expect(found).toMatchObject({ digestOk: true, damage: null })
@@ -214,9 +214,9 @@ describe('arguments', () => {
     ['no threads', ['--jobs', '0'], '--jobs must be a whole number from 1 to 64, not "0".'],
     ['too many threads', ['--jobs', '65'], '--jobs must be a whole number from 1 to 64, not "65".'],
     ['one file for all rules', ['--rules', 'all', '--out', 'a.jsonl'], '--out names one file'],
-  ])('rejects %s with a one-line error', (_, args, words) => {
+  ])('rejects %s with a one-line error', (_, args, text) => {
     expect(() => requestOf(args)).toThrow(UsageError)
-    expect(() => requestOf(args)).toThrow(words)
+    expect(() => requestOf(args)).toThrow(text)
     expect(() => requestOf(args)).not.toThrow('\n')
   })
 

@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from 'node:fs'
-import { planErrorWords } from '#shared/describe/plan-errors.ts'
-import { faultRefusalWords } from '#shared/describe/refusals.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
+import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 import { tmpdir } from 'node:os'
@@ -98,7 +98,7 @@ export class TestPage {
     return until(`an answer to ${seq}`, () => {
       if (this.all('ack').some(one => one.seq === seq)) return { ok: true }
       const nack = this.all('nack').find(one => one.seq === seq)
-      return nack === undefined ? undefined : { ok: false, reason: inWords(nack.reason) }
+      return nack === undefined ? undefined : { ok: false, reason: formatRefusal(nack.reason) }
     })
   }
 
@@ -154,11 +154,11 @@ export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
   ])
 
 /** Formats a refusal as a page would display it. */
-function inWords(refused: string | Refused): string {
+function formatRefusal(refused: string | Refused): string {
   if (typeof refused === 'string') return refused
   return refused.code === 'unfit-plan'
-    ? `The plan does not fit this round: ${planErrorWords(refused.error)}`
-    : faultRefusalWords(refused, faults)
+    ? `The plan does not fit this round: ${formatPlanError(refused.error)}`
+    : describeFaultRefusal(refused, faults)
 }
 
 /** Awaits a reply and throws if it is a refusal. */

@@ -46,22 +46,22 @@ async function withHomework(state: 'open' | 'ended' = 'open') {
   return { instructor, ada: students[0]!, eve: students[1]!, exercise }
 }
 
-const isOnDisk = (words: string): boolean =>
-  readdirSync(served.folder).some(file => readFileSync(join(served.folder, file)).includes(words))
+const isOnDisk = (marker: string): boolean =>
+  readdirSync(served.folder).some(file => readFileSync(join(served.folder, file)).includes(marker))
 
 test.for([
   ['its names', eraseNames],
   ['itself', eraseClass],
 ] as const)('concurrent enrolments do not keep a closed class from erasing %s', async ([what, erase]) => {
   const { instructor, ada } = await withHomework('ended')
-  const words = `to go with ${what}`
-  await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(words)))
-  expect(isOnDisk(words)).toBe(true)
+  const marker = `to go with ${what}`
+  await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(marker)))
+  expect(isOnDisk(marker)).toBe(true)
   const asking = Array.from({ length: 20 }, () => api.enrol(instructor.code, 'Eve'))
   await asking[0]
   await sure(erase(instructor.code, instructor.key))
   await Promise.all(asking)
-  expect(isOnDisk(words)).toBe(false)
+  expect(isOnDisk(marker)).toBe(false)
 })
 
 test('replays run one at a time, and a heavy sender delays mostly its own requests', async () => {
@@ -94,15 +94,19 @@ test.for(['open', 'ended'] as const)(
   'an instructor removes fake names and their work from an %s class',
   async state => {
     const { instructor, ada, eve } = await withHomework(state)
-    const words = `invented in an ${state} class`
+    const marker = `invented in an ${state} class`
     await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet('mine')))
-    await sure(api.pieceWriter(eve, ITEM, 0).save(aSheet(words)))
-    expect(isOnDisk(words)).toBe(true)
+    await sure(api.pieceWriter(eve, ITEM, 0).save(aSheet(marker)))
+    expect(isOnDisk(marker)).toBe(true)
     expect((await api.takeOff(eve, [ada.id])).ok).toBe(false)
     await sure(api.takeOff(instructor, [eve.id, 'gone-before']))
     await sure(api.enrol(instructor.code, 'Zoe'))
     const { students, pieces } = await sure(api.askClassWork(instructor))
-    expect([students.map(({ name }) => name), pieces.length, isOnDisk(words)]).toEqual([['Student 1', 'Zoe'], 1, false])
+    expect([students.map(({ name }) => name), pieces.length, isOnDisk(marker)]).toEqual([
+      ['Student 1', 'Zoe'],
+      1,
+      false,
+    ])
   },
 )
 
@@ -121,14 +125,14 @@ test('retains a class until a week after its homework is due', async () => {
 
 test('stores nothing from a write in flight when its student is removed from a closed class', async () => {
   const { instructor, eve } = await withHomework('ended')
-  const words = 'sent slowly'
+  const marker = 'sent slowly'
   const headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' }
   const slow = request(`${served.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
   await once(slow, 'continue')
   await sure(api.takeOff(instructor, [eve.id]))
-  slow.end(JSON.stringify({ base: 0, writer: 'slow', count: 1, content: words, handIn: false }))
+  slow.end(JSON.stringify({ base: 0, writer: 'slow', count: 1, content: marker, handIn: false }))
   const [answer] = (await once(slow, 'response')) as [IncomingMessage]
-  expect([answer.resume().statusCode, isOnDisk(words)]).toEqual([422, false])
+  expect([answer.resume().statusCode, isOnDisk(marker)]).toEqual([422, false])
 })
 
 // Must be the last test, because it blocks this network.

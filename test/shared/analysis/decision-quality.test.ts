@@ -25,14 +25,14 @@ function over(mission: Mission, how: Omit<Play, 'seed'>): { offered: number; agr
     decisions: all.flatMap(({ decisions }) => decisions),
   }
 }
-const inWords = ({ atMs, about, choice }: Decision): string => `${atMs} ${about}: ${choice}`
+const formatDecision = ({ atMs, about, choice }: Decision): string => `${atMs} ${about}: ${choice}`
 const election = scenarios['election'] as Mission
 const heartbeat = scenarios['heartbeat'] as Mission
 
 describe.each(missions)('decision quality in %s', (_id, mission) => {
   test.each(levels)('a student who follows the rules at %s makes no unsound action', level => {
     const { decisions, offered, agreed } = over(mission, { level, who: 'good' })
-    expect(decisions.filter(one => !one.agreed && one.choice !== 'nothing').map(inWords)).toEqual([])
+    expect(decisions.filter(one => !one.agreed && one.choice !== 'nothing').map(formatDecision)).toEqual([])
     expect(offered).toBeGreaterThan(0)
     expect(agreed / offered).toBeGreaterThan(0.98)
   })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { wrongPlan } from '#shared/chaos/validate-plan.ts'
-import { planErrorWords } from '#shared/describe/plan-errors.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -12,7 +12,7 @@ test('rejects a plan with a condition that can never hold in its round', () => {
     const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
     const plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }
     const error = wrongPlan(plan, { mission: scenarios[id] as Mission, position })
-    return error && planErrorWords(error)
+    return error && formatPlanError(error)
   }
   const mended = { kind: 'reached', milestone: 'logs-mended' } as const
   expect(wrong({ kind: 'holder-at-work' }, 'lease')).toBeNull()

@@ -43,18 +43,18 @@ const played = (mission: Mission, seed: number): { inputs: Input[]; digest: stri
 }
 
 /** Returns the mission with different node labels. */
-const labelled = (words: (badge: Badge) => Partial<Badge>): Mission => ({
+const labelled = (override: (badge: Badge) => Partial<Badge>): Mission => ({
   ...english,
   badge(state, self) {
     const own = english.badge(state, self)
-    return { ...own, ...words(own) }
+    return { ...own, ...override(own) }
   },
 })
 
 test.each<[string, Mission]>([
   ['in Spanish', spanish],
   ['with the term written out', labelled(({ tab }) => ({ tab: `Mandato ${tab.slice(1)}` }))],
-  ['with no word on any node', labelled(() => ({ tab: '', words: '', pennant: false, fill: 'empty' }))],
+  ['with no word on any node', labelled(() => ({ tab: '', summary: '', pennant: false, fill: 'empty' }))],
 ])('the leader selector picks the same nodes %s', (_how, mission) => {
   for (const seed of SEEDS) expect(played(mission, seed), `seed ${seed}`).toEqual(played(english, seed))
 })

@@ -6,7 +6,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
-import { faultRefusalWords } from '#shared/describe/refusals.ts'
+import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { notAllowed, wrongDuration, wrongParams } from '#shared/sim/fault-check.ts'
 import type { ChaosLimits, Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
@@ -33,11 +33,11 @@ function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Mission
       wrong.push(`${type} is not allowed`)
       continue
     }
-    const words =
+    const refusal =
       wrongParams(fault, params, ids) ??
       wrongDuration(fault, durationMs) ??
       notAllowed(fault, params as FaultParams, mission)
-    if (words !== null) wrong.push(faultRefusalWords(words, registry))
+    if (refusal !== null) wrong.push(describeFaultRefusal(refusal, registry))
     if (durationMs === null || atMs < FROM_MS || atMs + durationMs > UNTIL_MS) {
       wrong.push(`${type} is not over in time`)
       continue
@@ -101,8 +101,8 @@ describe('generateRandomPlan', () => {
       [fault('pause', { nodes: ['A'] }, 5_000, UNTIL_MS - 1_000), /over in time/],
       [{ do: 'halt', atMs: 9_000 }, /in the middle/],
     ]
-    for (const [step, words] of bad)
-      expect(beyond([step, ...good], mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(words)
+    for (const [step, pattern] of bad)
+      expect(beyond([step, ...good], mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(pattern)
     expect(beyond(good.slice(0, -1), mission.chaosLimits, mission, nodeIds(5)).join()).toMatch(/does not end/)
   })
 

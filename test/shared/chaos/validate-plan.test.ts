@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { registry } from '#shared/faults/index.ts'
-import { TARGET_WORDS } from '#shared/chaos/targets.ts'
+import { NODE_SELECTORS } from '#shared/chaos/targets.ts'
 import { monkeySteps } from '#shared/chaos/random-plan.ts'
 import { readPlan, wrongPlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
-import { planErrorWords } from '#shared/describe/plan-errors.ts'
-import { planErrorWords as inSpanish } from '#shared/describe/plan-errors-es.ts'
+import { formatPlanError } from '#shared/describe/plan-errors.ts'
+import { formatPlanError as inSpanish } from '#shared/describe/plan-errors-es.ts'
 import { PLAN_CHARS_MAX, PLAN_STEPS_MAX } from '#shared/chaos/plan-schema.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
@@ -48,7 +48,7 @@ const plan: ChaosPlan = {
 
 const refusal = (value: unknown, use = {}): string => {
   const read = readPlan(value, use)
-  return read.ok ? 'it was taken' : planErrorWords(read.error)
+  return read.ok ? 'it was taken' : formatPlanError(read.error)
 }
 
 // Arbitrary plans, covering every fault, selectors, node ids and conditions.
@@ -57,7 +57,7 @@ function valueOf(field: FaultField): fc.Arbitrary<Json> {
   switch (field.type) {
     case 'nodes':
       return fc.oneof(
-        fc.constantFrom(...Object.keys(TARGET_WORDS)).map(word => [word]),
+        fc.constantFrom(...Object.keys(NODE_SELECTORS)).map(word => [word]),
         fc.subarray(['A', 'B', 'C', 'D'], { minLength: 1 }),
       )
     case 'node':
@@ -125,7 +125,7 @@ describe('plan files', () => {
       fc.property(plans, one => {
         const read = readPlan(encodePlan(one), { mission: lenient })
         // Random nodes may form invalid parameters. An accepted plan must round-trip unchanged.
-        expect(read.ok ? 'steps[0].params' : planErrorWords(read.error)).toMatch(/^steps\[\d\]\.params/)
+        expect(read.ok ? 'steps[0].params' : formatPlanError(read.error)).toMatch(/^steps\[\d\]\.params/)
         if (!read.ok) return
         taken++
         expect(read.plan).toEqual(one)
@@ -438,7 +438,7 @@ describe('plan errors name the offending path', () => {
     { code: 'wrong-shape' },
     { code: 'not-json', reason: null },
   ]
-  test.each([...errors, ...elsewhere].map((error): [string, PlanError] => [planErrorWords(error), error]))(
+  test.each([...errors, ...elsewhere].map((error): [string, PlanError] => [formatPlanError(error), error]))(
     'in Spanish: %s',
     (here, error) => {
       const there = inSpanish(error)
@@ -549,7 +549,7 @@ describe('parsing corrupted plans', () => {
           const read = readPlan(damaged)
           if (read.ok) return
           refused++
-          const said = planErrorWords(read.error)
+          const said = formatPlanError(read.error)
           expect(said).toMatch(/^(format|title|scenario|seed|steps|[a-z]+x)\b.*\.$/s)
           // The error names the mutated field, or a step that no longer fits it.
           const top = String(path[0])
@@ -566,7 +566,7 @@ describe('parsing corrupted plans', () => {
     fc.assert(
       fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 5 }), (at, cutOut, put) => {
         const read = readPlan(text.slice(0, at) + put + text.slice(at + cutOut))
-        expect(read.ok ? '.' : planErrorWords(read.error)).toMatch(/\.$/)
+        expect(read.ok ? '.' : formatPlanError(read.error)).toMatch(/\.$/)
       }),
       runs({ test: 2_000, soak: 20_000 }),
     )

@@ -46,7 +46,7 @@ const witnessOf = (operations: readonly Operation[], more: Partial<Witness> = {}
   sentence: 'Client 2 read 1, but 1 is older.',
   ...more,
 })
-const words = { title: 'Linearizability: violated', source: 'history.edn' }
+const captions = { title: 'Linearizability: violated', source: 'history.edn' }
 
 /** Two writes, the second indeterminate, and a read of each value, the older value last. */
 const own = [
@@ -102,7 +102,7 @@ const textsOf = (svg: string, name = 'text'): string[] =>
     .map(({ text }) => unescaped(text))
 
 test('draws the captions and concurrent operations, and omits failed and later ones', () => {
-  const svg = drawWitness(witnessOf(own), history, words)
+  const svg = drawWitness(witnessOf(own), history, captions)
   const texts = textsOf(svg)
   for (const text of [
     'Linearizability: violated',
@@ -133,14 +133,14 @@ test('draws the captions and concurrent operations, and omits failed and later o
 })
 
 test('does not label a later state as the initial state', () => {
-  expect(textsOf(drawWitness(witnessOf(own, { from: [null, 7] }), history, words))).toContain(
+  expect(textsOf(drawWitness(witnessOf(own, { from: [null, 7] }), history, captions))).toContain(
     'State just before: null or 7.',
   )
-  expect(textsOf(drawWitness(witnessOf(own, { from: [7] }), history, words))).toContain('State just before: 7.')
+  expect(textsOf(drawWitness(witnessOf(own, { from: [7] }), history, captions))).toContain('State just before: 7.')
 })
 
 test('numbers and outlines only the witness operations', () => {
-  const groups = drawWitness(witnessOf(own), history, words).split('<g>').slice(1)
+  const groups = drawWitness(witnessOf(own), history, captions).split('<g>').slice(1)
   expect(groups).toHaveLength(6)
   for (const group of groups)
     expect([/stroke-width="2.5"/.test(group), /<circle/.test(group)]).toEqual(
@@ -154,7 +154,7 @@ test('draws a relaxed operation dashed, at its original length, with a legend en
   const svg = drawWitness(
     witnessOf([first as Operation, { ...answered, status: 'info', ret: null }, ...rest]),
     historyOf([...own.filter(({ id }) => id !== 1), answered]),
-    words,
+    captions,
   )
   expect(textsOf(svg, 'title').join()).toContain('2: client 0, write 2, from 4 to 6.5, and may as well happen later')
   expect(svg.match(/stroke-dasharray="6 4"/g)).toHaveLength(1)
@@ -170,7 +170,7 @@ test('omits operations on other keys', () => {
       { partition: 'x' },
     ),
     { ...history, operations: keyed },
-    words,
+    captions,
   )
   expect(textsOf(svg).join()).not.toContain('client 3')
   expect(textsOf(svg).join()).toContain('Only "x" matters here.')
@@ -178,7 +178,7 @@ test('omits operations on other keys', () => {
 
 test("shows each bar's key once if the witness spans several keys", () => {
   const keyed = own.map((one): Operation => ({ ...one, key: one.client === 0 ? 'x' : 'y' }))
-  expect(textsOf(drawWitness(witnessOf(keyed, { partition: null }), historyOf(keyed), words))).toEqual(
+  expect(textsOf(drawWitness(witnessOf(keyed, { partition: null }), historyOf(keyed), captions))).toEqual(
     expect.arrayContaining(['x', 'y', 'write 1', 'read 2']),
   )
   const store = keyed.map((one): Operation =>
@@ -189,7 +189,7 @@ test("shows each bar's key once if the witness spans several keys", () => {
       drawWitness(
         witnessOf(store, { partition: null, from: [] }),
         { ...historyOf(store), model: { type: 'kv', init: '' } },
-        words,
+        captions,
       ),
     ),
   ).not.toContain('x')
@@ -200,10 +200,10 @@ test('labels the axis with times if all are known, and otherwise with positions'
     ...one,
     atMs: [61_000 + one.call * 7, one.ret === null ? null : 61_000 + one.ret * 7],
   }))
-  expect(textsOf(drawWitness(witnessOf(timed), historyOf(timed), words))).toEqual(
+  expect(textsOf(drawWitness(witnessOf(timed), historyOf(timed), captions))).toEqual(
     expect.arrayContaining(['01:01.000', 'time, minutes and seconds; not to scale']),
   )
-  expect(textsOf(drawWitness(witnessOf(own), history, words))).toEqual(
+  expect(textsOf(drawWitness(witnessOf(own), history, captions))).toEqual(
     expect.arrayContaining(['0', '12', 'place in the order of events; not to scale']),
   )
 })
@@ -214,7 +214,7 @@ test('draws a labelled arrow and an explanation for each edge of a cycle', () =>
     { from: 3, to: 0, why: '<b>old</b>' },
     { from: 0, to: 1, why: 'same client' },
   ]
-  const svg = drawWitness(witnessOf(own, { edges }), history, words)
+  const svg = drawWitness(witnessOf(own, { edges }), history, captions)
   expect(svg.match(/marker-end/g)).toHaveLength(3)
   expect(textsOf(svg)).toEqual(
     expect.arrayContaining(['1 before 4: it was read', '4 before 1: <b>old</b>', '1 before 2: same client']),
@@ -235,7 +235,7 @@ test('draws a labelled arrow and an explanation for each edge of a cycle', () =>
 test('sets many short edge explanations in two columns, and long ones in one', () => {
   const columnsOf = (why: string, many: number): number[] => {
     const edges = Array.from({ length: many }, (_, n): Edge => ({ from: n % 4, to: (n + 1) % 4, why }))
-    const places = elements(drawWitness(witnessOf(own, { edges }), history, words))
+    const places = elements(drawWitness(witnessOf(own, { edges }), history, captions))
       .filter(({ name, text }) => name === 'text' && / before \d: /.test(text))
       .map(({ attributes }) => [
         Number(/ x="([-\d.]+)/.exec(attributes)?.[1]),
@@ -252,7 +252,7 @@ test('sets many short edge explanations in two columns, and long ones in one', (
 test('counts the omitted operations of a large witness', () => {
   const many = Array.from({ length: 100 }, (_, n) => operation(n, n % 10, 'read', 2 * n, 2 * n + 1, n))
   const around = Array.from({ length: 50 }, (_, n) => operation(100 + n, 20 + n, 'write', 0.001 * (n + 1), 500 + n, n))
-  const svg = drawWitness(witnessOf(many), historyOf([...many, ...around]), words)
+  const svg = drawWitness(witnessOf(many), historyOf([...many, ...around]), captions)
   // Ten clients already exceed the row limit.
   expect(textsOf(svg)).toEqual(
     expect.arrayContaining(['And 70 more operations that belong to them.', 'And 50 more operations meanwhile.']),
@@ -266,7 +266,7 @@ test('adds rows for other clients only up to the limit, but still fills existing
   )
   const known = Array.from({ length: 20 }, (_, n) => operation(200 + n, 2, 'read', 8.1 + n * 0.01, 8.105 + n * 0.01, 2))
   const drawn = (around: readonly Operation[]): { rows: string[]; bars: number; more: string | undefined } => {
-    const svg = drawWitness(witnessOf(own), historyOf([...own, ...around]), words)
+    const svg = drawWitness(witnessOf(own), historyOf([...own, ...around]), captions)
     return {
       rows: textsOf(svg).filter(text => /^client \d+$/.test(text)),
       bars: svg.match(/<g>/g)?.length ?? 0,
@@ -328,7 +328,7 @@ describe('diagrams of arbitrary histories', () => {
             from: given.map(one => one.value as Json),
           }),
           historyOf(all),
-          { ...words, source: sentence },
+          { ...captions, source: sentence },
         )
         expect(
           elements(svg)
@@ -365,7 +365,7 @@ describe('diagrams of arbitrary histories', () => {
   })
 
   test('the markup check detects unescaped text and unclosed elements', () => {
-    const svg = drawWitness(witnessOf(own, { sentence: 'a < b & c' }), history, words)
+    const svg = drawWitness(witnessOf(own, { sentence: 'a < b & c' }), history, captions)
     for (const planted of [
       svg.replace('a &lt; b', 'a < b'),
       svg.replace('&amp;', '&'),

@@ -157,14 +157,14 @@ describe('model validation says what was expected', () => {
     ['queue', asked('pop', null), 'f must be "enqueue" or "dequeue"'],
     ['queue', asked('enqueue', null), 'enqueue needs an arg: a value, not null, which stands for an empty queue'],
     ['queue', asked('dequeue', 1), 'dequeue takes no arg'],
-  ])('%s: %o', (type, operation, words) => expect(kindOf(type).refuse(operation)).toBe(words))
+  ])('%s: %o', (type, operation, errorText) => expect(kindOf(type).refuse(operation)).toBe(errorText))
 
   test.each([
     ['kv', null, 'init must be a text, which every key holds at the start'],
     ['mutex', 0, 'init must be true (locked) or false (free)'],
     ['counter', '0', 'init must be a whole number'],
     ['queue', [null], 'init must be an array of values, none of them null: what waits at the start'],
-  ])('initial state of a %s: %o', (type, init, words) => expect(kindOf(type).refuseInit(init)).toBe(words))
+  ])('initial state of a %s: %o', (type, init, errorText) => expect(kindOf(type).refuseInit(init)).toBe(errorText))
 
   test('accepts valid operations', () => {
     const fitting: [string, ReturnType<typeof asked>][] = [

@@ -25,8 +25,8 @@ const leftBy = (one: Operation): string | null =>
       : null
 const foundBy = (one: Operation): string => text(one.f === 'cas' ? pairOf(one)[0] : one.result)
 const heldAfter = (one: Operation): string => leftBy(one) ?? foundBy(one)
-const times = (words: string): number =>
-  words === 'once' || words === 'one' ? 1 : words === 'twice' ? 2 : Number.parseInt(words, 10)
+const times = (phrase: string): number =>
+  phrase === 'once' || phrase === 'one' ? 1 : phrase === 'twice' ? 2 : Number.parseInt(phrase, 10)
 const riseOf = ({ f, arg }: Operation): number =>
   f === 'read' ? 0 : f === 'increment' ? Number(arg ?? 1) : -Number(arg ?? 1)
 
@@ -61,11 +61,11 @@ function meant({ operations }: Told, clause: string): readonly Operation[] {
 }
 
 /** Returns the completed operations that match a phrase such as `client 3's write of 4`. */
-const named = ({ operations }: Told, words: string): readonly Operation[] =>
+const named = ({ operations }: Told, phrase: string): readonly Operation[] =>
   operations.filter(
     one =>
       one.status === 'ok' &&
-      words.toLowerCase() ===
+      phrase.toLowerCase() ===
         `client ${one.client}'s ${one.f === 'cas' ? `compare-and-set to ${text(pairOf(one)[1])}` : `${one.f} of ${text(one.arg)}`}`.toLowerCase(),
   )
 
@@ -149,7 +149,7 @@ function reach(
 const shown = ({ operations, witness }: Told, f: string): readonly Operation[] =>
   operations.filter(one => one.f === f && witness.operations.some(({ id, status }) => id === one.id && status === 'ok'))
 
-type Words = readonly string[]
+type MatchGroups = readonly string[]
 const pairs = (
   first: readonly Operation[],
   second: readonly Operation[],
@@ -174,10 +174,10 @@ function turns(
   return go(0, null, null)
 }
 
-function leftOver(told: Told, one: Operation, words: Words): boolean {
+function leftOver(told: Told, one: Operation, groups: MatchGroups): boolean {
   const { operations } = told
   const items = shown(told, 'enqueue')
-  const [, , , value, max] = words
+  const [, , , value, max] = groups
   const takers = operations.filter(
     other =>
       other !== one &&
@@ -207,7 +207,7 @@ const addsOf = ({ operations }: Told, v: string): readonly Operation[] =>
 const SET = '(client \\d+ read the set [^,]*)'
 const V = '(null|-?\\d+|"[^"]*"|\\[[^\\]]*\\])'
 const T = '(once|twice|\\d+ times)'
-const readings: readonly (readonly [pattern: string, holds: (told: Told, words: Words) => boolean])[] = [
+const readings: readonly (readonly [pattern: string, holds: (told: Told, groups: MatchGroups) => boolean])[] = [
   [
     `(.*), but nobody had written ${V}`,
     (told, [, a, v]) =>
@@ -522,7 +522,7 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
   ],
   [
     `(.*), but (client.*|\\d+ enqueues, .*) (?:was|were) over (?:by then|before anybody began to enqueue ${V}), and (?:nobody had taken .* out|at most (one|\\d+) of them can have been taken out)`,
-    (told, words) => meant(told, words[1]!).some(one => leftOver(told, one, words)),
+    (told, groups) => meant(told, groups[1]!).some(one => leftOver(told, one, groups)),
   ],
   [
     '(.*), and after that (.*), but (?:client )?(\\d+) (?:still held it|held it no more)',
@@ -577,8 +577,8 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, words: 
 export function isTrue(witness: Witness, init: Json, operations: readonly Operation[]): boolean | null {
   const told: Told = { operations: operations.filter(({ status }) => status !== 'fail'), init, witness }
   const readable = readings.flatMap(([pattern, holds]) => {
-    const words = new RegExp(`^${pattern}\\.$`, 'i').exec(witness.sentence)
-    return words === null ? [] : [{ words, holds }]
+    const groups = new RegExp(`^${pattern}\\.$`, 'i').exec(witness.sentence)
+    return groups === null ? [] : [{ groups, holds }]
   })
-  return readable.length === 0 ? null : readable.some(({ words, holds }) => holds(told, words))
+  return readable.length === 0 ? null : readable.some(({ groups, holds }) => holds(told, groups))
 }

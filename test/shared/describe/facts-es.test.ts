@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { factWords } from '#shared/describe/facts.ts'
-import { factWords as enEspanol } from '#shared/describe/facts-es.ts'
+import { describeFact } from '#shared/describe/facts.ts'
+import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { botSettings, recordInputs } from '#shared/recording/play-headless.ts'
 import { cursorOf } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -109,7 +109,7 @@ const facts = FACT_KINDS.flatMap(kind =>
   ),
 )
 
-test.each(facts.map((fact): [string, Fact] => [factWords(fact, english), fact]))('in Spanish: %s', (here, fact) => {
+test.each(facts.map((fact): [string, Fact] => [describeFact(fact, english), fact]))('in Spanish: %s', (here, fact) => {
   const there = enEspanol(fact, spanish)
   expect(there).not.toBe(here)
   expect(there).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)

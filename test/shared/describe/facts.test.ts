@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { bodyWords, factWords } from '#shared/describe/facts.ts'
+import { formatBody, describeFact } from '#shared/describe/facts.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -58,18 +58,20 @@ describe.each(Object.keys(scenarios))('mission %s', id => {
     )
   })
 
-  const told = [...kinds.values()].flat().map(fact => ({ fact, words: factWords(fact, mission) }))
+  const told = [...kinds.values()].flat().map(fact => ({ fact, sentence: describeFact(fact, mission) }))
 
   test('describes every fact as a capitalised sentence with a full stop and no raw data', () => {
     expect(
-      told.filter(({ words }) => !/^"?[A-Z].*\.$/.test(words) || /undefined|null|\[object|[{}]|NaN/.test(words)),
+      told.filter(
+        ({ sentence }) => !/^"?[A-Z].*\.$/.test(sentence) || /undefined|null|\[object|[{}]|NaN/.test(sentence),
+      ),
     ).toEqual([])
   })
 
   test('names the node at which the fact happened', () => {
     const ofNodes = told.filter(({ fact }) => fact.node !== null && fact.kind !== 'breached')
     expect(ofNodes.length).toBeGreaterThan(100)
-    expect(ofNodes.filter(({ fact, words }) => !new RegExp(`\\b${fact.node}\\b`).test(words))).toEqual([])
+    expect(ofNodes.filter(({ fact, sentence }) => !new RegExp(`\\b${fact.node}\\b`).test(sentence))).toEqual([])
   })
 })
 
@@ -93,7 +95,7 @@ test('describes direct, redirected, queued and dequeued requests with their node
     }) as unknown as Fact
   expect(
     [fact('requested', []), fact('requested', [], 1), fact('asked', []), fact('requested', [8])].map(one =>
-      factWords(one, election),
+      describeFact(one, election),
     ),
   ).toEqual([
     'Customer 1 asks C: stamp parcel 1004.',
@@ -104,5 +106,5 @@ test('describes direct, redirected, queued and dequeued requests with their node
 })
 
 test('formats a body as its kind followed by its fields', () => {
-  expect(bodyWords({ kind: 'stamp', parcel: 1_004 } as { kind: string })).toBe('stamp parcel 1004')
+  expect(formatBody({ kind: 'stamp', parcel: 1_004 } as { kind: string })).toBe('stamp parcel 1004')
 })

@@ -33,15 +33,18 @@ function expectSentences(here: string, there: string): void {
 
 describe('every refusal is a complete sentence in both languages', () => {
   test.each(samplesOfActions.map(one => [JSON.stringify(one), one] as const))('of an action: %s', (_name, refusal) =>
-    expectSentences(english.refusalWords(refusal, null), spanish.refusalWords(refusal, null)),
+    expectSentences(english.describeRefusal(refusal, null), spanish.describeRefusal(refusal, null)),
   )
   test.each(samplesOfFaults.map(one => [JSON.stringify(one), one] as const))('of a fault: %s', (_name, refusal) =>
-    expectSentences(english.faultRefusalWords(refusal, registry), spanish.faultRefusalWords(refusal, faultsInSpanish)),
+    expectSentences(
+      english.describeFaultRefusal(refusal, registry),
+      spanish.describeFaultRefusal(refusal, faultsInSpanish),
+    ),
   )
   test.each(own)('of the mission %s: %s', (id, _code, refusal) =>
     expectSentences(
-      english.refusalWords(refusal, scenarios[id] as Mission),
-      spanish.refusalWords(refusal, inSpanish[id] as Mission),
+      english.describeRefusal(refusal, scenarios[id] as Mission),
+      spanish.describeRefusal(refusal, inSpanish[id] as Mission),
     ),
   )
   test('covers refusals of several missions', () => {
@@ -58,11 +61,13 @@ test('validation error keys are unique across faults', () => {
 
 test.each([english, spanish] as readonly Refusing[])(
   'returns legacy refusal text unchanged, and names an unknown code',
-  ({ refusalWords, faultRefusalWords }) => {
-    expect(refusalWords('No te presentas.', scenarios['election']!)).toBe('No te presentas.')
-    expect(faultRefusalWords('The bridge stands on neither side.', registry)).toBe('The bridge stands on neither side.')
+  ({ describeRefusal, describeFaultRefusal }) => {
+    expect(describeRefusal('No te presentas.', scenarios['election']!)).toBe('No te presentas.')
+    expect(describeFaultRefusal('The bridge stands on neither side.', registry)).toBe(
+      'The bridge stands on neither side.',
+    )
     for (const code of ['gone-with-version-7', 'constructor', '__proto__'])
-      expect(refusalWords({ code }, scenarios['election']!)).toContain(`(${code})`)
-    expect(faultRefusalWords({ code: 'invalid', why: 'toString' }, registry)).toContain('(toString)')
+      expect(describeRefusal({ code }, scenarios['election']!)).toContain(`(${code})`)
+    expect(describeFaultRefusal({ code: 'invalid', why: 'toString' }, registry)).toContain('(toString)')
   },
 )

@@ -29,7 +29,7 @@ describe('CSV export', () => {
       expect(column('time')[0]).toMatch(start)
       expect(column('node')).toEqual(round.facts.map(({ node }) => node ?? ''))
       expect(column('before')).toEqual(round.facts.map(({ before }) => before.join(' ')))
-      expect(column('words').every(words => words !== '')).toBe(true)
+      expect(column('words').every(text => text !== '')).toBe(true)
     }
   })
 

@@ -2,7 +2,7 @@ import { resolve } from '#shared/chaos/targets.ts'
 import type { Fault, FaultField, FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import { faultRefusalWords } from '#shared/describe/refusals.ts'
+import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { reach, wrongParams } from '#shared/sim/fault-check.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { bench } from '../sim/probe.ts'
@@ -183,7 +183,7 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
       ['fault-refused'],
       asked,
     )
-    const said = one.of('fault-refused').map(({ reason }) => faultRefusalWords(reason, registry))
+    const said = one.of('fault-refused').map(({ reason }) => describeFaultRefusal(reason, registry))
     ensure(/^[A-Za-z].* .*\.$/.test(said.join()) && !/\(.*\)/.test(said.join()), `${asked} is refused in a sentence`)
     ensureEqual(one.sim.world.faults, [], `${asked} does not act`)
   }

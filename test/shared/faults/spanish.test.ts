@@ -41,7 +41,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
   })
 
   test('contains no English text', () => {
-    const words = (one: Fault): string[] => [
+    const textsOf = (one: Fault): string[] => [
       one.title,
       one.composes,
       one.sentence(params),
@@ -52,8 +52,8 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
         ...(field.type === 'choice' ? field.options.map(option => field.names?.[option] ?? option) : []),
       ]),
     ]
-    const here = words(fault)
-    const said = words(there)
+    const here = textsOf(fault)
+    const said = textsOf(there)
     expect(said).toHaveLength(here.length)
     expect(said.filter((text, at) => text === here[at] && !SAME.has(text))).toEqual([])
     expect(said.filter(text => text === '' || englishIn(text) !== null || /undefined|NaN|null/.test(text))).toEqual([])

@@ -40,7 +40,7 @@ function unexampled(names: readonly string[], some: readonly Example[]): string[
     ...ids.filter(id => some.every(one => one.id !== id)),
     ...some.filter(one => !ids.includes(one.id)).map(one => one.name),
     ...some
-      .filter(one => some.some(other => other.id !== one.id && other.invariant.words === one.invariant.words))
+      .filter(one => some.some(other => other.id !== one.id && other.invariant.statement === one.invariant.statement))
       .map(one => one.name),
   ]
 }
@@ -91,7 +91,7 @@ const twice = (
   change: Partial<Invariant<Notes>> = {},
   witness = (first: number, second: number): number[] => [first, second],
 ): Invariant<Notes> => ({
-  words: 'No node says a thing twice.',
+  statement: 'No node says a thing twice.',
   severity: 'minor',
   concept: 'notes',
   prevention: 'Say it once.',

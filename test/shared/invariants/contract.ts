@@ -147,7 +147,7 @@ export function complaints(id: string, invariant: Invariant, told: Told): string
       violations.map(({ key, because, values }) => [key, because, values]),
     )
   return [
-    ...[invariant.words, invariant.prevention]
+    ...[invariant.statement, invariant.prevention]
       .filter(text => !/^[A-Z].*\.$/.test(text))
       .map(text => `this is no sentence: ${text}`),
     ...(asInRound() ? [] : ['a fresh claim says something else of these facts']),

@@ -157,7 +157,7 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     describeMessage: () => ({ text: '', why: null, stale: false }),
     tellRequest: () => ({ command: '', hold: '' }),
     tellReply: () => '',
-    badge: () => ({ fill: 'empty', pennant: false, tab: '', words: '' }),
+    badge: () => ({ fill: 'empty', pennant: false, tab: '', summary: '' }),
     bentClocks: true,
     chaos: [],
     chaosLimits: {},

@@ -114,7 +114,7 @@ describe('the heartbeat experiment', () => {
     [{ timeoutS: NaN }, 'timeoutS must be from 0.01 to 120, not NaN.'],
     [{ extraS: [0.8, 0.2] as const }, 'extraS must be two times from 0 to 60, the lesser first, not 0.8 and 0.2.'],
     [{ nodes: 1.5 }, 'nodes must be a whole number, not 1.5.'],
-  ])('reports invalid settings: %j', (change, words) => expect(wrongLab({ ...LESSON, ...change })).toBe(words))
+  ])('reports invalid settings: %j', (change, errorText) => expect(wrongLab({ ...LESSON, ...change })).toBe(errorText))
 })
 
 describe('netsplit lab', () => {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { ASK_LENGTH_MAX, IDEA_LENGTH_MAX } from '#shared/lesson/cards/card.ts'
-import type { CardWords } from '#shared/lesson/cards/card.ts'
+import type { CardText } from '#shared/lesson/cards/card.ts'
 import { english } from '#shared/lesson/cards/deck/en.ts'
 import { spanish } from '#shared/lesson/cards/deck/es.ts'
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
@@ -36,7 +36,7 @@ describe.each([
   ['en', english, englishReading],
   ['es', spanish, spanishReading],
 ] as const)('concept cards in %s', (language, deck, reading) => {
-  const all: CardWords[] = CARD_IDS.map(id => deck[id])
+  const all: CardText[] = CARD_IDS.map(id => deck[id])
 
   test('each answer explains more than its correct option', () => {
     const echoes = all.filter(({ answer, vote }) => answer.length < (vote?.options[vote.right ?? -1]?.length ?? 0) + 20)
@@ -62,7 +62,7 @@ describe.each([
   test('each label appears in its picture', () => {
     for (const id of CARD_IDS) {
       const said = pictureOf(id, deck).flatMap(mark =>
-        mark.kind === 'text' ? mark.text : mark.kind === 'slip' ? mark.words : [],
+        mark.kind === 'text' ? mark.text : mark.kind === 'slip' ? mark.caption : [],
       )
       expect(said).toEqual(expect.arrayContaining(Object.values<string>(deck[id].labels)))
     }

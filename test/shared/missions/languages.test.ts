@@ -20,12 +20,12 @@ import type { Self } from '#shared/sim/model/types.ts'
  * Everything a student's screen says of a node: the view, its letters and requests, and its keys with their warnings
  * and refusals.
  */
-function said(mission: Mission, self: Self, { refusalWords }: Refusing): string[] {
+function said(mission: Mission, self: Self, { describeRefusal }: Refusing): string[] {
   const view = mission.view(self)
   const peers = Object.values(view.peers)
   const on = [null, ...self.inbox, ...self.requests]
   const refusalOf = (refusal: Refusal | null): string | null =>
-    refusal === null ? null : refusalWords(refusal, mission)
+    refusal === null ? null : describeRefusal(refusal, mission)
   const keys = Object.entries(mission.actions).flatMap(([kind, spec]) =>
     on.flatMap(one => {
       const action = { kind, letter: one?.n, request: one?.n } as never
@@ -139,10 +139,10 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
 
   test('says what each claim promises and what would have prevented its breach', () => {
     expect(Object.keys(spanish.invariants)).toEqual(Object.keys(english.invariants))
-    for (const [invariant, { words, prevention, sentence }] of Object.entries(english.invariants)) {
+    for (const [invariant, { statement, prevention, sentence }] of Object.entries(english.invariants)) {
       const there = spanish.invariants[invariant]!
-      expect([there.words, there.prevention]).not.toContain(words)
-      expect([there.words, there.prevention]).not.toContain(prevention)
+      expect([there.statement, there.prevention]).not.toContain(statement)
+      expect([there.statement, there.prevention]).not.toContain(prevention)
       expect(there.sentence).not.toBe(sentence)
     }
   })

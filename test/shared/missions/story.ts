@@ -1,6 +1,6 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { faults } from '#shared/faults/index.ts'
-import { faultRefusalWords, refusalWords } from '#shared/describe/refusals.ts'
+import { describeFaultRefusal, describeRefusal } from '#shared/describe/refusals.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
@@ -72,7 +72,7 @@ function sentence(mission: Mission, fact: Fact): string {
     case 'chosen':
       return `goes by what ${fact.by} set for all: ${plain(fact.values)}`
     case 'refused':
-      return `cannot: ${refusalWords(fact.reason, mission)}`
+      return `cannot: ${describeRefusal(fact.reason, mission)}`
     case 'stored':
       return `has on disk: ${plain(fact.disk)}`
     case 'timer':
@@ -96,7 +96,7 @@ function sentence(mission: Mission, fact: Fact): string {
     case 'fault-ended':
       return `FAULT ${fact.fault} is over: ${fact.type}`
     case 'fault-refused':
-      return `no such fault: ${faultRefusalWords(fact.reason, faults)}`
+      return `no such fault: ${describeFaultRefusal(fact.reason, faults)}`
     case 'seat-changed':
       return `is played by a ${fact.playedBy}`
     case 'level-changed':

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import { withoutTypedWords } from '#shared/recording/anonymise.ts'
+import { createAnonymiser } from '#shared/recording/anonymise.ts'
 
 const entry = (input: Input): Entry => ({ t: 'input', input })
 const answer = (n: number, question: string, given: string, seat = 0): Entry =>
@@ -10,7 +10,7 @@ const answer = (n: number, question: string, given: string, seat = 0): Entry =>
 
 describe('anonymising a recording', () => {
   test('replaces questions and answers with numbers, keeping equal answers equal', () => {
-    const strip = withoutTypedWords()
+    const strip = createAnonymiser()
     const stripped = [
       answer(3, 'Will Ada lead?', 'Ada'),
       answer(3, 'Will Ada lead?', 'Ben', 1),
@@ -26,7 +26,7 @@ describe('anonymising a recording', () => {
   })
 
   test("empties a bookmark's note and keeps its time", () => {
-    expect(withoutTypedWords()(entry({ kind: 'bookmark', atMs: 900, text: 'Ada hesitates' }))).toEqual(
+    expect(createAnonymiser()(entry({ kind: 'bookmark', atMs: 900, text: 'Ada hesitates' }))).toEqual(
       entry({ kind: 'bookmark', atMs: 900, text: '' }),
     )
   })
@@ -39,6 +39,6 @@ describe('anonymising a recording', () => {
       { t: 'watermark', toMs: 9 },
       { t: 'digest', fact: 999, digest: 'a' },
     ] as const
-    expect(entries.every((one, at) => withoutTypedWords()(one) === entries[at])).toBe(true)
+    expect(entries.every((one, at) => createAnonymiser()(one) === entries[at])).toBe(true)
   })
 })

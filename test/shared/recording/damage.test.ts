@@ -133,10 +133,10 @@ describe('a damaged recording replays up to the damage and reports it', () => {
     ['a text as long as a book', input({ kind: 'bookmark', text: 'x'.repeat(100_000) }), 'input.text'],
     ['a list', [1, 2, 3], 'object'],
     ['nothing', null, 'object'],
-  ])('%s', (_, content, words) => {
+  ])('%s', (_, content, expectedText) => {
     const read = readRecording(withEntry(last, content))
     if (!read.ok) throw new Error(read.error)
-    expect(read.damage).toContain(words)
+    expect(read.damage).toContain(expectedText)
     expect(read.damage).toContain(`Line ${last + 1} is damaged`)
     expect(read.recording.entries).toHaveLength(last - 1)
   })
@@ -196,10 +196,10 @@ describe('an invalid recording is rejected with a one-line error', () => {
     ],
     ['an unknown field', withHeader({ hello: 1 }), 'hello'],
     ['a seed below zero', withHeader({ seed: -1 }), 'seed'],
-  ])('%s', (_, broken, words) => {
+  ])('%s', (_, broken, expectedText) => {
     const read = readRecording(broken)
     expect(read.ok).toBe(false)
-    expect(!read.ok && read.error).toContain(words)
+    expect(!read.ok && read.error).toContain(expectedText)
     expect(!read.ok && read.error.includes('\n')).toBe(false)
   })
 

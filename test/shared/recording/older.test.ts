@@ -5,8 +5,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { loadId } from '#client/pages/replay/load.ts'
 import type { Loading } from '#client/pages/replay/load.ts'
 import { runReplay } from '#server/cli/commands/replay.ts'
-import { factWords } from '#shared/describe/facts.ts'
-import { factWords as enEspanol } from '#shared/describe/facts-es.ts'
+import { describeFact } from '#shared/describe/facts.ts'
+import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { fromCache, readFacts } from '#shared/recording/cached-facts.ts'
 import { isVouched, missionOf, readRecording, replay } from '#shared/recording/replay.ts'
 import type { Replayed } from '#shared/recording/replay.ts'
@@ -30,7 +30,7 @@ function opened(text: string): Recording {
 const refusalsIn = ({ facts, recording: { header } }: Pick<Replayed, 'facts' | 'recording'>): [string, string][] =>
   facts
     .filter(({ kind }) => kind === 'refused' || kind === 'fault-refused')
-    .map(fact => [factWords(fact, missionOf(header)), enEspanol(fact, inSpanish[header.scenario]!)])
+    .map(fact => [describeFact(fact, missionOf(header)), enEspanol(fact, inSpanish[header.scenario]!)])
 
 /** The mission as it was then, so that only the simulation differs: other clients, and no short first timeout. */
 const election = scenarios['election'] as Mission
@@ -90,7 +90,7 @@ test('old refusals are translated in a new replay, and shown as stored from cach
     'B tries what cannot be done. No te presentas, así que no hay voto que pedir.',
     'B intenta lo que no se puede hacer. No te presentas, así que no hay voto que pedir.',
   ])
-  for (const fact of shown.facts) expect(factWords(fact, missionOf(recording.header))).toMatch(/\.$/)
+  for (const fact of shown.facts) expect(describeFact(fact, missionOf(recording.header))).toMatch(/\.$/)
 })
 
 test("the replay page uses the server's cached facts, and simulates if there are none", async () => {

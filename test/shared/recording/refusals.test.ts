@@ -96,11 +96,11 @@ test('rewording a refusal changes no digest, unless the refusal value contains t
   const mission = scenarios['election'] as Mission
   const { inputs } = reckless(mission)
   const before = recorded(mission, inputs)
-  const reworded = (words: string): Mission => ({ ...mission, refusals: { 'not-standing': () => words } })
+  const reworded = (text: string): Mission => ({ ...mission, refusals: { 'not-standing': () => text } })
   expect(recorded(reworded('Stand first.'), inputs)).toEqual(before)
-  const holding = (words: string): Mission => {
+  const holding = (text: string): Mission => {
     const { actions } = mission as { actions: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } }
-    const again = { ...actions['ask-again']!, refusal: () => ({ code: 'not-standing', words }) }
+    const again = { ...actions['ask-again']!, refusal: () => ({ code: 'not-standing', text }) }
     return { ...mission, actions: { ...actions, 'ask-again': again } }
   }
   expect(recorded(holding('Stand first.'), inputs)).not.toEqual(recorded(holding('You do not stand.'), inputs))

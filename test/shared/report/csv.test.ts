@@ -7,8 +7,8 @@ import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { reportOf } from '#shared/report/index.ts'
 import { classJson, namedSeats, nameOf, reportJson } from '#shared/report/names.ts'
 import type { Named } from '#shared/report/names.ts'
-import { reportWords as spanish } from '#shared/report/words-es.ts'
-import { reportWords as english } from '#shared/report/words.ts'
+import { reportText as spanish } from '#shared/report/words-es.ts'
+import { reportText as english } from '#shared/report/words.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Decision } from '#shared/analysis/decisions/judge-decision.ts'
 import type { AboutViewer, RecordingAbout } from '#shared/wire/about.ts'
@@ -26,10 +26,10 @@ const about = (viewer: AboutViewer, names: readonly (string | null)[] = ATTACKS,
   clusters: [],
   seats: report.nodes.map((node, at) => ({ node, name: names[at] ?? null, own: at === own })),
 })
-const files = (all: readonly Named[], words = english): string[] =>
-  REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, words, dialectOf('en'))].join(''))
+const files = (all: readonly Named[], t = english): string[] =>
+  REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, t, dialectOf('en'))].join(''))
 /** Concatenates the three tables, for checks that apply to every cell. */
-const csv = (all: readonly Named[], words = english): string => files(all, words).join('')
+const csv = (all: readonly Named[], t = english): string => files(all, t).join('')
 
 describe('reportCsv', () => {
   const rows = readCsv(csv([{ report, about: about('instructor') }]))

@@ -7,7 +7,7 @@ import { classOf } from '#shared/report/class.ts'
 import { reportOf } from '#shared/report/index.ts'
 import { metricGroups, qualityTogether, seatLines, valueText } from '#shared/report/lines.ts'
 import type { Report } from '#shared/report/report.ts'
-import { reportWords } from '#shared/report/words.ts'
+import { reportText } from '#shared/report/words.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../analysis/decisions.ts'
@@ -20,7 +20,7 @@ const away: Input[] = [
 ]
 const linesOf = (reports: readonly Report[]): { [key: string]: number | string | null } =>
   Object.fromEntries(
-    metricGroups(reports, reportWords).flatMap(({ lines }) => lines.map(({ key, value, why }) => [key, value ?? why])),
+    metricGroups(reports, reportText).flatMap(({ lines }) => lines.map(({ key, value, why }) => [key, value ?? why])),
   )
 const botRound = (seed: number, id = 'election', minutes = 3): Report =>
   reportOf(
@@ -212,8 +212,8 @@ test('every metric has either a value or a reason for its absence', () => {
   expect(linesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
   for (const report of [heartbeat, clocks])
     for (const lines of [
-      metricGroups([report], reportWords).flatMap(group => group.lines),
-      ...report.seats.map(seat => seatLines(seat, report, reportWords)),
+      metricGroups([report], reportText).flatMap(group => group.lines),
+      ...report.seats.map(seat => seatLines(seat, report, reportText)),
     ]) {
       expect(lines.filter(({ value, why }) => (value === null) === (why === null))).toEqual([])
     }
@@ -224,7 +224,7 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   const [seat] = report.seats
   if (seat === undefined) throw new Error('no seat')
   const told = (one: typeof seat): (string | number | null)[] =>
-    seatLines(one, report, reportWords)
+    seatLines(one, report, reportText)
       .filter(({ key }) => /^p\d/.test(key))
       .map(({ value, why }) => value ?? why)
   expect(told(seat)).toEqual([seat.latencyMs['50'], seat.latencyMs['95'], seat.latencyMs['99']])
@@ -236,7 +236,7 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   expect(
     heartbeat.seats
       .slice(0, 1)
-      .flatMap(one => seatLines(one, heartbeat, reportWords))
+      .flatMap(one => seatLines(one, heartbeat, reportText))
       .find(({ key }) => key === 'p99')?.why,
   ).toBe('no customers in this mission')
 })

@@ -11,7 +11,7 @@ import { chiefMoments } from '#shared/reveal/chief-moments.ts'
 import { dealt, undealtOf } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { gapsOf, sit } from './students.ts'
-import { headlineOf, momentWords } from '#client/localized/reveal-words.ts'
+import { headlineOf, describeMoment } from '#client/localized/reveal-words.ts'
 import { hiddenOf } from '#client/solo/hidden-idea.ts'
 import { highlightSteps } from '#shared/reveal/highlight.ts'
 import { isDoubtful } from '#shared/reveal/moments.ts'
@@ -178,7 +178,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
     expect(chiefMoments(moments).some(isDoubtful)).toBe(true)
     expect(chiefMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
     expect(earned.course.at(-1)).toBe(earned.total)
-    expect(JSON.stringify([bets, moments.map(one => momentWords(one, spanish))])).not.toMatch(/undefined|NaN/)
+    expect(JSON.stringify([bets, moments.map(one => describeMoment(one, spanish))])).not.toMatch(/undefined|NaN/)
   })
 
   test('settles bets with any values after all nodes crash, and handles an empty round', () => {

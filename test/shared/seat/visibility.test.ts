@@ -119,11 +119,9 @@ describe.each(Object.entries(scenarios))('%s', (_id, mission) => {
       faults: true,
       level: 'L2',
     })
-    const words = facts
-      .flatMap(fact => (fact.node === null ? [] : [JSON.stringify(seenBy(fact, fact.node))]))
-      .join('\n')
-    expect(words).toContain('"sent"')
-    expect(words).not.toMatch(/#\d|c\d+\/\d/)
+    const json = facts.flatMap(fact => (fact.node === null ? [] : [JSON.stringify(seenBy(fact, fact.node))])).join('\n')
+    expect(json).toContain('"sent"')
+    expect(json).not.toMatch(/#\d|c\d+\/\d/)
   })
 
   test('`self` contains only what the node may know', () => {

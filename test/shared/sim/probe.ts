@@ -151,7 +151,7 @@ export const probe: Mission<Probe> = {
   describeMessage: () => ({ text: '', why: null, stale: false }),
   tellRequest: () => ({ command: '', hold: '' }),
   tellReply: () => '',
-  badge: () => ({ fill: 'empty', pennant: false, tab: '', words: '' }),
+  badge: () => ({ fill: 'empty', pennant: false, tab: '', summary: '' }),
   bentClocks: true,
   garble: message => ({ ...message, text: `not ${message.text}` }),
   chaos: [],

@@ -21,7 +21,7 @@ export async function marks({ url, look, visit }: Walk): Promise<void> {
   const content = {
     ...beginWork(sheet.id),
     from: { mission: 'election', recording: recordings[0], cluster: 'Heron', round: 1, node: 'C' },
-    answers: (await sheet.words.en()).words.example,
+    answers: (await sheet.text.en()).text.example,
   }
   for (const token of tokens.slice(0, HANDED_IN)) {
     const body = { base: 0, writer: 'tour', count: 1, handIn: true, content }

@@ -18,7 +18,7 @@ export function Corrections({ keeper: { work, head, isAhead } }: { keeper: Sheet
         {texts.mark.corrections}
       </Button>
       {isOpen && (
-        <Dialog title={texts.mark.corrections} closeWords={texts.close} onClose={() => setOpen(false)}>
+        <Dialog title={texts.mark.corrections} closeLabel={texts.close} onClose={() => setOpen(false)}>
           <FilledSheet work={work.value} isMarking />
         </Dialog>
       )}

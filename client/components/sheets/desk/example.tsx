@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { sheetWords } from '../../../localized/sheets.ts'
+import { getSheetText } from '../../../localized/sheets.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { Sheet as Dialog } from '../../sheet.tsx'
@@ -12,7 +12,7 @@ const exampleOf = (sheet: SheetId): SheetWork => ({
   sheet,
   from: null,
   given: sheetOf(sheet).exampleGiven,
-  answers: sheetWords(sheet).example,
+  answers: getSheetText(sheet).example,
 })
 
 /** A button that opens a worksheet with model answers. */
@@ -24,7 +24,7 @@ export function Example({ sheet, label = texts.example }: { sheet: SheetId; labe
         {label}
       </Button>
       {isOpen && (
-        <Dialog title={texts.exampleTitle} closeWords={texts.close} onClose={() => setOpen(false)}>
+        <Dialog title={texts.exampleTitle} closeLabel={texts.close} onClose={() => setOpen(false)}>
           <FilledSheet work={exampleOf(sheet)} />
         </Dialog>
       )}

@@ -10,7 +10,7 @@ import { KeyButton } from '../../controls.tsx'
 const say = texts.handIn
 
 /** Describes when a worksheet was submitted and whether it has changed since. Returns '' if it was never submitted. */
-export function handedWords({ handed, hasDraft }: OwnHead, isAhead = false): string {
+export function describeSubmission({ handed, hasDraft }: OwnHead, isAhead = false): string {
   if (handed === null) return ''
   const time = new Date(handed.atMs).toLocaleString(language, {
     day: 'numeric',

@@ -1,8 +1,8 @@
 import './printed-sheet.css'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { stopOf, wordsOf } from '../../../localized/course.ts'
-import { sheetWords } from '../../../localized/sheets.ts'
+import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
+import { getSheetText } from '../../../localized/sheets.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Wordmark } from '../../stage/brand.tsx'
@@ -13,7 +13,7 @@ import { Rubric } from '../rubric.tsx'
 /** Returns a mission's topic name, or its id if this version does not know the mission. */
 export function missionName(id: string): string {
   const stop = stopOf(id)
-  return stop === undefined ? id : wordsOf(stop).name
+  return stop === undefined ? id : getCourseEntryText(stop).name
 }
 
 /** A worksheet on an A4 page, visible only in print. Elements with the class `ws-screen` are not printed. */
@@ -26,7 +26,7 @@ export function PrintedSheet({ work, name = '' }: { work: SheetWork; name?: stri
         {from !== null && <small>{texts.paper.round(`${missionName(from.mission)}.`, from.round, from.node)}</small>}
       </header>
       <h2>{sheetTitle(sheet, language)}</h2>
-      <p>{sheetWords(sheet).task}</p>
+      <p>{getSheetText(sheet).task}</p>
       <div class="ws-signed">
         <Lines label={texts.paper.name} text={name} />
         <Lines label={texts.paper.date} text="" />

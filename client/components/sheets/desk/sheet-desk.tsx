@@ -5,7 +5,7 @@ import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { sheetWords } from '../../../localized/sheets.ts'
+import { getSheetText } from '../../../localized/sheets.ts'
 import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
@@ -16,14 +16,14 @@ import { Counted, Rubric } from '../rubric.tsx'
 import { SheetForm } from '../sheet-form.tsx'
 import { Corrections } from './corrections.tsx'
 import { Example } from './example.tsx'
-import { handedWords, HandIn } from './hand-in.tsx'
+import { describeSubmission, HandIn } from './hand-in.tsx'
 import { OwnMark, Rival } from './notes.tsx'
 import { useKept } from './use-kept.ts'
 
 /** Shows where the answers are saved and whether they were submitted. Only submission and errors are announced. */
 function Standing({ keeper }: { keeper: SheetKeeper }) {
   const { kept, head, trouble, handIn, isAhead } = keeper
-  const handed = head.value === null ? '' : handedWords(head.value, isAhead.value)
+  const handed = head.value === null ? '' : describeSubmission(head.value, isAhead.value)
   return (
     <p class="ws-standing">
       <b role="status">{handIn.value === 'failed' ? texts.handIn.failed : handed}</b>{' '}
@@ -59,10 +59,10 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
       <div class="ws-page">
         <div class="ws-head">
           <h1>{sheetTitle(work.sheet, language)}</h1>
-          <p class="quiet">{sheetWords(work.sheet).task}</p>
+          <p class="quiet">{getSheetText(work.sheet).task}</p>
           {work.from === null && (
             <small>
-              <NotYours /> {sheetWords(work.sheet).takes} {texts.noneFound}
+              <NotYours /> {getSheetText(work.sheet).takes} {texts.noneFound}
             </small>
           )}
         </div>
@@ -92,7 +92,7 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
         {head !== null && <HandIn keeper={keeper} head={head} />}
       </div>
       {isAsking && (
-        <Dialog title={texts.anew.ask} closeWords={texts.close} onClose={close}>
+        <Dialog title={texts.anew.ask} closeLabel={texts.close} onClose={close}>
           <p>{texts.anew.what}</p>
           <Button onClick={beginAgain}>{texts.anew.do}</Button>
         </Dialog>

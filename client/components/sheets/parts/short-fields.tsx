@@ -40,7 +40,7 @@ export interface ChoiceFieldProps<Value> {
   label: string
   /** Placeholder, shown until an option is selected. */
   hint: string
-  options: readonly (readonly [value: Value, words: string])[]
+  options: readonly (readonly [value: Value, text: string])[]
   value: Value | null
   onInput: (value: Value | null) => void
 }
@@ -56,9 +56,9 @@ export function ChoiceField<Value>({ label, hint, options, value, onInput }: Cho
       onChange={({ currentTarget }) => onInput(options[Number(currentTarget.value)]?.[0] ?? null)}
     >
       <option value={-1}>{hint}</option>
-      {options.map(([, words], place) => (
+      {options.map(([, text], place) => (
         <option key={place} value={place}>
-          {words}
+          {text}
         </option>
       ))}
     </select>

@@ -1,14 +1,14 @@
 import type { ComponentType } from 'preact'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
-import type { SheetWords, Worksheet } from '#shared/lesson/sheets/worksheet.ts'
+import type { SheetText, Worksheet } from '#shared/lesson/sheets/worksheet.ts'
 
-export interface PaperProps<Given, Answers, Words> {
+export interface PaperProps<Given, Answers, Text> {
   given: Given
   answers: Answers
-  words: Words
+  text: Text
 }
 
-export interface FormProps<Given, Answers, Words> extends PaperProps<Given, Answers, Words> {
+export interface FormProps<Given, Answers, Text> extends PaperProps<Given, Answers, Text> {
   /** Called on every keystroke with all answers, which match the worksheet's schema. */
   onChange: (answers: Answers) => void
 }
@@ -18,12 +18,12 @@ export interface FormProps<Given, Answers, Words> extends PaperProps<Given, Answ
  * on A4 (680 px wide), where blank answers leave lines to write on. The editor provides the title, task, rubric, counts
  * and saving.
  */
-interface Bodies<Given, Answers, Words> {
-  Form: ComponentType<FormProps<Given, Answers, Words>>
-  Paper: ComponentType<PaperProps<Given, Answers, Words> & { isMarking: boolean }>
+interface Bodies<Given, Answers, Text> {
+  Form: ComponentType<FormProps<Given, Answers, Text>>
+  Paper: ComponentType<PaperProps<Given, Answers, Text> & { isMarking: boolean }>
 }
 
-export interface SheetView extends Bodies<unknown, unknown, SheetWords> {
+export interface SheetView extends Bodies<unknown, unknown, SheetText> {
   id: SheetId
 }
 
@@ -31,9 +31,9 @@ export interface SheetView extends Bodies<unknown, unknown, SheetWords> {
  * Associates components with their worksheet. Erasing the types is safe, because a view only receives work that its
  * worksheet has validated.
  */
-export function viewOf<Given, Answers, Words extends SheetWords>(
-  { id }: Worksheet<Given, Answers, Words>,
-  bodies: Bodies<NoInfer<Given>, NoInfer<Answers>, NoInfer<Words>>,
+export function viewOf<Given, Answers, Text extends SheetText>(
+  { id }: Worksheet<Given, Answers, Text>,
+  bodies: Bodies<NoInfer<Given>, NoInfer<Answers>, NoInfer<Text>>,
 ): SheetView {
   return { id, ...bodies } as SheetView
 }

@@ -1,4 +1,4 @@
-import type { ExplainWords } from '#shared/lesson/sheets/explain/en.ts'
+import type { ExplainText } from '#shared/lesson/sheets/explain/en.ts'
 import { PRODUCT_CHARS_MAX, TEXT_CHARS_MAX } from '#shared/lesson/sheets/explain/shape.ts'
 import type { Given } from '#shared/lesson/sheets/explain/shape.ts'
 import { explain } from '#shared/lesson/sheets/explain/sheet.ts'
@@ -8,14 +8,14 @@ import { Halves, Lines, TextField } from '../parts/fields.tsx'
 import { SeeIt, useOwnNode } from '../parts/origin.tsx'
 import { viewOf } from '../parts/view.ts'
 
-function RoundMetrics({ given, words }: { given: Given; words: ExplainWords }) {
+function RoundMetrics({ given, t }: { given: Given; t: ExplainText }) {
   if (given.kind === 'shards') {
     const [first] = given.unserved.toSorted((a, b) => a.atMs - b.atMs)
     return (
       <>
-        <p>{words.shards(given.nodes, given.ranges)}</p>
+        <p>{t.shards(given.nodes, given.ranges)}</p>
         <p>
-          {words.unserved(given.unserved.map(({ range }) => String(range)))} {first && <SeeIt atMs={first.atMs} />}
+          {t.unserved(given.unserved.map(({ range }) => String(range)))} {first && <SeeIt atMs={first.atMs} />}
         </p>
       </>
     )
@@ -23,19 +23,19 @@ function RoundMetrics({ given, words }: { given: Given; words: ExplainWords }) {
   const { nodes, readMs, writeMs, cut } = given
   return (
     <>
-      <p>{words.copies(nodes)}</p>
-      {readMs !== null && <p>{words.read(readMs)}</p>}
-      {writeMs !== null && <p>{words.write(writeMs)}</p>}
+      <p>{t.copies(nodes)}</p>
+      {readMs !== null && <p>{t.read(readMs)}</p>}
+      {writeMs !== null && <p>{t.write(writeMs)}</p>}
       {cut !== null && (
         <p>
-          {words.cut(cut.outOfReach, nodes)} <SeeIt atMs={cut.atMs} />
+          {t.cut(cut.outOfReach, nodes)} <SeeIt atMs={cut.atMs} />
         </p>
       )}
     </>
   )
 }
 
-function Round(props: { given: Given; words: ExplainWords }) {
+function Round(props: { given: Given; t: ExplainText }) {
   const own = useOwnNode()
   return (
     <>
@@ -50,18 +50,18 @@ function Round(props: { given: Given; words: ExplainWords }) {
 }
 
 export const explainView = viewOf(explain, {
-  Form: ({ given, answers, words, onChange }) => (
-    <Halves given={<Round given={given} words={words} />}>
+  Form: ({ given, answers, text, onChange }) => (
+    <Halves given={<Round given={given} t={text} />}>
       <TextField
-        label={words.product}
-        hint={words.productHint}
+        label={text.product}
+        hint={text.productHint}
         value={answers.product}
         charsMax={PRODUCT_CHARS_MAX}
         onInput={product => onChange({ ...answers, product })}
       />
       <TextField
-        label={words.text}
-        hint={words.textHint}
+        label={text.text}
+        hint={text.textHint}
         value={answers.text}
         charsMax={TEXT_CHARS_MAX}
         rows={10}
@@ -69,9 +69,9 @@ export const explainView = viewOf(explain, {
       />
     </Halves>
   ),
-  Paper: ({ given, answers, words }) => (
-    <Halves given={<Round given={given} words={words} />}>
-      <Lines label={`${words.product}:`} text={answers.product} />
+  Paper: ({ given, answers, text }) => (
+    <Halves given={<Round given={given} t={text} />}>
+      <Lines label={`${text.product}:`} text={answers.product} />
       <Lines text={answers.text} lines={17} />
     </Halves>
   ),

@@ -1,12 +1,12 @@
 import { clockText } from '#shared/i18n/format.ts'
-import type { PartitionWords } from '#shared/lesson/sheets/partition-table/en.ts'
+import type { PartitionText } from '#shared/lesson/sheets/partition-table/en.ts'
 import type { Given, State } from '#shared/lesson/sheets/partition-table/shape.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { Rift } from '../../stage/rift.tsx'
 import { NotYours, SeeIt, useOwnNode } from '../parts/origin.tsx'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
-export function GivenState({ state, words }: { state: State; words: PartitionWords }) {
+export function GivenState({ state, t }: { state: State; t: PartitionText }) {
   const node = useOwnNode()
   const own = state.isExample ? null : node
   const isNewest = (value: string | null): boolean => value !== null && value === state.newest
@@ -16,7 +16,7 @@ export function GivenState({ state, words }: { state: State; words: PartitionWor
         key={copy.node}
         class="pt-copy"
         role="img"
-        aria-label={words.copy(copy.node, copy.value) + (isNewest(copy.value) ? `, ${words.newest}` : '')}
+        aria-label={t.copy(copy.node, copy.value) + (isNewest(copy.value) ? `, ${t.newest}` : '')}
       >
         <NodeGlyph letter={copy.node} own={copy.node === own} sizePx={58} />
         <span class={isNewest(copy.value) ? 'mono is-newest' : 'mono'}>{copy.value ?? '–'}</span>
@@ -28,19 +28,19 @@ export function GivenState({ state, words }: { state: State; words: PartitionWor
         <p class="pt-when">
           <small class="mono">{clockText(state.atMs, 'm:ss')}</small>
           <small>
-            {words.valuesOf} <b class="mono">{state.key}</b>
+            {t.valuesOf} <b class="mono">{state.key}</b>
           </small>
           <small>{`R ${state.read}, W ${state.write}`}</small>
           {state.isExample ? node !== null && <NotYours /> : <SeeIt atMs={state.atMs} />}
         </p>
         <div class="pt-copies">
           {side(state.far)}
-          {state.kind === 'healed' ? <span class="pt-seam" /> : <Rift heightPx={60} label={words.cut} />}
+          {state.kind === 'healed' ? <span class="pt-seam" /> : <Rift heightPx={60} label={t.cut} />}
           {side(state.near)}
         </div>
       </div>
       <p class="pt-told">
-        {words
+        {t
           .tell(state, own)
           .split('*')
           .map((part, at) => (at % 2 === 0 ? part : <b key={at}>{part}</b>))}
@@ -50,11 +50,11 @@ export function GivenState({ state, words }: { state: State; words: PartitionWor
 }
 
 /** Explains how to read the pictures, and why some rows of a student's worksheet are examples. */
-export function Legend({ given: { states }, words }: { given: Given; words: PartitionWords }) {
+export function Legend({ given: { states }, t }: { given: Given; t: PartitionText }) {
   const own = states.filter(({ isExample }) => !isExample).length
   return (
     <small class="pt-legend">
-      {words.legend} {own > 0 && own < states.length && words.tooFew(own)}
+      {t.legend} {own > 0 && own < states.length && t.tooFew(own)}
     </small>
   )
 }

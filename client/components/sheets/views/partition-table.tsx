@@ -1,6 +1,6 @@
 import './partition-table.css'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { PartitionWords } from '#shared/lesson/sheets/partition-table/en.ts'
+import type { PartitionText } from '#shared/lesson/sheets/partition-table/en.ts'
 import {
   EMPTY_ROW,
   HOW_CHARS_MAX,
@@ -35,25 +35,25 @@ function brokenOffIn(rows: readonly Row[]): number | null {
 interface AnswerProps {
   row: Row
   isHot: boolean
-  words: PartitionWords
+  t: PartitionText
   onMark: (mark: Row['mark']) => void
   onHow: (how: string) => void
   onOpen: () => void
 }
 
 /** The right half of a row. A finished, inactive row is shown as plain text. */
-function Answer({ row, isHot, words, onMark, onHow, onOpen }: AnswerProps) {
+function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
   if (!isHot && row.mark !== null && isDone(row))
     return (
       <div class="pt-answer is-done">
         <p>
           <b>
-            <Icon name={row.mark === 'safe' ? 'check' : 'again'} /> {words.marks[row.mark]}.
+            <Icon name={row.mark === 'safe' ? 'check' : 'again'} /> {t.marks[row.mark]}.
           </b>
           <bdi>{row.how}</bdi>
         </p>
         <button type="button" class="link" onClick={onOpen}>
-          {words.change}
+          {t.change}
         </button>
       </div>
     )
@@ -72,14 +72,14 @@ function Answer({ row, isHot, words, onMark, onHow, onOpen }: AnswerProps) {
             <span class="key-cap" aria-hidden="true">
               {row.mark === mark ? <Icon name="check" /> : isHot && at + 1}
             </span>
-            {words.marks[mark]}
+            {t.marks[mark]}
           </button>
         ))}
       </div>
       <TextField
-        label={words.how}
+        label={t.how}
         isLabelHidden
-        hint={words.howHint}
+        hint={t.howHint}
         value={row.how}
         charsMax={HOW_CHARS_MAX}
         rows={3}
@@ -92,7 +92,7 @@ function Answer({ row, isHot, words, onMark, onHow, onOpen }: AnswerProps) {
 /**
  * One row is active. The keys 1 and 2 answer it and focus its text field, and Enter moves to the next unfinished row.
  */
-function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, Answers, PartitionWords>) {
+function Form({ given, answers: { rows }, text, onChange }: FormProps<Given, Answers, PartitionText>) {
   const [brokenOff] = useState(() => brokenOffIn(rows))
   const [hot, setHot] = useState(brokenOff ?? rows.findIndex(row => !isDone(row)))
   /** The element to focus after the next render. */
@@ -127,7 +127,7 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
   }
   return (
     <div class="pt-table" ref={table}>
-      <Legend given={given} words={words} />
+      <Legend given={given} t={text} />
       {rows.map((row, at) => {
         const state = given.states[at]
         return (
@@ -135,7 +135,7 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
             key={at}
             class={at === hot ? 'pt-row is-hot' : isDone(row) ? 'pt-row' : 'pt-row is-open'}
             role="group"
-            aria-label={words.row(at + 1)}
+            aria-label={text.row(at + 1)}
             data-row={at}
             tabIndex={-1}
             onFocusIn={() => isDone(row) || setHot(at)}
@@ -145,8 +145,8 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
             {state === undefined ? (
               <div class="pt-state is-added">
                 <TextField
-                  label={words.state}
-                  hint={words.stateHint}
+                  label={text.state}
+                  hint={text.stateHint}
                   value={row.state}
                   charsMax={STATE_CHARS_MAX}
                   onInput={text => set(at, { state: text })}
@@ -159,16 +159,16 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
                     go(-1, '')
                   }}
                 >
-                  {words.remove}
+                  {text.remove}
                 </button>
               </div>
             ) : (
-              <GivenState state={state} words={words} />
+              <GivenState state={state} t={text} />
             )}
             <Answer
               row={row}
               isHot={at === hot}
-              words={words}
+              t={text}
               onMark={mark => markRow(at, mark)}
               onHow={how => {
                 keepInTab('typing-row', String(at))
@@ -188,7 +188,7 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
             go(rows.length, ' input')
           }}
         >
-          {words.add}
+          {text.add}
         </button>
       )}
     </div>
@@ -198,30 +198,30 @@ function Form({ given, answers: { rows }, words, onChange }: FormProps<Given, An
 function Paper({
   given,
   answers,
-  words,
+  text,
   isMarking,
-}: PaperProps<Given, Answers, PartitionWords> & { isMarking: boolean }) {
+}: PaperProps<Given, Answers, PartitionText> & { isMarking: boolean }) {
   return (
     <div>
-      <Legend given={given} words={words} />
+      <Legend given={given} t={text} />
       {answers.rows.map((row, at) => {
         const state = given.states[at]
         return (
           <div key={at} class="pt-line">
             <b class="pt-number">{at + 1}</b>
-            {state === undefined ? <Lines text={row.state} lines={3} /> : <GivenState state={state} words={words} />}
+            {state === undefined ? <Lines text={row.state} lines={3} /> : <GivenState state={state} t={text} />}
             <div>
               <div class="pt-ticks">
                 {MARKS.map(mark => (
                   <Tick key={mark} isTicked={row.mark === mark}>
-                    {words.marks[mark]}
+                    {text.marks[mark]}
                   </Tick>
                 ))}
               </div>
-              <Lines label={words.how} text={row.how} lines={4} />
+              <Lines label={text.how} text={row.how} lines={4} />
               {isMarking && state !== undefined && (
                 <small class="pt-model">
-                  <b>{words.modelTitle}</b> {words.model[state.kind]}
+                  <b>{text.modelTitle}</b> {text.model[state.kind]}
                 </small>
               )}
             </div>

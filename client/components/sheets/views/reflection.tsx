@@ -1,7 +1,7 @@
 import './reflection.css'
 import { useId } from 'preact/hooks'
 import { clockText } from '#shared/i18n/format.ts'
-import type { ReflectionWords } from '#shared/lesson/sheets/reflection/en.ts'
+import type { ReflectionText } from '#shared/lesson/sheets/reflection/en.ts'
 import { QUESTIONS, TEXT_CHARS_MAX } from '#shared/lesson/sheets/reflection/shape.ts'
 import type { Given } from '#shared/lesson/sheets/reflection/shape.ts'
 import { reflection } from '#shared/lesson/sheets/reflection/sheet.ts'
@@ -11,25 +11,25 @@ import { Halves, Lines, TextField, Tick } from '../parts/fields.tsx'
 import { SeeIt } from '../parts/origin.tsx'
 import { viewOf } from '../parts/view.ts'
 
-function Moment({ given: { atMs, what, node, was, heard }, words }: { given: Given; words: ReflectionWords }) {
+function Moment({ given: { atMs, what, node, was, heard }, t }: { given: Given; t: ReflectionText }) {
   return (
     <>
       <p>
-        <b>{words.moment}</b> <span class="mono quiet">{clockText(atMs, 'm:ss')}</span> <SeeIt atMs={atMs} />
+        <b>{t.moment}</b> <span class="mono quiet">{clockText(atMs, 'm:ss')}</span> <SeeIt atMs={atMs} />
       </p>
       {what.kind === 'left' ? (
-        <p>{words.left(what.at)}</p>
+        <p>{t.left(what.at)}</p>
       ) : (
         <p>
-          {words.violation} <b>{missionNow(what.mission)?.invariants[what.invariant]?.words ?? what.invariant}</b>
+          {t.violation} <b>{missionNow(what.mission)?.invariants[what.invariant]?.statement ?? what.invariant}</b>
         </p>
       )}
-      <p class="quiet">{words.was[was](node)}</p>
+      <p class="quiet">{t.was[was](node)}</p>
       <ul class="ws-heard">
         {heard.map(({ peer, agoMs }) => (
           <li key={peer}>
             <NodeGlyph letter={peer} label={peer} sizePx={48} />
-            <small>{words.ago(agoMs)}</small>
+            <small>{t.ago(agoMs)}</small>
           </li>
         ))}
       </ul>
@@ -38,12 +38,12 @@ function Moment({ given: { atMs, what, node, was, heard }, words }: { given: Giv
 }
 
 export const reflectionView = viewOf(reflection, {
-  Form: function Form({ given, answers, words, onChange }) {
+  Form: function Form({ given, answers, text, onChange }) {
     const group = useId()
     return (
-      <Halves given={<Moment given={given} words={words} />}>
+      <Halves given={<Moment given={given} t={text} />}>
         <fieldset class="ws-questions">
-          <legend>{words.question}</legend>
+          <legend>{text.question}</legend>
           {QUESTIONS.map((question, at) => (
             <label key={question}>
               <input
@@ -53,14 +53,14 @@ export const reflectionView = viewOf(reflection, {
                 onChange={() => onChange({ ...answers, question })}
               />
               <span>
-                {at + 1}. {words.questions[question]}
+                {at + 1}. {text.questions[question]}
               </span>
             </label>
           ))}
         </fieldset>
         <TextField
-          label={words.text}
-          hint={words.textHint}
+          label={text.text}
+          hint={text.textHint}
           value={answers.text}
           charsMax={TEXT_CHARS_MAX}
           rows={6}
@@ -69,13 +69,13 @@ export const reflectionView = viewOf(reflection, {
       </Halves>
     )
   },
-  Paper: ({ given, answers, words }) => (
-    <Halves given={<Moment given={given} words={words} />}>
+  Paper: ({ given, answers, text }) => (
+    <Halves given={<Moment given={given} t={text} />}>
       {QUESTIONS.map(
         (question, at) =>
           (answers.question ?? question) === question && (
             <Tick key={question} isTicked={answers.question === question}>
-              {at + 1}. {words.questions[question]}
+              {at + 1}. {text.questions[question]}
             </Tick>
           ),
       )}

@@ -25,7 +25,7 @@ import { positionOf } from '#shared/sim/model/shown/position.ts'
 import type { Position } from '#shared/sim/model/shown/position.ts'
 import { missionNow } from '../../../localized/missions.ts'
 
-const words = instructorTexts.debrief
+const t = instructorTexts.debrief
 const askTexts = directTexts.ask
 /** Maximum number of violations listed. The replay has all of them. */
 const VIOLATIONS_MAX = 60
@@ -52,8 +52,8 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
     <div class="host-debrief">
       <InstructorBar session={session} lobby={lobby} />
       <main>
-        <section class="debrief-main" aria-label={words.what}>
-          <h1>{words.round(lobby.round, session.mission()?.title ?? '')}</h1>
+        <section class="debrief-main" aria-label={t.what}>
+          <h1>{t.round(lobby.round, session.mission()?.title ?? '')}</h1>
           {played !== null && position !== undefined
             ? ids.length > 0 && <OfPosition mission={played} position={position} ids={ids} />
             : mission !== null && ids.length > 0 && <LazyProjectorCaption lobby={lobby} mission={mission} ids={ids} />}
@@ -68,8 +68,8 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
             </>
           )}
         </section>
-        <section class="debrief-ask" aria-label={words.questions}>
-          <h2>{words.ask}</h2>
+        <section class="debrief-ask" aria-label={t.questions}>
+          <h2>{t.ask}</h2>
           {question !== null && (
             <Button
               icon="people"
@@ -176,7 +176,7 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
   return (
     <>
       <h2>
-        {words.broken} <span class="quiet">{broken === 0 ? '' : texts.judge.feedOf(broken)}</span>
+        {t.broken} <span class="quiet">{broken === 0 ? '' : texts.judge.feedOf(broken)}</span>
       </h2>
       <div class="debrief-feed">
         {feed.length === 0 && (
@@ -196,7 +196,7 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
                 {item.prevention}{' '}
                 {id !== null && (
                   <a href={pathTo(`/replay/${id}#breach=${item.n}`)} target="_blank" rel="noreferrer">
-                    {words.watchIt}
+                    {t.watchIt}
                   </a>
                 )}
               </p>
@@ -237,8 +237,8 @@ function WatchThis({ session, replayOf, pars }: Kept) {
     found.why === 'breach'
       ? (session.mission()?.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
       : found.why === 'leaderless'
-        ? words.noLeader(secondsText(found.forMs, 'running'))
-        : words.offPar(found.overPar)
+        ? t.noLeader(secondsText(found.forMs, 'running'))
+        : t.offPar(found.overPar)
   return (
     <p class="debrief-show">
       <a
@@ -247,7 +247,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
         target="_blank"
         rel="noreferrer"
       >
-        <Icon name="play" /> <span>{words.show(cluster.name, clockText(atMs, 'm:ss'))}</span>
+        <Icon name="play" /> <span>{t.show(cluster.name, clockText(atMs, 'm:ss'))}</span>
       </a>{' '}
       {why}
     </p>
@@ -262,7 +262,7 @@ function MetricsTable({ session, replayOf, pars }: Kept) {
     <table class="debrief-figures">
       <thead>
         <tr>
-          {[words.cluster, words.earned, words.safety, ...(asked ? [words.inTime, words.p99] : [])].map(title => (
+          {[t.cluster, t.earned, t.safety, ...(asked ? [t.inTime, t.p99] : [])].map(title => (
             <th scope="col" key={title}>
               {title}
             </th>
@@ -273,8 +273,8 @@ function MetricsTable({ session, replayOf, pars }: Kept) {
               {objectiveText(metric) !== null && <small>{objectiveText(metric)}</small>}
             </th>
           ))}
-          <th scope="col">{words.replay}</th>
-          <th scope="col">{words.report}</th>
+          <th scope="col">{t.replay}</th>
+          <th scope="col">{t.report}</th>
         </tr>
       </thead>
       <tbody>
@@ -288,33 +288,33 @@ function MetricsTable({ session, replayOf, pars }: Kept) {
               <th scope="row">{cluster.name}</th>
               <td>
                 {earned.total}
-                {par !== undefined && <small title={words.parNote(par.low, par.high)}> {words.par(par.total)}</small>}
+                {par !== undefined && <small title={t.parNote(par.low, par.high)}> {t.par(par.total)}</small>}
                 {earned.total !== earned.right && <small class="debrief-sum">{sumText(earned)}</small>}
               </td>
               <td>{safetyText(score.safety)}</td>
               {asked && (
                 <>
-                  <td>{score.inTime === null ? words.none : `${score.inTime}%`}</td>
-                  <td>{score.p99Ms === null ? words.none : secondsText(score.p99Ms, 'tenths')}</td>
+                  <td>{score.inTime === null ? t.none : `${score.inTime}%`}</td>
+                  <td>{score.p99Ms === null ? t.none : secondsText(score.p99Ms, 'tenths')}</td>
                 </>
               )}
               {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
                 <td key={metric.id}>
-                  {formatMetric(metric, words.none)}{' '}
+                  {formatMetric(metric, t.none)}{' '}
                   <Verdict objective={metric.objective} value={metric.value} missedOnly />
                 </td>
               ))}
               <td>
                 {id === null ? (
-                  <span class="quiet">{words.kept}</span>
+                  <span class="quiet">{t.kept}</span>
                 ) : (
                   <a
                     href={pathTo(`/replay/${id}`)}
                     target="_blank"
                     rel="noreferrer"
-                    aria-label={words.watchOf(cluster.name)}
+                    aria-label={t.watchOf(cluster.name)}
                   >
-                    {words.watch}
+                    {t.watch}
                   </a>
                 )}
               </td>
@@ -324,9 +324,9 @@ function MetricsTable({ session, replayOf, pars }: Kept) {
                     href={pathTo(`/report/${id}`)}
                     target="_blank"
                     rel="noreferrer"
-                    aria-label={words.reportOf(cluster.name)}
+                    aria-label={t.reportOf(cluster.name)}
                   >
-                    {words.report}
+                    {t.report}
                   </a>
                 )}
               </td>

@@ -42,8 +42,8 @@ export function EndSheet({ session }: { session: Session }) {
     session.sheet.value = null
   }
   return (
-    <Sheet title={texts.bar.close} closeWords={directTexts.close} onClose={stay}>
-      <p>{texts.bar.closeWords}</p>
+    <Sheet title={texts.bar.close} closeLabel={directTexts.close} onClose={stay}>
+      <p>{texts.bar.closeDescription}</p>
       <div class="host-row">
         <Button
           kind="primary"

@@ -9,7 +9,7 @@ import type { Session } from '../state/session.ts'
 import { SessionKey } from '../session/strip.tsx'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { planRuns } from '../faults/plans.ts'
-import { planWords, Setup } from '../setup/setup.tsx'
+import { describeFaultPlan, Setup } from '../setup/setup.tsx'
 import { switchTheme, theme } from '../state/theme.ts'
 import { rulesAt } from '#shared/missions/said-at.ts'
 import { texts } from '../../../texts/host.ts'
@@ -127,7 +127,7 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
             >
               {texts.setup.brief}
             </Button>
-            <p class="quiet">{texts.setup.briefWords}</p>
+            <p class="quiet">{texts.setup.briefDescription}</p>
           </section>
         )}
       </main>
@@ -179,7 +179,7 @@ function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
       >
         {texts.setup.start}
       </Button>
-      <p class="quiet">{planWords(session, lobby)}</p>
+      <p class="quiet">{describeFaultPlan(session, lobby)}</p>
     </section>
   )
 }

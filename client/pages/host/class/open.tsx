@@ -39,7 +39,7 @@ export function OpenClass() {
       <FogPanel>
         <main class="host-card">
           <h1>{texts.open.title}</h1>
-          <p class="quiet">{texts.open.words}</p>
+          <p class="quiet">{texts.open.description}</p>
           <form
             onSubmit={event => {
               event.preventDefault()
@@ -103,7 +103,7 @@ export function NoSecret({ code }: { code: string }) {
         <main class="host-card">
           <h1>{texts.noSecret.title}</h1>
           <p>
-            {classWord} <b class="mono">{shown}</b>. {texts.noSecret.words}
+            {classWord} <b class="mono">{shown}</b>. {texts.noSecret.description}
           </p>
           <form
             onSubmit={event => {

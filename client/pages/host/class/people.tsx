@@ -8,7 +8,7 @@ import { texts } from '../../../texts/direct.ts'
 import { RemoveAlike } from './roster.tsx'
 import type { Session } from '../state/session.ts'
 
-const words = texts.people
+const t = texts.people
 type Seat = LobbyView['clusters'][number]['seats'][number]
 interface Seated {
   seat: Seat
@@ -36,8 +36,8 @@ export function PeopleSheet({
     session.idle.value.some(each => each.cluster === cluster && each.seat === seat)
   return (
     <Sheet
-      title={one === undefined ? words.title : one.seat.name}
-      closeWords={texts.close}
+      title={one === undefined ? t.title : one.seat.name}
+      closeLabel={texts.close}
       onClose={() => {
         session.sheet.value = null
       }}
@@ -46,42 +46,38 @@ export function PeopleSheet({
         <Student key={one.seat.student} session={session} lobby={lobby} one={one} onBack={() => setChosen(null)} />
       ) : (
         <>
-          <Message session={session} student={null} label={words.all} />
+          <Message session={session} student={null} label={t.all} />
           <div class="people-choice">
             <span>
-              <b>{words.standIn.label}</b> <small>{words.standIn.words}</small>
+              <b>{t.standIn.label}</b> <small>{t.standIn.description}</small>
             </span>
             <Segmented
-              label={words.standIn.label}
+              label={t.standIn.label}
               value={String(lobby.standInAfterS)}
               onChange={seconds => {
                 void session.command({ kind: 'stand-in', afterS: Number(seconds) })
               }}
-              options={STAND_IN_S.map(seconds => ({ value: String(seconds), label: words.standIn.after(seconds) }))}
+              options={STAND_IN_S.map(seconds => ({ value: String(seconds), label: t.standIn.after(seconds) }))}
             />
           </div>
           <div class="people-choice">
             <span>
-              <b>{words.sharedLaptops.label}</b> <small>{words.sharedLaptops.words}</small>
+              <b>{t.sharedLaptops.label}</b> <small>{t.sharedLaptops.description}</small>
             </span>
             <Segmented
-              label={words.sharedLaptops.label}
+              label={t.sharedLaptops.label}
               value={lobby.sharedLaptops ? 'yes' : 'no'}
               onChange={value => {
                 void session.command({ kind: 'shared-laptops', allowed: value === 'yes' })
               }}
-              options={(['no', 'yes'] as const).map(value => ({ value, label: words.sharedLaptops[value] }))}
+              options={(['no', 'yes'] as const).map(value => ({ value, label: t.sharedLaptops[value] }))}
             />
           </div>
           <label>
-            <span>{words.filter}</span>
+            <span>{t.filter}</span>
             <input class="field" type="search" value={filter} onInput={event => setFilter(event.currentTarget.value)} />
           </label>
-          {students.length === 0 ? (
-            <p class="quiet">{words.empty}</p>
-          ) : (
-            found.length === 0 && <p class="quiet">{words.none}</p>
-          )}
+          {students.length === 0 ? <p class="quiet">{t.empty}</p> : found.length === 0 && <p class="quiet">{t.none}</p>}
           <ul class="people">
             {found.map(({ seat, cluster, at }) => (
               <li key={seat.student}>
@@ -94,8 +90,7 @@ export function PeopleSheet({
                   />
                   <b>{seat.name}</b>
                   <small>
-                    {lobby.clusters[cluster]?.name},{' '}
-                    {isIdle(cluster, at) ? <strong>{words.idle}</strong> : stateOf(seat)}
+                    {lobby.clusters[cluster]?.name}, {isIdle(cluster, at) ? <strong>{t.idle}</strong> : stateOf(seat)}
                   </small>
                 </button>
               </li>
@@ -107,7 +102,7 @@ export function PeopleSheet({
   )
 }
 
-const stateOf = (seat: Seat): string => (!seat.here ? words.away : seat.playedBy === 'bot' ? words.bot : words.here)
+const stateOf = (seat: Seat): string => (!seat.here ? t.away : seat.playedBy === 'bot' ? t.bot : t.here)
 
 function Student({
   session,
@@ -130,7 +125,7 @@ function Student({
   const places = lobby.clusters.flatMap(({ name: title, seats }, index) =>
     seats.map((other, place) => ({
       value: `${index}.${place}`,
-      label: words.moveTo(title, other.node, other.name === '' || other.student === seat.student ? null : other.name),
+      label: t.moveTo(title, other.node, other.name === '' || other.student === seat.student ? null : other.name),
     })),
   )
   const remove = async (): Promise<void> => {
@@ -140,12 +135,12 @@ function Student({
   return (
     <div class="person" ref={back}>
       <Button kind="quiet" icon="left" onClick={onBack}>
-        {words.back}
+        {t.back}
       </Button>
       <p class="quiet">
         {lobby.clusters[cluster]?.name} {seat.node}, {stateOf(seat)}
       </p>
-      <Message session={session} student={seat.student} label={words.tell(seat.name)} />
+      <Message session={session} student={seat.student} label={t.tell(seat.name)} />
       <form
         class="person-line"
         onSubmit={event => {
@@ -154,7 +149,7 @@ function Student({
         }}
       >
         <label>
-          <span>{words.name(seat.name)}</span>
+          <span>{t.name(seat.name)}</span>
           <input
             class="field"
             value={name}
@@ -162,12 +157,12 @@ function Student({
             onInput={event => setName(event.currentTarget.value)}
           />
         </label>
-        <Button type="submit" refusal={name.trim() === '' ? words.needsName : null}>
-          {words.rename}
+        <Button type="submit" refusal={name.trim() === '' ? t.needsName : null}>
+          {t.rename}
         </Button>
       </form>
       <label>
-        <span>{words.move}</span>
+        <span>{t.move}</span>
         <select
           class="field"
           value={`${cluster}.${at}`}
@@ -191,7 +186,7 @@ function Student({
               void session.command({ kind: 'bot', student: seat.student, on: seat.playedBy === 'student' })
             }}
           >
-            {seat.playedBy === 'student' ? words.letBot : words.giveBack}
+            {seat.playedBy === 'student' ? t.letBot : t.giveBack}
           </Button>
         )}
         <Button
@@ -200,11 +195,11 @@ function Student({
             void remove()
           }}
         >
-          {sure ? words.reallyRemove(seat.name) : words.remove}
+          {sure ? t.reallyRemove(seat.name) : t.remove}
         </Button>
         {sure && <RemoveAlike session={session} student={seat.student} onDone={onBack} />}
       </div>
-      {sure && <small role="alert">{words.workGoes}</small>}
+      {sure && <small role="alert">{t.workGoes}</small>}
     </div>
   )
 }
@@ -239,8 +234,8 @@ function Message({ session, student, label }: { session: Session; student: strin
           }}
         />
       </label>
-      <Button type="submit">{words.send}</Button>
-      <span role="status">{sent ? words.sent : ''}</span>
+      <Button type="submit">{t.send}</Button>
+      <span role="status">{sent ? t.sent : ''}</span>
     </form>
   )
 }

@@ -7,7 +7,7 @@ import { texts } from '../../../texts/host.ts'
 import type { Session } from '../state/session.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 
-const words = directTexts.people
+const t = directTexts.people
 /** Cluster count above which the roster uses the compact layout. */
 const clustersWide = 6
 
@@ -106,7 +106,7 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
       }}
     >
       <label class="sr-only" for="roster-name">
-        {words.name(seat.name)}
+        {t.name(seat.name)}
       </label>
       <input
         id="roster-name"
@@ -116,21 +116,21 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
         autoFocus
         onInput={event => setName(event.currentTarget.value)}
       />
-      <Button type="submit" refusal={name.trim() === '' ? words.needsName : null}>
-        {words.rename}
+      <Button type="submit" refusal={name.trim() === '' ? t.needsName : null}>
+        {t.rename}
       </Button>
       <Button
         onClick={() => {
           void remove()
         }}
       >
-        {sure ? words.reallyRemove(seat.name) : words.remove}
+        {sure ? t.reallyRemove(seat.name) : t.remove}
       </Button>
       {sure && <RemoveAlike session={session} student={seat.student} onDone={onDone} />}
       <Button kind="quiet" icon="cross" label={directTexts.close} onClick={onDone}>
         {''}
       </Button>
-      {sure && <small role="alert">{words.workGoes}</small>}
+      {sure && <small role="alert">{t.workGoes}</small>}
     </form>
   )
 }
@@ -152,12 +152,12 @@ export function RemoveAlike({ session, student, onDone }: { session: Session; st
   }
   return (
     <Button
-      title={words.removeAlikeNote}
+      title={t.removeAlikeNote}
       onClick={() => {
         void press()
       }}
     >
-      {counted === null ? words.removeAlike : words.reallyRemoveAlike(counted.names, counted.here)}
+      {counted === null ? t.removeAlike : t.reallyRemoveAlike(counted.names, counted.here)}
     </Button>
   )
 }

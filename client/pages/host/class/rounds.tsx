@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { stopOf, wordsOf } from '../../../localized/course.ts'
+import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
 import { Sheet } from '../../../components/index.ts'
 import { RoundList } from '../../../components/class/round-list.tsx'
 import { texts as directTexts } from '../../../texts/direct.ts'
@@ -9,7 +9,7 @@ import type { Session } from '../state/session.ts'
 
 function missionTitle(id: string): string | undefined {
   const stop = stopOf(id)
-  return stop === undefined ? undefined : wordsOf(stop).question
+  return stop === undefined ? undefined : getCourseEntryText(stop).question
 }
 
 /**
@@ -37,7 +37,7 @@ export function RoundsSheet({ session }: { session: Session }) {
   return (
     <Sheet
       title={texts.bar.roundsTitle}
-      closeWords={directTexts.close}
+      closeLabel={directTexts.close}
       onClose={() => {
         session.sheet.value = null
       }}

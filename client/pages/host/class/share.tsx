@@ -6,7 +6,7 @@ import { texts } from '../../../texts/direct.ts'
 import type { Session } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
-const words = texts.share
+const t = texts.share
 
 /** Shows the links of a class: for students, the projector, a co-instructor, and the instructor's own second device. */
 export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyView }) {
@@ -16,41 +16,41 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
   const origin = ownAddress()
   return (
     <Sheet
-      title={words.title}
-      closeWords={texts.close}
+      title={t.title}
+      closeLabel={texts.close}
       onClose={() => {
         session.sheet.value = null
       }}
     >
       <div class="share-row">
-        <CopyLink label={words.join} url={joinUrl(code)} />
-        <QrCode text={joinUrl(code)} sizePx={92} label={words.join} />
+        <CopyLink label={t.join} url={joinUrl(code)} />
+        <QrCode text={joinUrl(code)} sizePx={92} label={t.join} />
       </div>
       {keys === null ? (
-        <p class="quiet">{words.onlyInstructor}</p>
+        <p class="quiet">{t.onlyInstructor}</p>
       ) : (
         <>
-          <CopyLink label={words.projector} url={`${origin}/wall#${code}.${keys.projector}`}>
+          <CopyLink label={t.projector} url={`${origin}/wall#${code}.${keys.projector}`}>
             <a
               class="button button-plain"
               href={pathTo(`/wall#${code}.${keys.projector}`)}
               target="_blank"
               rel="noreferrer"
             >
-              <span>{words.openProjector}</span>
+              <span>{t.openProjector}</span>
             </a>
           </CopyLink>
-          <CopyLink label={words.co} url={`${origin}/host#${code}.${keys.co}`} />
+          <CopyLink label={t.co} url={`${origin}/host#${code}.${keys.co}`} />
           {own ? (
             <div class="share-row">
-              <CopyLink label={words.own} url={`${origin}/host#${code}.${session.secret}`} />
-              <QrCode text={`${origin}/host#${code}.${session.secret}`} sizePx={92} label={words.own} />
+              <CopyLink label={t.own} url={`${origin}/host#${code}.${session.secret}`} />
+              <QrCode text={`${origin}/host#${code}.${session.secret}`} sizePx={92} label={t.own} />
             </div>
           ) : (
             <p class="share-own">
-              <b>{words.own}</b> <span class="quiet">{words.ownNote}</span>{' '}
+              <b>{t.own}</b> <span class="quiet">{t.ownNote}</span>{' '}
               <Button kind="quiet" icon="eye" onClick={() => setOwn(true)}>
-                {words.showOwn}
+                {t.showOwn}
               </Button>
             </p>
           )}
@@ -58,7 +58,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
       )}
       <div class="share-scores">
         <span>
-          <b>{texts.scores.label}</b> <small>{texts.scores.words}</small>
+          <b>{texts.scores.label}</b> <small>{texts.scores.description}</small>
         </span>
         <Segmented
           label={texts.scores.label}
@@ -73,7 +73,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
         />
       </div>
       <p class="quiet" role="status">
-        {words.pages(session.instructorCount.value)}
+        {t.pages(session.instructorCount.value)}
       </p>
     </Sheet>
   )

@@ -63,7 +63,7 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
                   severity={texts.severities[item.severity]}
                   time={`${item.clusterName} ${clockText(item.atMs)}`}
                   sentence={item.sentence}
-                  {...(facts === 0 ? {} : { witnessWords: texts.witness(facts), onWitness: () => open(item) })}
+                  {...(facts === 0 ? {} : { witnessLabel: texts.witness(facts), onWitness: () => open(item) })}
                 />
               </div>
             )
@@ -110,10 +110,10 @@ function Lamps({ session, cluster }: { session: Session; cluster: ClusterSeen })
 function LampRow({ lamp, note }: { lamp: LampSeen; note: string }) {
   return (
     <details class="lamp-row">
-      <summary title={lamp.words}>
+      <summary title={lamp.description}>
         <Lamp state={lamp.standing.state} invariant={lamp.invariant} note={note} />
       </summary>
-      <p>{lamp.words}</p>
+      <p>{lamp.description}</p>
     </details>
   )
 }

@@ -9,12 +9,12 @@ import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { play } from '../../../sound/index.ts'
 import type { Spot, StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/cockpit.ts'
-import { inOwnWords } from '../../../texts/said.ts'
+import { translateServerText } from '../../../texts/said.ts'
 import { aim, startFault } from '../faults/fault-commands.ts'
 import { CaughtBar } from '../faults/caught-bar.tsx'
 import type { Caught } from '../faults/caught-bar.tsx'
 import { CutBar } from '../faults/cut-bar.tsx'
-import { idleWords } from './clusters/attention.tsx'
+import { describeIdleSeat } from './clusters/attention.tsx'
 import { NodeMenu } from './node-menu.tsx'
 import type { MenuAt } from './node-menu.tsx'
 import { clockOf, knownTo, lookEveryMs, seeAs, seeing, seenScene } from '../state/see-as.ts'
@@ -112,10 +112,10 @@ export function StageBox(props: StageBoxProps) {
           ) : (
             <b class="stage-eyes" role="status">
               {knownTo(eyes) === null ? texts.eyes.waiting(eyes.node) : texts.eyes.seen(eyes.node)}
-              <small>{texts.eyes.words(eyes.node)}</small>
+              <small>{texts.eyes.description(eyes.node)}</small>
             </b>
           )}
-          {lobby.paused && <b>{lobby.whyPaused === '' ? texts.stage.paused : inOwnWords(lobby.whyPaused)}</b>}
+          {lobby.paused && <b>{lobby.whyPaused === '' ? texts.stage.paused : translateServerText(lobby.whyPaused)}</b>}
         </div>
         <div class="stage-right">
           <Button
@@ -170,10 +170,10 @@ export function StageBox(props: StageBoxProps) {
 }
 
 /** More partition labels than this would cover the nodes. The fault list still describes them all. */
-const CUTS_WORDED_MAX = 2
+const LABELLED_PARTITIONS_MAX = 2
 
 const uncrowded = (scene: StageScene): StageScene =>
-  scene.cuts.filter(({ label }) => label !== '').length > CUTS_WORDED_MAX
+  scene.cuts.filter(({ label }) => label !== '').length > LABELLED_PARTITIONS_MAX
     ? { ...scene, cuts: scene.cuts.map(cut => ({ ...cut, label: '', sublabel: '' })) }
     : scene
 
@@ -256,7 +256,7 @@ function lookAt(
     students: seat => seats[seat]?.playedBy === 'student',
     idle: seat => {
       const one = idle.find(each => each.seat === seat)
-      return one === undefined ? null : idleWords(one)
+      return one === undefined ? null : describeIdleSeat(one)
     },
     acted: seat =>
       seats[seat]?.playedBy === 'student' || idle.some(one => one.seat === seat)

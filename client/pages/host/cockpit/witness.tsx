@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { factWords } from '../../../localized/fact-words.ts'
+import { describeFact } from '../../../localized/fact-words.ts'
 import { Button, Icon } from '../../../components/index.ts'
 import type { FeedItem } from '../../../model/cluster/cockpit.ts'
 import { placeOf } from '../../../model/replay/fact-place.ts'
@@ -76,7 +76,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
                   ) : (
                     <>
                       <time class="mono">{clockText(fact.atMs)}</time>
-                      <span>{factWords(fact, mission, violation?.kind === 'breached' ? violation : undefined)}</span>
+                      <span>{describeFact(fact, mission, violation?.kind === 'breached' ? violation : undefined)}</span>
                     </>
                   )}
                 </button>

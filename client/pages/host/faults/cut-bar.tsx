@@ -41,8 +41,8 @@ export function CutBar({ cluster, clusters, byKeyboard, drawn, onCut }: CutBarPr
         {drawn !== null
           ? texts.parts(drawn.join(' '), cluster.nodes.filter(node => !drawn.includes(node)).join(' '))
           : everywhere.value && clusters > 1
-            ? texts.wordsAll
-            : texts.words}
+            ? texts.descriptionAll
+            : texts.description}
       </p>
       <div class="cut-side">
         <span id="cut-side">{texts.byKey}</span>

@@ -83,7 +83,7 @@ export async function startFault(session: Session, type: string, params: Json): 
  * Starts a fault whose parameters may contain node selectors, such as the leader. Selectors are resolved separately for
  * each cluster.
  */
-export async function startWords(
+export async function startFaultWithSelectors(
   session: Session,
   type: string,
   values: { readonly [name: string]: Json | FormValue },

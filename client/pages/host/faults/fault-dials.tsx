@@ -8,7 +8,16 @@ import { previewOf, refusalOf, touchedBy } from '../../../model/faults/preview.t
 import type { Preview } from '../../../model/faults/preview.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '../../../texts/cockpit.ts'
-import { aim, durationOf, everywhere, fillIn, formOf, resolvedFor, setDuration, startWords } from './fault-commands.ts'
+import {
+  aim,
+  durationOf,
+  everywhere,
+  fillIn,
+  formOf,
+  resolvedFor,
+  setDuration,
+  startFaultWithSelectors,
+} from './fault-commands.ts'
 import { FormField } from '../../../components/fault-fields.tsx'
 import { followTime } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
@@ -76,7 +85,7 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
       onDone(byKeyboard)
       return
     }
-    if (await startWords(session, type, chosen, ms)) onDone(byKeyboard)
+    if (await startFaultWithSelectors(session, type, chosen, ms)) onDone(byKeyboard)
   }
   return (
     <form

@@ -1,8 +1,8 @@
 import { Button, FaultChip } from '../../../components/index.ts'
-import { measuredWords, nowWords } from '../../../model/cluster/fault-effects.ts'
+import { describeFaultStats, describeFaultState } from '../../../model/cluster/fault-effects.ts'
 import { offsetText } from '../../../model/cluster/figure-words.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { wordsOf } from '../../../model/faults/form.ts'
+import { summarizeParams } from '../../../model/faults/form.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '../../../texts/cockpit.ts'
 import { everywhere, faults } from './fault-commands.ts'
@@ -58,9 +58,9 @@ export function ActiveFaults({ session }: { session: Session }) {
               icon={faultIcon(fault.type)}
               title={type?.title ?? fault.type}
               detail={[
-                type === undefined ? null : wordsOf(type, fault.params, chosen.cluster.nodes),
-                nowWords(fault, chosen.atMs, chosen.cluster.above.bentMs),
-                measuredWords(fault, chosen.cluster.above.measured(fault)),
+                type === undefined ? null : summarizeParams(type, fault.params, chosen.cluster.nodes),
+                describeFaultState(fault, chosen.atMs, chosen.cluster.above.bentMs),
+                describeFaultStats(fault, chosen.cluster.above.measured(fault)),
               ]
                 .filter(part => part !== null && part !== '')
                 .join('; ')}

@@ -8,7 +8,7 @@ import { canUndo, chosenStep, comingIn, forgetUndo, moveStep, removeStep, undoPl
 import type { Session } from '../state/session.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
-const words = texts.plans.edit
+const t = texts.plans.edit
 
 /** Toolbar that moves or removes the selected step of the fault plan, and undoes changes. */
 export function PlanBar({
@@ -32,16 +32,16 @@ export function PlanBar({
     keepFocus(place ?? 0)
   }
   return (
-    <div class="script-loaded plan-bar" role="group" aria-label={words.label}>
+    <div class="script-loaded plan-bar" role="group" aria-label={t.label}>
       <p role="status">
         {one === undefined || place === null ? (
-          words.changed
+          t.changed
         ) : (
           <>
             <b>
-              {words.at(one.step.do === 'halt' ? texts.plans.halt : nameOf(one.step.type), clockText(one.atMs, 'm:ss'))}
+              {t.at(one.step.do === 'halt' ? texts.plans.halt : nameOf(one.step.type), clockText(one.atMs, 'm:ss'))}
             </b>{' '}
-            <span class="quiet">{words.words}</span>
+            <span class="quiet">{t.description}</span>
           </>
         )}
       </p>
@@ -49,7 +49,7 @@ export function PlanBar({
         <>
           <Button
             icon="left"
-            label={words.earlier}
+            label={t.earlier}
             onClick={() => {
               chosenStep.value = moveStep(session, lobby, cluster, place, -MOVE_FAR_MS)
             }}
@@ -58,7 +58,7 @@ export function PlanBar({
           </Button>
           <Button
             icon="right"
-            label={words.later}
+            label={t.later}
             onClick={() => {
               chosenStep.value = moveStep(session, lobby, cluster, place, MOVE_FAR_MS)
             }}
@@ -71,7 +71,7 @@ export function PlanBar({
               keepFocus(place)
             }}
           >
-            {words.remove}
+            {t.remove}
           </Button>
         </>
       )}
@@ -83,7 +83,7 @@ export function PlanBar({
             keepFocus(0)
           }}
         >
-          {words.undo}
+          {t.undo}
         </Button>
       )}
       <Button kind="quiet" icon="cross" label={common.close} onClick={close}>

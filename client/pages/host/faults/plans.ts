@@ -6,7 +6,7 @@ import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { fileName } from '../../../model/faults/plan-script.ts'
 import { texts } from '../../../texts/host.ts'
-import { planErrorWords } from '../../../localized/plan-errors.ts'
+import { describePlanError } from '../../../localized/plan-errors.ts'
 import { planInFragment } from '../../../link/storage/plan-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { showAddress } from '../../../link/page/history-entry.ts'
@@ -46,7 +46,7 @@ export async function takePlan(): Promise<void> {
   showAddress(`${location.pathname}${location.search}`)
   loaded.value = found.ok
     ? { plan: found.plan, error: null }
-    : { plan: null, error: found.error === null ? texts.plans.brokenLink : planErrorWords(found.error) }
+    : { plan: null, error: found.error === null ? texts.plans.brokenLink : describePlanError(found.error) }
 }
 
 const monkeyTitle = (seed: number | null): string => texts.plans.monkeyTitle(seed ?? 0)
@@ -76,7 +76,7 @@ export async function readFile(file: File, use: PlanUse): Promise<Loaded> {
   const read = (await planChecks()).readPlan(text, use)
   return read.ok
     ? { plan: read.plan, error: null }
-    : { plan: null, error: `${file.name}: ${planErrorWords(read.error)}` }
+    : { plan: null, error: `${file.name}: ${describePlanError(read.error)}` }
 }
 
 export function download(plan: ChaosPlan): void {

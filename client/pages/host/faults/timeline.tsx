@@ -6,11 +6,11 @@ import type { BandEdit } from '../../../components/timeline/timeline-band.tsx'
 import type { TimelineBand } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { wordsOf } from '../../../model/faults/form.ts'
+import { summarizeParams } from '../../../model/faults/form.ts'
 import { lengthMs, scriptOf } from '../../../model/faults/plan-script.ts'
 import { faultName } from '../../../model/faults/groups.ts'
 import { texts } from '../../../texts/host.ts'
-import { planErrorWords } from '../../../localized/plan-errors.ts'
+import { describePlanError } from '../../../localized/plan-errors.ts'
 import { everywhere, faults } from './fault-commands.ts'
 import { download, loaded, planChecks, readFile } from './plans.ts'
 import { followFacts, followTime } from '../state/session.ts'
@@ -67,7 +67,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
     }
     const wrong = (await planChecks()).wrongPlan(plan)
     if (wrong === null) download(plan)
-    else loaded.value = { plan: null, error: planErrorWords(wrong) }
+    else loaded.value = { plan: null, error: describePlanError(wrong) }
   }
   const load = async (chosen: File): Promise<void> => {
     loaded.value = await readFile(chosen, { ...(mission === null ? {} : { mission }), nodes: cluster.nodes.length })
@@ -127,7 +127,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
           {texts.plans.save}
         </Button>
         <FilePick
-          words={texts.plans.load}
+          label={texts.plans.load}
           kind="button"
           icon="open"
           accept=".json,application/json"
@@ -220,8 +220,8 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
         })).slice(1, -1)}
       />
       {link !== null && (
-        <Sheet title={texts.plans.linkLong} closeWords={common.close} onClose={() => setLink(null)}>
-          <CopyLink label={texts.plans.linkWords} url={link} />
+        <Sheet title={texts.plans.linkLong} closeLabel={common.close} onClose={() => setLink(null)}>
+          <CopyLink label={texts.plans.linkDescription} url={link} />
         </Sheet>
       )}
     </section>
@@ -239,7 +239,7 @@ function ranBands(cluster: ClusterSeen, nowMs: number, endMs: number): TimelineB
       const type = faults[fault.type]
       return {
         key: `${fault.fact}`,
-        label: [shortName(fault.type), type === undefined ? '' : wordsOf(type, fault.params, cluster.nodes)]
+        label: [shortName(fault.type), type === undefined ? '' : summarizeParams(type, fault.params, cluster.nodes)]
           .join(' ')
           .trim(),
         fromMs: fault.startedMs,

@@ -49,7 +49,7 @@ export function runbookNow(session: Session, lobby: LobbyView, cluster = selecte
   }
 }
 
-const alreadyWords = ({ how, atMs, when }: Already): string =>
+const describeCause = ({ how, atMs, when }: Already): string =>
   texts.already[how](when === undefined ? clockText(atMs, 'm:ss') : waitsFor(when))
 
 /**
@@ -85,7 +85,7 @@ export function Runbook({
       </h2>
       {entry !== null && (
         <p class="quiet">
-          {entry.say} {done !== null && <b>{alreadyWords(done)}</b>}
+          {entry.say} {done !== null && <b>{describeCause(done)}</b>}
         </p>
       )}
       {entry?.ask !== undefined && <p class="runbook-ask">{entry.ask}</p>}
@@ -100,7 +100,7 @@ export function Runbook({
       </Button>
       {next !== null && (
         <p class="runbook-next quiet">
-          {texts.next(firstSentence(next.entry.say))} {coming !== null && alreadyWords(coming)}
+          {texts.next(firstSentence(next.entry.say))} {coming !== null && describeCause(coming)}
         </p>
       )}
     </div>
@@ -130,7 +130,7 @@ export function RunbookList({ session }: { session: Session }) {
                 <div>
                   <p>
                     {entry.say}{' '}
-                    {by !== null && <b>{by.atMs === entry.atMs ? texts.already.itself : alreadyWords(by)}</b>}
+                    {by !== null && <b>{by.atMs === entry.atMs ? texts.already.itself : describeCause(by)}</b>}
                   </p>
                   {entry.ask !== undefined && <p class="quiet">{entry.ask}</p>}
                 </div>

@@ -6,7 +6,7 @@ import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '../../../texts/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { backMove, nextMove, skipVoteMove } from './lead.ts'
-import { cueName, planNameAndLength, wordsNow } from './names.ts'
+import { cueName, planNameAndLength, currentGuidance } from './names.ts'
 import { SessionStrip, WhenLate } from './strip.tsx'
 import type { Led } from './strip.tsx'
 
@@ -25,28 +25,28 @@ export function SessionDock({ session, lobby, hasGuide }: InRound & { hasGuide: 
         {running !== null && <WhenLate session={session} lobby={lobby} running={running} />}
         {back !== null && (
           <Button kind="quiet" icon="left" onClick={back.run}>
-            {back.words}
+            {back.label}
           </Button>
         )}
         {skip !== null && (
           <Button kind="quiet" onClick={skip.run}>
-            {skip.words}
+            {skip.label}
           </Button>
         )}
-        <NextKey words={next.words} onClick={next.run} />
+        <NextKey label={next.label} onClick={next.run} />
       </div>
     </footer>
   )
 }
 
-function NextKey({ words, onClick }: { words: string; onClick(): void }) {
+function NextKey({ label, onClick }: { label: string; onClick(): void }) {
   return (
     <button type="button" class="key key-hot session-next" aria-keyshortcuts="Space" onClick={onClick}>
       <span class="key-cap" aria-hidden="true">
         {texts.next.key}
       </span>
       <span class="key-words">
-        <small>{texts.next.label}</small> <b>{words}</b>
+        <small>{texts.next.label}</small> <b>{label}</b>
       </span>
     </button>
   )
@@ -71,7 +71,7 @@ export function Guide({ session, running }: Led) {
   const { plan, at } = running
   const cue = cueAt(plan, at)
   if (cue === undefined) return null
-  const { students, say } = wordsNow(running)
+  const { students, say } = currentGuidance(running)
   return (
     <dl class="session-guide">
       <div class="session-wall">
@@ -100,7 +100,7 @@ export function Guide({ session, running }: Led) {
 export function RoundGuide({ session }: { session: Session }) {
   const running = session.running.value
   if (running === null) return null
-  const { say } = wordsNow(running)
+  const { say } = currentGuidance(running)
   const [next] = placesFrom(running, running.at, 1)
   const cue = next && cueAt(running.plan, next)
   return (
@@ -118,9 +118,9 @@ export function RoundGuide({ session }: { session: Session }) {
 /** Links to the page that the current cue needs: the lab, or the replay of the cluster with the worst violation. */
 function OtherPages({ session, running: { plan, at } }: { session: Session; running: RunningSession }) {
   const kind = cueAt(plan, at)?.kind
-  const link = (path: string, words: string) => (
+  const link = (path: string, label: string) => (
     <a class="link" href={pathTo(path)} target="_blank" rel="noopener">
-      {words}
+      {label}
     </a>
   )
   if (kind === 'lab') return link('/lab', texts.presenter.openLab)

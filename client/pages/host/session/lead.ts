@@ -16,7 +16,7 @@ import { cardToVoteOn } from './votes.ts'
 
 /** A navigation action and the label of its button. */
 export interface Move {
-  words: string
+  label: string
   run(): void
 }
 
@@ -34,8 +34,8 @@ export function switchScreen(): void {
   change?.catch(() => undefined)
 }
 
-const commanding = (session: Session, words: string, command: InstructorCommand): Move => ({
-  words,
+const commanding = (session: Session, label: string, command: InstructorCommand): Move => ({
+  label,
   run: () => void session.command(command),
 })
 
@@ -67,7 +67,7 @@ export function nextMove({ session, lobby }: InRound): Move | null {
   // Imported on demand to keep the cards out of the initial bundle.
   if (card !== null)
     return {
-      words: texts.presenter.ask,
+      label: texts.presenter.ask,
       run: () => void import('./card-question.ts').then(({ askCard }) => askCard(session, card)),
     }
   if (cueAt(plan, at)?.kind === 'round' && !wasPlayed(running, at))
@@ -82,7 +82,7 @@ export function skipVoteMove(props: InRound): Move | null {
   const running = props.session.running.value
   return running === null || cardToVoteOn(props) === null
     ? null
-    : { ...onwards(props.session, running), words: texts.next.skipVote }
+    : { ...onwards(props.session, running), label: texts.next.skipVote }
 }
 
 /** Returns the action that goes to the next cue or, after the last cue, opens the grades. */
@@ -90,11 +90,11 @@ function onwards(session: Session, running: RunningSession): Move {
   const { plan, at } = running
   const [next] = placesFrom(running, at, 1)
   const cue = next && cueAt(plan, next)
-  if (next !== undefined && cue !== undefined) return { words: cueName(plan, cue), run: () => void goTo(session, next) }
+  if (next !== undefined && cue !== undefined) return { label: cueName(plan, cue), run: () => void goTo(session, next) }
   // The grades page has student names, which must not be projected.
-  if (isOneScreen.value) return { words: texts.presenter.notesAgain, run: switchScreen }
+  if (isOneScreen.value) return { label: texts.presenter.notesAgain, run: switchScreen }
   return {
-    words: texts.next.marks,
+    label: texts.next.marks,
     run: () => void open(marksPath(session.code, session.secret), '_blank', 'noreferrer'),
   }
 }
@@ -103,7 +103,7 @@ function onwards(session: Session, running: RunningSession): Move {
 export function backMove({ session, lobby }: InRound): Move | null {
   const running = session.running.value
   const before = running === null || lobby.phase === 'round' ? undefined : placesFrom(running, running.at, -1)[0]
-  return before === undefined ? null : { words: texts.next.back, run: () => void goTo(session, before) }
+  return before === undefined ? null : { label: texts.next.back, run: () => void goTo(session, before) }
 }
 
 export const isBlanked = ({ shown }: InRound['lobby']): boolean =>

@@ -7,7 +7,7 @@ import { classNumberOf } from '#shared/lesson/sessions/ready.ts'
 import { holdsAt } from '#shared/lesson/sessions/script-cues.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
-import { stopOf, wordsOf } from '../../../localized/course.ts'
+import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/session.ts'
@@ -19,7 +19,7 @@ export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id,
 
 export function missionName(missionId: string): string {
   const stop = stopOf(missionId)
-  return stop === undefined ? missionId : wordsOf(stop).name
+  return stop === undefined ? missionId : getCourseEntryText(stop).name
 }
 
 /** Uses the id of a start position until its mission has loaded. */
@@ -58,22 +58,22 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
 }
 
 /** Returns what students do in a step and what to say: the instructor's own text, else the built-in text, else ''. */
-export function wordsOfStep({ script, students, say }: SessionStep): { students: string; say: string } {
+export function stepGuidance({ script, students, say }: SessionStep): { students: string; say: string } {
   const ready = Object.entries(texts.scripts).find(([id]) => id === script)?.[1]
   return { students: students ?? ready?.[0] ?? '', say: say ?? ready?.[1] ?? '' }
 }
 
 /** Returns the parts of the current step's guidance that apply at the current cue. */
-export function wordsNow(running: RunningSession): { students: string; say: string } {
+export function currentGuidance(running: RunningSession): { students: string; say: string } {
   const { plan, at } = running
   const step = plan.steps[at.step]
   const now = (line: 'students' | 'say'): string =>
-    step !== undefined && holdsAt(step, line, at.cue, firstCue(running, at.step)) ? wordsOfStep(step)[line] : ''
+    step !== undefined && holdsAt(step, line, at.cue, firstCue(running, at.step)) ? stepGuidance(step)[line] : ''
   return { students: now('students'), say: now('say') }
 }
 
 /** Describes how these cues change when the session runs late. Returns '' if none does. */
-export function lateWords(plan: SessionPlan, cues: readonly Cue[]): string {
+export function describeLateChanges(plan: SessionPlan, cues: readonly Cue[]): string {
   const changes = cues.flatMap(cue => {
     if (cue.late === 'skip')
       return cue.kind === 'sheet' ? texts.late.atHome(sheetName(cue.sheet)) : texts.late.skip(cueName(plan, cue))

@@ -6,7 +6,7 @@ import { ProjectorPage } from '../../wall/wall.tsx'
 import type { InRound } from '../state/session.ts'
 import { useCardQuestion } from './card-question.ts'
 import { nextMove, switchScreen } from './lead.ts'
-import { leftWords } from './strip.tsx'
+import { formatStepTimeLeft } from './strip.tsx'
 import '../../wall/wall.css'
 import '../../wall/after-round.css'
 
@@ -29,7 +29,7 @@ export function OneScreen({ session, lobby }: InRound) {
         <Button kind="quiet" onClick={switchScreen}>
           <kbd>W</kbd> {texts.presenter.notesAgain}
         </Button>
-        <span>{running !== null && leftWords(session, running)}</span>
+        <span>{running !== null && formatStepTimeLeft(session, running)}</span>
         {ask !== null && (
           <Button kind="quiet" onClick={ask}>
             <kbd>A</kbd> {texts.presenter.ask}
@@ -37,7 +37,7 @@ export function OneScreen({ session, lobby }: InRound) {
         )}
         {next !== null && (
           <Button kind="quiet" onClick={next.run}>
-            <kbd>{texts.next.key}</kbd> {next.words}
+            <kbd>{texts.next.key}</kbd> {next.label}
           </Button>
         )}
       </footer>

@@ -17,10 +17,10 @@ import { useCardQuestion } from './card-question.ts'
 import { Guide } from './dock.tsx'
 import { isBlanked, switchBlank, switchScreen } from './lead.ts'
 import { stepName } from './names.ts'
-import { leftWords, SessionKey } from './strip.tsx'
+import { formatStepTimeLeft, SessionKey } from './strip.tsx'
 import './presenter.css'
 
-const words = texts.presenter
+const t = texts.presenter
 
 interface PresenterProps extends InRound {
   shown: Shown
@@ -36,8 +36,8 @@ export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
     <div class="presenter">
       <PresenterBar session={session} lobby={lobby} />
       <main>
-        <section class="presenter-wall" aria-label={words.now}>
-          <p role="status">{shown.isBlanked ? words.isBlanked : words.now}</p>
+        <section class="presenter-wall" aria-label={t.now}>
+          <p role="status">{shown.isBlanked ? t.isBlanked : t.now}</p>
           <SlideBox>
             <SlideView
               slide={slide}
@@ -47,7 +47,7 @@ export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
             />
           </SlideBox>
         </section>
-        <section class="presenter-notes" key={shown.sinceMs} aria-label={words.notes} tabIndex={0}>
+        <section class="presenter-notes" key={shown.sinceMs} aria-label={t.notes} tabIndex={0}>
           <Vote session={session} />
           {slide.kind === 'card'
             ? isCardId(slide.card) && <CardNotes id={slide.card} />
@@ -55,7 +55,7 @@ export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
           {slide.kind === 'code' && <Screens session={session} />}
           {(slide.kind === 'home' || slide.kind === 'sheet') && (
             <p class="quiet">
-              {words.marks} <MarksLink code={session.code} secret={session.secret} kind="link" />
+              {t.marks} <MarksLink code={session.code} secret={session.secret} kind="link" />
             </p>
           )}
         </section>
@@ -86,20 +86,20 @@ function PresenterBar({ session, lobby }: InRound) {
           ? lobby.title
           : texts.place(stepName(running.plan, running.at.step), running.at.cue + 1, cues)}
       </h1>
-      {running !== null && <b class="presenter-left">{leftWords(session, running)}</b>}
+      {running !== null && <b class="presenter-left">{formatStepTimeLeft(session, running)}</b>}
       <span class="presenter-code">
-        <b class="mono">{spaced(lobby.code)}</b> {words.here(lobby.here)}
+        <b class="mono">{spaced(lobby.code)}</b> {t.here(lobby.here)}
       </span>
       <Button pressed={isBlanked(lobby)} onClick={() => switchBlank({ session, lobby })}>
-        <kbd>B</kbd> {words.blank}
+        <kbd>B</kbd> {t.blank}
       </Button>
       {ask !== null && (
         <Button onClick={ask}>
-          <kbd>A</kbd> {words.ask}
+          <kbd>A</kbd> {t.ask}
         </Button>
       )}
       <Button onClick={switchScreen}>
-        <kbd>W</kbd> {words.oneScreen}
+        <kbd>W</kbd> {t.oneScreen}
       </Button>
     </header>
   )
@@ -143,10 +143,10 @@ function Screens({ session }: { session: Session }) {
   const key = session.links.value?.projector
   return (
     <p>
-      {words.oneScreenWords}{' '}
+      {t.oneScreenHint}{' '}
       {key !== undefined && (
         <a class="link" href={pathTo(`/wall#${session.code}.${key}`)} target="_blank" rel="noreferrer">
-          {words.openProjector}
+          {t.openProjector}
         </a>
       )}
     </p>

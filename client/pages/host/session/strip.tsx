@@ -7,14 +7,14 @@ import { texts } from '../../../texts/session.ts'
 import { followTime } from '../state/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { goTo } from './lead.ts'
-import { lateWords, stepName } from './names.ts'
+import { describeLateChanges, stepName } from './names.ts'
 
 export interface Led extends InRound {
   running: RunningSession
 }
 
 /** Formats the time left in the current step, or by how much it has overrun. */
-export function leftWords(session: Session, running: RunningSession): string {
+export function formatStepTimeLeft(session: Session, running: RunningSession): string {
   followTime(session)
   const leftMs = stepLeftMs(running, session.serverMs())
   return leftMs >= 0 ? texts.left(lengthText(leftMs)) : texts.over(lengthText(-leftMs))
@@ -47,7 +47,7 @@ export function SessionStrip({ session, lobby }: InRound) {
         <>
           <Steps session={session} lobby={lobby} running={running} />
           <span class="session-left">
-            <span>{leftWords(session, running)}</span>{' '}
+            <span>{formatStepTimeLeft(session, running)}</span>{' '}
             <small>
               {texts.soFar(
                 Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000)),
@@ -100,7 +100,8 @@ export function WhenLate({ session, running }: Led) {
   const undone = shortened.findLast(one => one >= at.step)
   const shorten = (which: number, on: boolean): void =>
     void session.command({ kind: 'session-shorten', step: which, on })
-  const what = step === null ? '' : lateWords(plan, plan.steps[step]?.cues.slice(step === at.step ? at.cue : 0) ?? [])
+  const what =
+    step === null ? '' : describeLateChanges(plan, plan.steps[step]?.cues.slice(step === at.step ? at.cue : 0) ?? [])
   return (
     <div class={isLate ? 'session-late is-late' : 'session-late'}>
       {(isLate || step !== null) && (

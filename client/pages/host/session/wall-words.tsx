@@ -6,7 +6,7 @@ import { useRecordings } from '../../../components/hooks/use-recordings.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { texts as debrief } from '../../../texts/reveal.ts'
 import { texts } from '../../../texts/session.ts'
-import { highlightWords } from '../../wall/highlight.tsx'
+import { describeHighlight } from '../../wall/highlight.tsx'
 
 interface ProjectorCaptionProps {
   mission: Mission
@@ -20,7 +20,7 @@ export function ProjectorCaption({ mission, ids, part }: ProjectorCaptionProps) 
   const recordings = useRecordings(ids)
   const highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])
   if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{debrief.lifting}</p>
-  const { title, promise, question, answer } = highlightWords(highlight, mission)
+  const { title, promise, question, answer } = describeHighlight(highlight, mission)
   return (
     <dl class="session-moment">
       <dt>{texts.presenter.now}</dt>

@@ -3,7 +3,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { ownChoices } from '../../../model/cluster/own-choices.ts'
 import { texts } from '../../../texts/host.ts'
 
-const words = texts.setup
+const t = texts.setup
 
 /** Edits the cluster-wide numeric parameters of the next round, and the cost of a wrong answer. */
 export function Choices({
@@ -23,7 +23,7 @@ export function Choices({
   }
   return (
     <details class="setup-numbers">
-      <summary>{words.numbers}</summary>
+      <summary>{t.numbers}</summary>
       <div class="setup-choices">
         {ownChoices(mission).map(([name, choice]) => (
           <label class="setup-field" key={name}>
@@ -41,8 +41,8 @@ export function Choices({
             </select>
           </label>
         ))}
-        <label class="setup-field" title={words.wrongCostsNote}>
-          <span>{words.wrongCosts}</span>
+        <label class="setup-field" title={t.wrongCostsNote}>
+          <span>{t.wrongCosts}</span>
           <input
             class="field"
             type="number"

@@ -43,7 +43,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
     void session.command({ kind: 'session', plan: wanted })
   }
   return (
-    <Sheet title={texts.title} closeWords={directTexts.close} onClose={onClose}>
+    <Sheet title={texts.title} closeLabel={directTexts.close} onClose={onClose}>
       {/* Submitting a `dialog` form closes the dialog and restores the focus. Enter on a mission also submits it. */}
       <form class="course-sheet" method="dialog" onSubmit={() => onTake(chosen.id)}>
         <CourseMap

@@ -1,5 +1,5 @@
 import { useId, useState } from 'preact/hooks'
-import { stops, wordsOf } from '../../../localized/course.ts'
+import { stops, getCourseEntryText } from '../../../localized/course.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { texts as courseTexts } from '../../../texts/course.ts'
 import { texts } from '../../../texts/host.ts'
@@ -49,14 +49,14 @@ export function MissionField({
       >
         {stops.map(stop => (
           <option key={stop.id} value={stop.id}>
-            {`${wordsOf(stop).name}: ${wordsOf(stop).question}`}
+            {`${getCourseEntryText(stop).name}: ${getCourseEntryText(stop).question}`}
           </option>
         ))}
         <optgroup label={texts.setup.positions}>
           {stops.flatMap(stop =>
             Object.entries(missionNow(stop.id)?.positions ?? {}).map(([id, { title }]) => (
               <option key={`${stop.id}/${id}`} value={`${stop.id}/${id}`}>
-                {`${wordsOf(stop).name}: ${title}`}
+                {`${getCourseEntryText(stop).name}: ${title}`}
               </option>
             )),
           )}

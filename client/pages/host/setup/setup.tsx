@@ -19,7 +19,7 @@ import { fittedSteps } from '#shared/chaos/mission-plan.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 
-const words = texts.setup
+const t = texts.setup
 const levels: readonly Level[] = LEVELS
 
 /** Longest expected delay between the server accepting a setup and the lobby state showing it. */
@@ -99,38 +99,38 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
           class="setup-position"
           mission={mission}
           value={lobby.position}
-          words={words.position}
+          labels={t.position}
           onChange={(id, position) => setUp({ position: id, minutes: position?.minutes ?? ROUND_MINUTES_DEFAULT })}
         />
       )}
       <div class="setup-field">
-        <span>{words.help}</span>
+        <span>{t.help}</span>
         <Segmented
-          label={words.helpLevel}
+          label={t.helpLevel}
           value={lobby.level}
           onChange={level => setUp({ level })}
           options={levels.map(value => ({ value, label: common.levels[value] }))}
         />
         <small>
           {texts.levels[lobby.level]}
-          {speed !== 1 && ` ${words.speed(speed, 60 / speed)}`}
+          {speed !== 1 && ` ${t.speed(speed, 60 / speed)}`}
         </small>
       </div>
       <div class="setup-pair">
         <div class="setup-field">
           <span class="setup-nodes">
-            {words.nodes}
-            <label class="setup-luck" title={words.sameLuckNote}>
+            {t.nodes}
+            <label class="setup-luck" title={t.sameLuckNote}>
               <input
                 type="checkbox"
                 checked={lobby.sameLuck}
                 onChange={event => setUp({ sameLuck: event.currentTarget.checked })}
               />
-              <span>{words.sameLuck}</span>
+              <span>{t.sameLuck}</span>
             </label>
           </span>
           <Segmented
-            label={words.nodes}
+            label={t.nodes}
             value={lobby.clusterSize}
             onChange={clusterSize => setUp({ clusterSize })}
             options={sizes.map(value => ({ value, label: String(value) }))}
@@ -202,21 +202,21 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const carried = loaded.value
   return (
     <div class="setup-field setup-breaker">
-      <span>{words.breaker}</span>
+      <span>{t.breaker}</span>
       <Segmented
-        label={words.breaker}
+        label={t.breaker}
         value={who}
         onChange={choose}
         options={[
-          { value: 'mission', label: words.who.mission },
-          { value: 'none', label: words.who.none },
-          { value: 'monkey', label: words.who.monkey },
-          ...(who === 'file' ? [{ value: 'file' as const, label: words.who.file }] : []),
+          { value: 'mission', label: t.who.mission },
+          { value: 'none', label: t.who.none },
+          { value: 'monkey', label: t.who.monkey },
+          ...(who === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
         ]}
       />
       <div class="setup-file">
         <FilePick
-          words={texts.plans.fromFile}
+          label={texts.plans.fromFile}
           kind="button button-quiet"
           icon="open"
           accept=".json,application/json"
@@ -226,7 +226,7 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
         />
         {who === 'monkey' && (
           <Button kind="quiet" icon="again" onClick={() => choose('monkey')}>
-            {words.another}
+            {t.another}
           </Button>
         )}
         {(who === 'monkey' || who === 'file') && session.plan.value !== null && (
@@ -238,7 +238,7 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
               if (session.plan.value !== null) download(session.plan.value)
             }}
           >
-            {words.save}
+            {t.save}
           </Button>
         )}
       </div>
@@ -251,7 +251,7 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
           ) : (
             <Button
               icon="open"
-              label={`${words.useLink(carried.plan.title)}. ${texts.plans.use}`}
+              label={`${t.useLink(carried.plan.title)}. ${texts.plans.use}`}
               onClick={() => {
                 if (carried.plan !== null)
                   void use(carried.plan).then(() => {
@@ -259,7 +259,7 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
                   })
               }}
             >
-              {words.useLink(carried.plan.title)}
+              {t.useLink(carried.plan.title)}
             </Button>
           )}
         </div>
@@ -269,13 +269,13 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
           {error}
         </p>
       )}
-      <small>{planWords(session, lobby)}</small>
+      <small>{describeFaultPlan(session, lobby)}</small>
     </div>
   )
 }
 
 /** Returns a sentence about the faults that the next round will inject automatically. */
-export function planWords(session: Session, lobby: LobbyView): string {
+export function describeFaultPlan(session: Session, lobby: LobbyView): string {
   const plan = session.plan.value
   const mission = session.mission()
   const durationMs = mission === null ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
@@ -286,17 +286,17 @@ export function planWords(session: Session, lobby: LobbyView): string {
         ? fittedSteps(mission, durationMs, lobby.position)
         : chosenSteps(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
-  const faults = words.faults(count)
+  const faults = t.faults(count)
   // The fault plan of a session plan has an id as its title.
   const title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
   switch (whoOf(session)) {
     case 'none':
-      return words.ofNobody
+      return t.ofNobody
     case 'mission':
-      return words.ofMission(faults)
+      return t.ofMission(faults)
     case 'monkey':
-      return words.ofMonkey(faults, title)
+      return t.ofMonkey(faults, title)
     case 'file':
-      return words.ofFile(faults, title)
+      return t.ofFile(faults, title)
   }
 }

@@ -14,11 +14,11 @@ import { hearLooked } from './see-as.ts'
 import { createInstructorModel } from '../../../model/cluster/cockpit.ts'
 import type { ClusterSeen, InstructorModel } from '../../../model/cluster/cockpit.ts'
 import { faults } from '../../../localized/faults.ts'
-import { planErrorWords } from '../../../localized/plan-errors.ts'
-import { faultRefusalWords } from '../../../localized/refusals.ts'
+import { describePlanError } from '../../../localized/plan-errors.ts'
+import { describeFaultRefusal } from '../../../localized/refusals.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 import { texts } from '../../../texts/host.ts'
-import { inOwnWords } from '../../../texts/said.ts'
+import { translateServerText } from '../../../texts/said.ts'
 import { putAway } from './class-key.ts'
 
 /** Minimum interval between full resyncs, which a gap in the facts triggers. */
@@ -139,7 +139,7 @@ export function openSession(code: string, secret: string): Session {
     hosts: message => {
       instructorCount.value = message.pages
     },
-    notice: message => say(inOwnWords(message.text)),
+    notice: message => say(translateServerText(message.text)),
   }
   // Server messages are queued while the round's mission is loading.
   const link = connectAsInstructor(
@@ -206,7 +206,7 @@ export function openSession(code: string, secret: string): Session {
     mission,
     async command(command) {
       const reason = await link.command(command)
-      if (reason !== null) say(refusedWords(reason))
+      if (reason !== null) say(formatRefusal(reason))
       return reason === null
     },
     close() {
@@ -220,11 +220,11 @@ export function openSession(code: string, secret: string): Session {
 }
 
 /** Returns the localised reason why a command was refused. */
-function refusedWords(refused: string | Refused): string {
+function formatRefusal(refused: string | Refused): string {
   if (typeof refused === 'string') return refused
   return refused.code === 'unfit-plan'
-    ? texts.plans.unfit(planErrorWords(refused.error))
-    : faultRefusalWords(refused, faults)
+    ? texts.plans.unfit(describePlanError(refused.error))
+    : describeFaultRefusal(refused, faults)
 }
 
 /** Props shared by the components of the instructor view. */

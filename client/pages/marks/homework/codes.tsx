@@ -47,7 +47,7 @@ export function Codes({ tray }: { tray: Tray }) {
           {texts.check}
         </Button>
         <FilePick
-          words={texts.files}
+          label={texts.files}
           kind="button button-plain"
           icon="open"
           multiple
@@ -75,18 +75,18 @@ export function Codes({ tray }: { tray: Tray }) {
   )
 }
 
-const About = ({ name, parcel, words }: { name: string; parcel: Parcel; words: string }) => (
+const About = ({ name, parcel, statusText }: { name: string; parcel: Parcel; statusText: string }) => (
   <p>
     <b>
       <bdi>{name}</bdi>
     </b>{' '}
-    {texts.holds(exerciseTitle(parcel.task.exercise), parcel.earned, parcel.pieces.length - 1)} {words}
+    {texts.holds(exerciseTitle(parcel.task.exercise), parcel.earned, parcel.pieces.length - 1)} {statusText}
   </p>
 )
 
 function Told({ entry, filed, tray }: { entry: Entry; filed: Filed; tray: Tray }) {
-  const choice = (words: string, doing: Parameters<Tray['settle']>[1]) => (
-    <Button onClick={() => void tray.settle(entry, doing)}>{words}</Button>
+  const choice = (label: string, doing: Parameters<Tray['settle']>[1]) => (
+    <Button onClick={() => void tray.settle(entry, doing)}>{label}</Button>
   )
   switch (filed.is) {
     case 'refused':
@@ -96,13 +96,13 @@ function Told({ entry, filed, tray }: { entry: Entry; filed: Filed; tray: Tray }
         </p>
       )
     case 'filed':
-      return <About name={filed.name} parcel={filed.parcel} words={filed.isNew ? texts.filedNew : texts.filed} />
+      return <About name={filed.name} parcel={filed.parcel} statusText={filed.isNew ? texts.filedNew : texts.filed} />
     case 'known':
-      return <About name={filed.name} parcel={filed.parcel} words={texts.known} />
+      return <About name={filed.name} parcel={filed.parcel} statusText={texts.known} />
     case 'failed':
       return (
         <>
-          <About name={filed.parcel.name} parcel={filed.parcel} words={`${texts.failed} ${filed.reason}`} />
+          <About name={filed.parcel.name} parcel={filed.parcel} statusText={`${texts.failed} ${filed.reason}`} />
           {choice(texts.again, access => file(access, filed.parcel))}
         </>
       )
@@ -112,7 +112,7 @@ function Told({ entry, filed, tray }: { entry: Entry; filed: Filed; tray: Tray }
       const why = [owner.is === 'namesake' && texts.namesake(student.name), replaces && texts.hasOther(student.name)]
       return (
         <>
-          <About name={parcel.name} parcel={parcel} words={why.filter(one => one !== false).join(' ')} />
+          <About name={parcel.name} parcel={parcel} statusText={why.filter(one => one !== false).join(' ')} />
           {choice((replaces ? texts.replace : texts.fileFor)(student.name), access =>
             put(access, parcel, student, pieces),
           )}

@@ -74,13 +74,13 @@ export function Results({ access, work, task }: TabProps & { task: Task }) {
                 <tr key={student.id}>
                   <th scope="row">
                     <bdi>{student.name}</bdi>
-                    {same.length > 0 && <Flag words={texts.sameAs(same.join(', '))} />}
+                    {same.length > 0 && <Flag text={texts.sameAs(same.join(', '))} />}
                   </th>
                   <ScoreCells result={result} />
                   <Came result={result} handed={handed} />
                   <td>
                     {exercise.sheets.length === 0 ? '–' : texts.countOf(sheets.length, exercise.sheets.length)}
-                    {lateSheets.length > 0 && <Flag words={texts.lateSheets(lateSheets.length)} />}
+                    {lateSheets.length > 0 && <Flag text={texts.lateSheets(lateSheets.length)} />}
                   </td>
                   <Replay name={student.name} checked={checked} onWatch={accepted => void watch(accepted)} />
                 </tr>
@@ -98,9 +98,9 @@ export function Results({ access, work, task }: TabProps & { task: Task }) {
   )
 }
 
-const Flag = ({ words }: { words: string }) => (
+const Flag = ({ text }: { text: string }) => (
   <small class="homework-flag">
-    <Icon name="flag" /> {words}
+    <Icon name="flag" /> {text}
   </small>
 )
 
@@ -134,7 +134,7 @@ function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResu
         <small>{texts.inTime}</small>
       ) : (
         <Flag
-          words={
+          text={
             lateness.is === 'late'
               ? texts.late(Math.ceil(lateness.byMs / HOUR_MS))
               : texts.saidInTime(momentText(madeAtMs))

@@ -9,7 +9,7 @@ import { Button, Segmented } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/slips.tsx'
 import { setExercise } from '../../../link/api/homework.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
-import { stops, wordsOf } from '../../../localized/course.ts'
+import { stops, getCourseEntryText } from '../../../localized/course.ts'
 import { freshSeed, isSeed } from '../../../solo/choice-address.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
@@ -89,7 +89,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
           >
             {stops.map(stop => (
               <option value={stop.id}>
-                {wordsOf(stop).name}: {wordsOf(stop).question}
+                {getCourseEntryText(stop).name}: {getCourseEntryText(stop).question}
               </option>
             ))}
           </select>

@@ -2,7 +2,7 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { LINE_LENGTH_MAX, MARK_LEVELS } from '#shared/wire/work.ts'
 import type { MarkLevel } from '#shared/wire/work.ts'
 import { KeyButton } from '../../../components/index.ts'
-import { sheetWords } from '../../../localized/sheets.ts'
+import { getSheetText } from '../../../localized/sheets.ts'
 import { texts as all } from '../../../texts/marks.ts'
 
 const texts = all.sheets
@@ -23,7 +23,7 @@ interface MarkKeysProps {
 
 /** Shows the rubric as four buttons, and a field for one line of feedback. */
 export function MarkKeys({ sheet, given, canMark, line, onLine, onLineDone, onMark, onTakeBack }: MarkKeysProps) {
-  const rubric = { 'not-yet': texts.belowMinimum, ...sheetWords(sheet).rubric }
+  const rubric = { 'not-yet': texts.belowMinimum, ...getSheetText(sheet).rubric }
   return (
     <div class="marking-keys">
       {MARK_LEVELS.map((level, at) => (

@@ -13,7 +13,7 @@ import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/marks.ts'
 import { pieceInAddress } from '../piece-address.ts'
 import { LINE_ID, MarkKeys } from './mark-keys.tsx'
-import { PileList, standingWords } from './pile-list.tsx'
+import { PileList, formatGradingStatus } from './pile-list.tsx'
 import { TheirRound } from './their-round.tsx'
 import { useSheet } from './use-sheet.ts'
 
@@ -96,7 +96,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
             <bdi>{nameOf(piece)}</bdi>
           </h2>
           <span class="quiet">
-            {standingWords(piece)} · {texts.handedAt(timeOf.format(piece.handed.atMs))}
+            {formatGradingStatus(piece)} · {texts.handedAt(timeOf.format(piece.handed.atMs))}
           </span>
           <span class="marking-turn">
             <Button

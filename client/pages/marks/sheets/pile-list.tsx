@@ -7,7 +7,7 @@ import { texts as all } from '../../../texts/marks.ts'
 
 const texts = all.sheets
 
-export function standingWords(piece: HandedPiece): string {
+export function formatGradingStatus(piece: HandedPiece): string {
   if (piece.mark === null) return texts.unmarked
   return standingOf(piece) === 'changed' ? texts.changed : texts.levels[piece.mark.level]
 }
@@ -44,7 +44,7 @@ export function PileList({ pieces, students, open, onOpen }: PileListProps) {
               class={waits(piece) ? 'is-waiting' : undefined}
               onClick={() => onOpen(piece)}
             >
-              <bdi>{names.get(piece.student)}</bdi> <small>{standingWords(piece)}</small>
+              <bdi>{names.get(piece.student)}</bdi> <small>{formatGradingStatus(piece)}</small>
             </button>
           </li>
         ))}

@@ -23,7 +23,7 @@ addEventListener('beforeunload', event => {
   if (outbox.onTheirWay.value.size > 0) event.preventDefault()
 })
 
-function pileWords({ item, sheet, pieces }: Pile): string {
+function formatPileLabel({ item, sheet, pieces }: Pile): string {
   const occasion = readOccasion(item.occasion)
   const when =
     occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
@@ -44,7 +44,7 @@ export function SheetsTab({ access, work, refresh }: TabProps) {
     return (
       <div class="marks-plain">
         <h2>{texts.none.title}</h2>
-        <p>{texts.none.words}</p>
+        <p>{texts.none.description}</p>
       </div>
     )
   // Pin the selection, so that it does not change when the last submission is graded or a new worksheet appears.
@@ -58,7 +58,7 @@ export function SheetsTab({ access, work, refresh }: TabProps) {
         <select aria-label={texts.which} value={pile.key} onChange={event => choose(event.currentTarget.value)}>
           {piles.map(one => (
             <option key={one.key} value={one.key}>
-              {pileWords(one)}
+              {formatPileLabel(one)}
             </option>
           ))}
         </select>

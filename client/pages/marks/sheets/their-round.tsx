@@ -2,7 +2,7 @@ import type { Origin } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Report } from '#shared/report/report.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { stopOf, wordsOf } from '../../../localized/course.ts'
+import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
 import { texts as all } from '../../../texts/marks.ts'
 
 const texts = all.sheets.round
@@ -38,7 +38,7 @@ export function TheirRound({ from }: { from: Origin | null }) {
   const stop = stopOf(from.mission)
   return (
     <section class="marking-round">
-      <h3>{stop === undefined ? from.mission : wordsOf(stop).question}</h3>
+      <h3>{stop === undefined ? from.mission : getCourseEntryText(stop).question}</h3>
       <p>{recording === null ? texts.alone(from.node) : texts.where(from.round, from.cluster, from.node)}</p>
       {report !== null && <Summary report={report} node={from.node} />}
       {recording !== null && (

@@ -28,7 +28,7 @@ export function StudentsTab({ access, work, refresh }: TabProps) {
   return (
     <div class="marks-plain">
       <h2>{texts.title(work.students.length)}</h2>
-      <p class="quiet">{texts.words}</p>
+      <p class="quiet">{texts.description}</p>
       <ul class="marks-students">
         {work.students
           .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
@@ -78,7 +78,7 @@ function GiveBack({ access, student, onClose }: { access: Access; student: Stude
     setLink(new URL(path, joinUrl(access.code)).href)
   }
   return (
-    <Sheet title={texts.seatOf(student.name)} closeWords={texts.close} onClose={onClose}>
+    <Sheet title={texts.seatOf(student.name)} closeLabel={texts.close} onClose={onClose}>
       <p>{link === null ? texts.sure : texts.handOn}</p>
       {link === null ? (
         <div>

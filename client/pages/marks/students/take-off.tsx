@@ -28,7 +28,7 @@ export function TakeOff({
     await refresh()
   }
   return (
-    <Sheet title={texts.takeOff(names.length)} closeWords={texts.close} onClose={onClose}>
+    <Sheet title={texts.takeOff(names.length)} closeLabel={texts.close} onClose={onClose}>
       <p>{names.join(', ')}</p>
       <p>{texts.goes(pieces.length)}</p>
       <div>

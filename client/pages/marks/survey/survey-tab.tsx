@@ -4,7 +4,7 @@ import type { SurveyResults } from '#shared/lesson/survey/results.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Notice } from '../../../components/index.ts'
 import { askSittings } from '../../../link/api/survey.ts'
-import { sittingWords } from '../../../localized/sitting-words.ts'
+import { describeSurveyStatus } from '../../../localized/sitting-words.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import type { TabProps } from '../tab.ts'
@@ -29,7 +29,7 @@ export function SurveyTab({ access }: TabProps) {
             <section key={time}>
               <h2>{all.times[time]}</h2>
               {right !== null && <b>{texts.right(percentOf(right))}</b>}
-              <p>{sittingWords(told[time])}</p>
+              <p>{describeSurveyStatus(told[time])}</p>
             </section>
           )
         })}
@@ -40,7 +40,7 @@ export function SurveyTab({ access }: TabProps) {
       )}
       {after?.open !== false && <p>{texts.start}</p>}
       {results === null ? (
-        <p class="quiet">{all.instructor.words}</p>
+        <p class="quiet">{all.instructor.description}</p>
       ) : (
         <>
           <Misconceptions results={results} />
@@ -63,7 +63,7 @@ function Gain({ results }: { results: SurveyResults | null }) {
         <>
           <b>{gain.toLocaleString(language, { minimumFractionDigits: 2, maximumFractionDigits: 2 })}</b>
           <p>
-            {texts.gainWords} {texts.bands}
+            {texts.gainDescription} {texts.bands}
           </p>
         </>
       )}

@@ -6,7 +6,7 @@ import { fractionOf, HELD_ONE_IN } from '#shared/lesson/survey/results.ts'
 import type { Share, SurveyResults } from '#shared/lesson/survey/results.ts'
 import { ideas as english } from '#shared/lesson/survey/words/ideas-en.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { surveyWords } from '../../../localized/survey.ts'
+import { surveyText } from '../../../localized/survey.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
 
@@ -21,7 +21,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
   return (
     <section>
       <h2>{texts.misconceptions}</h2>
-      {hasFates && <p class="quiet">{texts.fateWords(HELD_ONE_IN)}</p>}
+      {hasFates && <p class="quiet">{texts.fateDescription(HELD_ONE_IN)}</p>}
       <table>
         <thead>
           <tr>
@@ -38,7 +38,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
               <th scope="row">
                 <b>{ideas[idea]}</b>
                 <small>
-                  {surveyWords[question].ask} <i>{surveyWords[question].options[option]}</i>
+                  {surveyText[question].ask} <i>{surveyText[question].options[option]}</i>
                 </small>
               </th>
               {SURVEY_TIMES.map(time => (
@@ -75,7 +75,7 @@ export function RightAnswers({ results: { questions } }: { results: SurveyResult
           {questions.map(({ id, right, unknown }, at) => (
             <tr key={id}>
               <th scope="row">
-                {surveyWords[id].ask} <b>{surveyWords[id].options[RIGHT_OPTIONS[at] ?? -1]}</b>
+                {surveyText[id].ask} <b>{surveyText[id].options[RIGHT_OPTIONS[at] ?? -1]}</b>
               </th>
               {SURVEY_TIMES.map(time => (
                 <ShareCell key={time} share={right[time]}>

@@ -11,7 +11,7 @@ import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
 import { addressOf } from '../piece-address.ts'
 
-const { words } = texts
+const { text: t } = texts
 
 /** A column of the term table. `value` returns a row's sort key, or null if it has none. */
 export interface Column {
@@ -34,11 +34,11 @@ const sign = (shown: string, said: string) => (
     {shown}
   </span>
 )
-const pending = () => sign('…', words.parts.pending)
+const pending = () => sign('…', t.parts.pending)
 
 export function summaryColumns({ rounds, items }: Term, points: Points): Column[] {
   const column = (
-    key: keyof typeof words.summary,
+    key: keyof typeof t.summary,
     text: (value: number, row: StudentRow) => string,
     ofRounds: boolean,
   ): Column => {
@@ -46,7 +46,7 @@ export function summaryColumns({ rounds, items }: Term, points: Points): Column[
     return {
       key,
       kind: 'summary',
-      title: words.summary[key],
+      title: t.summary[key],
       value,
       cell: row => {
         const one = value(row)
@@ -77,16 +77,16 @@ function pieceCell(piece: HandedPiece, naming: Naming) {
   const notes = [
     ...(quality === null ? [] : [`${quality}%`]),
     ...(standingOf(piece) === 'changed' ? [texts.changed] : []),
-    ...(latenessOf(piece, naming) === 'late' ? [words.lateness.late] : []),
+    ...(latenessOf(piece, naming) === 'late' ? [t.lateness.late] : []),
   ]
   return (
     <a
       href={addressOf(piece)}
       tabIndex={-1}
-      title={result === null ? mark?.line : `${words.head.earned}: ${earnedText(result.earned, result.par)}`}
+      title={result === null ? mark?.line : `${t.head.earned}: ${earnedText(result.earned, result.par)}`}
     >
       {mark !== null ? (
-        words.levels[mark.level]
+        t.levels[mark.level]
       ) : result !== null ? (
         earnedText(result.earned, result.par)
       ) : (
@@ -113,7 +113,7 @@ export const workColumns = ({ items, rows }: Term, naming: Naming): Column[] =>
       },
       cell({ pieces }) {
         const piece = pieces[at] ?? null
-        return piece === null ? sign('–', words.standings.none) : pieceCell(piece, naming)
+        return piece === null ? sign('–', t.standings.none) : pieceCell(piece, naming)
       },
     }
   })
@@ -138,9 +138,9 @@ function measureShown(part: Played, measure: Measure): ComponentChildren {
 const partTitle = ({ cluster, node, level, played, decisions, earned, par }: Played): string =>
   [
     `${texts.seat(cluster, node)}, ${level}`,
-    `${words.head.played}: ${played}%`,
+    `${t.head.played}: ${played}%`,
     ...(decisions === null ? [] : [texts.decisions(decisions.agreed, decisions.offered)]),
-    `${words.head.clusterEarned}: ${earnedText(earned, par)}`,
+    `${t.head.clusterEarned}: ${earnedText(earned, par)}`,
     texts.watch,
   ].join('\n')
 
@@ -148,7 +148,7 @@ export const roundColumns = ({ rounds }: Term, measure: Measure, naming: Naming)
   rounds.map(({ round, mission }, at) => ({
     key: `round ${round}`,
     kind: 'round',
-    title: words.round(round),
+    title: t.round(round),
     about: missionTitle(mission, naming),
     value({ parts }) {
       const part = parts[at]
@@ -156,7 +156,7 @@ export const roundColumns = ({ rounds }: Term, measure: Measure, naming: Naming)
     },
     cell({ parts }) {
       const part = parts[at] ?? { is: 'unknown' }
-      if (part.is !== 'played') return part.is === 'pending' ? pending() : quiet(words.parts[part.is])
+      if (part.is !== 'played') return part.is === 'pending' ? pending() : quiet(t.parts[part.is])
       return (
         <a
           href={pathTo(`/replay/${part.recording}`)}

@@ -43,7 +43,7 @@ interface GradebookSheetProps extends Grades {
  */
 export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, ...grades }: GradebookSheetProps) {
   return (
-    <Sheet title={texts.title} closeWords={all.close} onClose={onClose}>
+    <Sheet title={texts.title} closeLabel={all.close} onClose={onClose}>
       {roster === null && (
         <>
           <p>{texts.why}</p>
@@ -60,7 +60,7 @@ export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, .
       <div class="term-line">
         {roster !== null && <b>{texts.found(texts.platforms[roster.platform], roster.people.length)}</b>}
         <FilePick
-          words={roster === null ? texts.choose : texts.another}
+          label={roster === null ? texts.choose : texts.another}
           kind={`button button-${roster === null ? 'primary' : 'plain'}`}
           icon="open"
           accept=".csv,.txt,.tsv"
@@ -91,7 +91,7 @@ function Matching({ roster, code, title, term, points, naming, waiting }: Grades
     const text = gradebookCsv(term, roster, matches, {
       points,
       titleOf: item => `${title} - ${fullTitle(item, naming)}`,
-      roundsTitle: withRounds ? `${title} - ${all.words.summary.rounds}` : null,
+      roundsTitle: withRounds ? `${title} - ${all.text.summary.rounds}` : null,
     })
     saveFile(`netsplit-${code}-${roster.platform}.csv`, [text], 'text/csv')
   }
@@ -130,9 +130,7 @@ function Matching({ roster, code, title, term, points, naming, waiting }: Grades
         </Button>
         <small>
           {lacking ??
-            MARK_LEVELS.map(level => `${all.words.levels[level]}: ${points[level].toLocaleString(language)}`).join(
-              '; ',
-            )}
+            MARK_LEVELS.map(level => `${all.text.levels[level]}: ${points[level].toLocaleString(language)}`).join('; ')}
         </small>
       </div>
       <small>{texts.importAt[roster.platform]}</small>

@@ -83,7 +83,7 @@ export function Grid({ columns, rows, sorting }: GridProps) {
     <table class="term-grid" aria-label={texts.title} onKeyDown={moveFocus}>
       <thead>
         <tr>
-          {heading({ key: BY_NAME, title: texts.words.student })}
+          {heading({ key: BY_NAME, title: texts.text.student })}
           {columns.map((column, at) => heading(column, classes[at]))}
         </tr>
       </thead>

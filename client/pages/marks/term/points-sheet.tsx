@@ -34,7 +34,7 @@ function Numbers<L extends MarkLevel>({ values, max, labelOf, onChange }: Number
     <div class="term-points">
       {levels.map(level => (
         <label key={level}>
-          <b>{labelOf(all.words.levels[level])}</b>
+          <b>{labelOf(all.text.levels[level])}</b>
           <input
             inputMode="decimal"
             value={typed[level] ?? values[level].toLocaleString(language, { useGrouping: false })}
@@ -62,9 +62,9 @@ export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }
     onChange({ points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS })
   }
   return (
-    <Sheet title={texts.title} closeWords={all.close} onClose={onClose}>
+    <Sheet title={texts.title} closeLabel={all.close} onClose={onClose}>
       <p>
-        {texts.words} {texts.rule}
+        {texts.text} {texts.rule}
       </p>
       <Numbers
         key={`points ${resets}`}

@@ -68,7 +68,7 @@ function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; 
     () => termOf(withHomeworkLevels(work, thresholds), rounds, reckoned),
     [work, thresholds, rounds, reckoned],
   )
-  const naming: Naming = { language, words: texts.words, exercises: work.exercises }
+  const naming: Naming = { language, t: texts.text, exercises: work.exercises }
   const [shown, setShown] = useState<(typeof SHOWN)[number]>('all')
   const [measure, setMeasure] = useState<Measure>('quality')
   const [order, setOrder] = useState<Order>({ key: BY_NAME, descending: false })

@@ -6,7 +6,7 @@ import { NodeAt, TrueMapPicture } from '../../../components/stage/true-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Sight } from '#shared/reveal/sight.ts'
-import { captionOf, headlineOf, peerWords } from '../../../localized/reveal-words.ts'
+import { captionOf, headlineOf, describePeerBelief } from '../../../localized/reveal-words.ts'
 import { clockText } from '#shared/i18n/format.ts'
 import { layoutNodes } from '../../../stage/layout.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
@@ -79,7 +79,7 @@ export function LiftedMap({ debrief }: { debrief: Debrief }) {
         <ul>
           {sight.peers.map(peer => {
             const { x = 0, y = 0, r = 0 } = spots[peer.id] ?? {}
-            const words = peerWords(sight, node, peer)
+            const labels = describePeerBelief(sight, node, peer)
             return (
               <li
                 key={peer.id}
@@ -87,9 +87,9 @@ export function LiftedMap({ debrief }: { debrief: Debrief }) {
                 style={{ top: `${y}px`, width: `${Math.max(0, Math.min(x, width - x) - r * 1.5)}px` }}
               >
                 <span>
-                  {peer.believed.belief !== 'alive' && <Icon name="help" sizePx={18} />} {words[0]}
+                  {peer.believed.belief !== 'alive' && <Icon name="help" sizePx={18} />} {labels[0]}
                 </span>
-                <p>{peer.differs ? <b>{words[1]}</b> : words[1]}</p>
+                <p>{peer.differs ? <b>{labels[1]}</b> : labels[1]}</p>
               </li>
             )
           })}

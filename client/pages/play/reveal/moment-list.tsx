@@ -3,7 +3,7 @@ import type { Moment } from '#shared/reveal/moments.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { clockText } from '#shared/i18n/format.ts'
-import { momentWords } from '../../../localized/reveal-words.ts'
+import { describeMoment } from '../../../localized/reveal-words.ts'
 
 /** How long before a moment the replay starts. */
 const RUN_UP_MS = 3_000
@@ -25,7 +25,7 @@ export function MomentList({
   return (
     <ol class="moment-list">
       {moments.map((moment, at) => {
-        const [what, why] = momentWords(moment, mission)
+        const [what, why] = describeMoment(moment, mission)
         const time = clockText(moment.atMs, 'm:ss')
         const broken = moment.kind === 'decision' ? mission.invariants[moment.broke ?? ''] : undefined
         return (
@@ -40,7 +40,7 @@ export function MomentList({
               </b>
               <span>
                 <time class="mono">{time}</time> {what} <b>{why}</b>
-                {broken !== undefined && <small>{texts.moment.promise(broken.words)}</small>}
+                {broken !== undefined && <small>{texts.moment.promise(broken.statement)}</small>}
               </span>
             </button>
           </li>

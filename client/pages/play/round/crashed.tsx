@@ -60,7 +60,7 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
     [],
   )
   if (question === null) return null
-  const words = question.asks === 'kept' ? texts.predictKept : texts.predictGone
+  const questionText = question.asks === 'kept' ? texts.predictKept : texts.predictGone
   // Sends the prediction so that the replay can show it. The local feedback does not depend on the request succeeding.
   const foresee = (nextGuess: string, nextSure: Confidence): void => {
     setGuess(nextGuess)
@@ -69,9 +69,9 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
   }
   return (
     <div class="prediction">
-      <b>{words}</b>
+      <b>{questionText}</b>
       <Segmented
-        label={words}
+        label={questionText}
         value={guess}
         onChange={next => foresee(next, sure)}
         options={question.options.map(value => ({ value, label: value }))}

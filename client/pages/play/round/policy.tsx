@@ -46,7 +46,7 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
             const giveBack =
               (dial.handBack ?? []).length === 0
                 ? null
-                : { words: texts.handBack, label: texts.handBackLong(dial.label), onPress: () => dials.handBack(dial) }
+                : { text: texts.handBack, label: texts.handBackLong(dial.label), onPress: () => dials.handBack(dial) }
             return (
               <OpenSlider
                 key={dial.id}

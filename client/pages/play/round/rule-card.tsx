@@ -104,7 +104,7 @@ export function RuleSheet({
   const terms = Object.entries(glossary)
   const cards = useCardLinks()
   return (
-    <Sheet title={mission.title} closeWords={texts.rulesClose} onClose={onClose}>
+    <Sheet title={mission.title} closeLabel={texts.rulesClose} onClose={onClose}>
       <div class="rule-sheet">
         <div class="rule-sheet-pair">
           <section>

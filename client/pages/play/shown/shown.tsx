@@ -77,7 +77,7 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
       return (
         <section class="shown-words">
           <h2>{texts.terms.title}</h2>
-          <NewTab address={pathTo('/cards#terms')} words={texts.terms.open} />
+          <NewTab address={pathTo('/cards#terms')} label={texts.terms.open} />
         </section>
       )
     case 'sheet':
@@ -92,7 +92,7 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
               slide.question,
               slide.minutes > 0 ? sinceMs + slide.minutes * 60_000 : undefined,
             )}
-            words={texts.sheet.open}
+            label={texts.sheet.open}
           />
           <p class="quiet">{texts.sheet.saved}</p>
         </section>
@@ -102,7 +102,7 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
         <section class="shown-words">
           <h2>{texts.home.title}</h2>
           {slide.sheets.map(sheet => (
-            <NewTab key={sheet} address={addressOf(sheet)} words={titleOfSheet(sheet)} />
+            <NewTab key={sheet} address={addressOf(sheet)} label={titleOfSheet(sheet)} />
           ))}
           <p>{slide.sheets.length === 0 ? texts.home.nothing : texts.home.keep}</p>
         </section>
@@ -116,10 +116,10 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
 }
 
 /** Opens a new tab, so that this one keeps the student's seat. */
-function NewTab({ address, words }: { address: string; words: string }) {
+function NewTab({ address, label }: { address: string; label: string }) {
   return (
     <a class="button button-primary" href={address} target="_blank" rel="noopener">
-      {words}
+      {label}
     </a>
   )
 }

@@ -2,8 +2,8 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
 import { shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { Button } from '../../../components/controls.tsx'
-import { refusalWords } from '../../../localized/refusals.ts'
-import { surveyWords } from '../../../localized/survey.ts'
+import { describeRefusal } from '../../../localized/refusals.ts'
+import { surveyText } from '../../../localized/survey.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
@@ -36,7 +36,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   const id = SURVEY_QUESTIONS[at]
   const order = orders[at]
   if (id === undefined || order === undefined) return null
-  const { ask, options } = surveyWords[id]
+  const { ask, options } = surveyText[id]
   const chosen = choices[at]
   const isLast = at === count - 1
 
@@ -53,7 +53,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
     setIsSending(true)
     const answer = await game.link.request('survey', { time, choices })
     if (answer.ok) return keepDraft(occasion, [])
-    setRefusal(refusalWords(answer.reason, null))
+    setRefusal(describeRefusal(answer.reason, null))
     setIsSending(false)
   }
   const hear = (event: KeyboardEvent): void => {

@@ -5,7 +5,7 @@ import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { Sheet } from '../../../components/sheet.tsx'
 import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
-import { surveyWords } from '../../../localized/survey.ts'
+import { surveyText } from '../../../localized/survey.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import { isSurveyOnScreen } from './on-screen.ts'
@@ -48,7 +48,7 @@ function Occasion({ game, told, occasion }: { game: Game; told: SurveyTold; occa
       </aside>
     )
   return (
-    <Sheet title={title} closeWords={all.close} onClose={putAway}>
+    <Sheet title={title} closeLabel={all.close} onClose={putAway}>
       {told.stage === 'solved' ? (
         <Solved right={told.right} />
       ) : isDone ? (
@@ -79,9 +79,9 @@ function Solved({ right }: { right: readonly number[] }) {
     <ol class="survey-solved">
       {SURVEY_QUESTIONS.map((id, at) => (
         <li key={id}>
-          {surveyWords[id].ask}
+          {surveyText[id].ask}
           <b>
-            <Icon name="check" /> {surveyWords[id].options[right[at] ?? -1]}
+            <Icon name="check" /> {surveyText[id].options[right[at] ?? -1]}
           </b>
         </li>
       ))}

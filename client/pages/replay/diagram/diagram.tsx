@@ -3,7 +3,7 @@
 // many messages shows their density instead.
 
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { factWords } from '../../../localized/fact-words.ts'
+import { describeFact } from '../../../localized/fact-words.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import type { Knowledge } from '#shared/analysis/causality/causal-past.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
@@ -119,9 +119,9 @@ export function Diagram({
   )
   const horizon = useSteadyHorizon(given)
   const students = useStudents(round, index)
-  const words = useMemo(() => ({ crashed: texts.crashed, paused: texts.paused }), [])
+  const labels = useMemo(() => ({ crashed: texts.crashed, paused: texts.paused }), [])
   const picture = useMemo(
-    () => pictureOf({ round, chart, view, filter, lit, horizon, witness, matches: search.matches, students, words }),
+    () => pictureOf({ round, chart, view, filter, lit, horizon, witness, matches: search.matches, students, labels }),
     [chart, view, filter, lit, horizon, witness, search.matches, students],
   )
   const hops = useMemo(() => hopsOf(chart, facts, way), [chart, way])
@@ -286,7 +286,7 @@ export function Diagram({
             top: `${pointer.over.y > height / 2 ? pointer.over.y - 52 : pointer.over.y + 14}px`,
           }}
         >
-          <time class="mono">{clockText(tip.atMs)}</time> {factWords(tip, round.mission)}
+          <time class="mono">{clockText(tip.atMs)}</time> {describeFact(tip, round.mission)}
         </p>
       )}
       <DiagramLegend

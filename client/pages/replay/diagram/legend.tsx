@@ -58,7 +58,7 @@ export function DiagramLegend({
         {dense ? (
           texts.dense
         ) : lit !== null ? (
-          texts.litWords(lit)
+          texts.causalConeCaption(lit)
         ) : node !== null ? (
           <>
             <svg width="26" height="10" aria-hidden="true">
@@ -67,7 +67,7 @@ export function DiagramLegend({
             {texts.horizon(node)}
           </>
         ) : logical ? (
-          texts.logicalWords
+          texts.logicalTimeCaption
         ) : (
           ''
         )}

@@ -25,7 +25,7 @@ export interface Picture {
   matches: readonly FactNo[]
   /** By seat: whether a student plays it. */
   students: readonly boolean[]
-  words: { crashed: string; paused: string }
+  labels: { crashed: string; paused: string }
   /** Null if there are too many to draw. */
   lines: readonly PlacedLine[] | null
   events: readonly Placed[] | null

@@ -38,7 +38,7 @@ export function Moments({
 }: MomentsProps) {
   const [crashes] = useState(foreseen)
   return (
-    <Sheet title={texts.title} closeWords={texts.close} onClose={onClose}>
+    <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <section class="moments" aria-label={texts.bookmarks}>
         <h3>
           {texts.bookmarks} <small>{texts.keys}</small>

@@ -50,7 +50,7 @@ export function Export({
     if (written.ok) saveFile(`${stem}${ending}`, [...written.parts], type)
   }
   return (
-    <Sheet title={texts.title} closeWords={texts.close} onClose={onClose}>
+    <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <ul class="export-list">
         <li>
           <Button kind="primary" icon="save" onClick={() => saveFile(name, [text], 'application/x-ndjson')}>

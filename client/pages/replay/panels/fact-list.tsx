@@ -1,4 +1,4 @@
-import { factWords } from '../../../localized/fact-words.ts'
+import { describeFact } from '../../../localized/fact-words.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
@@ -43,7 +43,7 @@ export function FactList({
       </h3>
       {title === undefined && (
         <p class="sr-only" aria-live="polite">
-          {playing || now === undefined ? '' : factWords(now, mission)}
+          {playing || now === undefined ? '' : describeFact(now, mission)}
         </p>
       )}
       {index < 0 && <p class="quiet">{texts.factsLeft}</p>}
@@ -51,7 +51,7 @@ export function FactList({
         {shown.map(n => {
           const fact = facts[n]
           if (fact === undefined) return null
-          const words = factWords(fact, mission)
+          const description = describeFact(fact, mission)
           return (
             <li
               key={n}
@@ -61,7 +61,7 @@ export function FactList({
               <button
                 type="button"
                 onClick={() => onPick(n)}
-                title={n === parts ? `${texts.fork.here}: ${words}` : words}
+                title={n === parts ? `${texts.fork.here}: ${description}` : description}
               >
                 <time class="mono">{clockText(fact.atMs)}</time>
                 {fact.kind === 'breached' ? <LampGlyph state="broken" sizePx={16} /> : <i>{fact.node ?? ''}</i>}
@@ -71,7 +71,7 @@ export function FactList({
                       <Icon name="fork" sizePx={14} label={texts.fork.here} />{' '}
                     </>
                   )}
-                  {words}
+                  {description}
                 </span>
               </button>
             </li>

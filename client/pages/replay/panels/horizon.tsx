@@ -1,4 +1,4 @@
-import { factWords } from '../../../localized/fact-words.ts'
+import { describeFact } from '../../../localized/fact-words.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import type { News } from '../../../model/replay/could-know.ts'
 import type { Round } from '../../../model/replay/replay.ts'
@@ -43,7 +43,7 @@ export function Horizon({
               <li key={n}>
                 <button type="button" onClick={() => onPick(n)}>
                   <time class="mono">{clockText(one.atMs)}</time>
-                  <span>{factWords(one, round.mission)}</span>
+                  <span>{describeFact(one, round.mission)}</span>
                 </button>
               </li>
             )

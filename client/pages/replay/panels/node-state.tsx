@@ -1,4 +1,4 @@
-import { bodyWords } from '#shared/describe/facts.ts'
+import { formatBody } from '#shared/describe/facts.ts'
 import type { StateAt } from '#shared/recording/cursor.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { PeerView } from '#shared/sim/model/shown/screen.ts'
@@ -50,7 +50,7 @@ function Disk({ self }: { self: Self }) {
     <>
       <p>{texts.crashed}</p>
       <p class="quiet">
-        <Icon name="disk" sizePx={14} label={common.onDisk} /> {bodyWords({ kind: texts.node.disk, ...self.disk })}
+        <Icon name="disk" sizePx={14} label={common.onDisk} /> {formatBody({ kind: texts.node.disk, ...self.disk })}
       </p>
     </>
   )
@@ -94,7 +94,7 @@ function Known({ mission, self }: { mission: Mission; self: Self }) {
         {Object.entries(view.peers).map(([peer, belief]) => (
           <li key={peer} class={`is-${belief.belief}`}>
             <i>{peer}</i>
-            <span>{beliefWords(belief, self.clockMs)}</span>
+            <span>{describeBelief(belief, self.clockMs)}</span>
           </li>
         ))}
       </ul>
@@ -104,7 +104,7 @@ function Known({ mission, self }: { mission: Mission; self: Self }) {
 }
 
 /** Returns e.g. `leads term 2, heard 1.1 s ago`. */
-function beliefWords(belief: PeerView, clockMs: number): string {
+function describeBelief(belief: PeerView, clockMs: number): string {
   if (belief.heardAtMs === null) return texts.nothingHeard
   const heard = texts.node.heard(inSeconds(clockMs - belief.heardAtMs, 'running'))
   return [belief.belief === 'suspected' ? texts.node.suspected : null, belief.note, heard]

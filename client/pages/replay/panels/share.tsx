@@ -13,7 +13,7 @@ import './share.css'
 const texts = all.links
 const daysOffered = [1, 7, 30] as const
 const dateOf = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
-const wordsOf = ({ names, untilMs }: RecordingShare): string => texts.until(names, dateOf.format(untilMs))
+const describeShare = ({ names, untilMs }: RecordingShare): string => texts.until(names, dateOf.format(untilMs))
 
 export interface ShareSheetProps {
   /** The recording's id; null for a local file, which cannot be linked to. */
@@ -31,7 +31,7 @@ export function ShareSheet({ id, about, text, name, onClose }: ShareSheetProps) 
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzipped(text)], 'application/gzip')
   return (
-    <Sheet title={texts.title} closeWords={texts.close} onClose={onClose}>
+    <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>
       {id !== null && (
         <section class="share-part">
           <h3>{texts.link}</h3>
@@ -48,7 +48,7 @@ export function ShareSheet({ id, about, text, name, onClose }: ShareSheetProps) 
         >
           {texts.download}
         </Button>
-        <p class="quiet">{texts.fileWords}</p>
+        <p class="quiet">{texts.fileDescription}</p>
       </section>
     </Sheet>
   )
@@ -69,8 +69,8 @@ function Links({ id }: { id: string }) {
       else setRefused(listed.reason)
     })
   }, [id])
-  const tell = (done: { ok: true } | { ok: false; reason: string }, words: string): void => {
-    setSaid(done.ok ? words : '')
+  const tell = (done: { ok: true } | { ok: false; reason: string }, successText: string): void => {
+    setSaid(done.ok ? successText : '')
     setRefused(done.ok ? '' : done.reason)
   }
   const make = async (): Promise<void> => {
@@ -87,7 +87,7 @@ function Links({ id }: { id: string }) {
   }
   return (
     <>
-      <p class="quiet">{texts.linkWords}</p>
+      <p class="quiet">{texts.linkDescription}</p>
       <div class="share-wish">
         <div>
           <span>{texts.names}</span>
@@ -126,10 +126,10 @@ function Links({ id }: { id: string }) {
       <ul class="share-links">
         {links.map(link => (
           <li key={link.id}>
-            <CopyLink label={wordsOf(link)} url={`${ownAddress()}/replay/${link.id}`}>
+            <CopyLink label={describeShare(link)} url={`${ownAddress()}/replay/${link.id}`}>
               <Button
                 kind="quiet"
-                label={texts.revokeThis(wordsOf(link))}
+                label={texts.revokeThis(describeShare(link))}
                 onClick={() => {
                   void revoke(link)
                 }}

@@ -14,7 +14,7 @@ import { Witness } from './witness.tsx'
 import { clockText } from '#shared/i18n/format.ts'
 
 /** A lower stage has no room for labels below its nodes. */
-const HEIGHT_PX_FOR_WORDS = 300
+const LABELLED_HEIGHT_PX_MIN = 300
 
 export interface TruthProps {
   round: Round
@@ -48,7 +48,7 @@ export function Truth({
 }: TruthProps) {
   const place = useRef<HTMLDivElement>(null)
   const { height } = useSize(place)
-  const bare = height < HEIGHT_PX_FOR_WORDS
+  const bare = height < LABELLED_HEIGHT_PX_MIN
   return (
     <div class={bare ? 'replay-stage is-bare' : 'replay-stage'} ref={place}>
       {badges !== null && (

@@ -110,7 +110,7 @@ function Steps({
             <button type="button" onClick={() => onFact(one.fact.n)}>
               <i>{at + 1}</i>
               <time class="mono">{clockText(one.fact.atMs)}</time>
-              <span>{one.words}</span>
+              <span>{one.description}</span>
             </button>
           </li>
         ))}

@@ -1,7 +1,7 @@
 import { versionsOf } from '#shared/recording/replay.ts'
 import type { Cursor } from '#shared/recording/cursor.ts'
 import { Segmented } from '../../../components/index.ts'
-import { versionWords } from '../../../model/replay/replay-words.ts'
+import { describeVersions } from '../../../model/replay/replay-words.ts'
 import { texts } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
 import { NodeState } from '../panels/node-state.tsx'
@@ -58,7 +58,9 @@ export function Below({ page, states, name }: { page: Page; states: Cursor; name
           <NodeState round={round} node={picked} state={states.at(nowMs)} nowMs={nowMs} />
         </div>
       ) : !page.canFork ? (
-        <p class="quiet what-if-none">{texts.whatIf.cache(...versionWords(versionsOf(replayed.recording.header)))}</p>
+        <p class="quiet what-if-none">
+          {texts.whatIf.cache(...describeVersions(versionsOf(replayed.recording.header)))}
+        </p>
       ) : (
         <WhatIfPanel
           round={round}

@@ -38,7 +38,7 @@ export function RoundPage({
   const about = useAbout(id)
   const [sheet, setSheet] = useState<SheetName | null>(null)
   // The panels get their own state cursor. The stage's runs ahead, and sharing it would force constant rewinds.
-  const wordsCursor = useMemo(() => cursorOf(round.replayed), [round])
+  const panelCursor = useMemo(() => cursorOf(round.replayed), [round])
   const { cursor, branches, picked, view, isProjector } = page
   const { nowMs, index, seek, goTo } = cursor
   const { branch } = branches
@@ -61,17 +61,17 @@ export function RoundPage({
       />
       {warned.length > 0 && (
         <div class="replay-warnings" role="alert">
-          {warned.map(words => (
-            <p key={words}>
+          {warned.map(warning => (
+            <p key={warning}>
               <LampGlyph state="broken" sizePx={18} />
-              {words}
+              {warning}
             </p>
           ))}
         </div>
       )}
       <main class="replay-main">
         <Pictures page={page} seen={seen} />
-        <Below page={page} states={wordsCursor} name={name} />
+        <Below page={page} states={panelCursor} name={name} />
         {isProjector && (
           <ProjectorCaption
             round={round}

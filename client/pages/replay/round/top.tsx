@@ -1,6 +1,6 @@
 import { clockText } from '#shared/i18n/format.ts'
 import { FilePick, Icon, Segmented, TopBar } from '../../../components/index.ts'
-import { digestWords } from '../../../model/replay/replay-words.ts'
+import { describeDigest } from '../../../model/replay/replay-words.ts'
 import { texts } from '../../../texts/replay.ts'
 import { Glossed } from '../../play/round/glossed.tsx'
 import type { SheetName } from './sheets.tsx'
@@ -40,7 +40,7 @@ export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
           >
             {replayed.digestOk && replayed.digestsCompared > 0 && <Icon name="check" sizePx={16} />}
             <span>
-              <Glossed text={digestWords(replayed)} glossary={glossary} />
+              <Glossed text={describeDigest(replayed)} glossary={glossary} />
             </span>
           </span>
         </>
@@ -59,21 +59,21 @@ export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
               {texts.tools.report}
             </a>
           )}
-          <Tool words={texts.tools.compare} onClick={() => onSheet('compare')} />
-          <Tool words={texts.links.button} onClick={() => onSheet('share')} />
-          <Tool words={texts.save.button} onClick={() => onSheet('save')} />
-          <Tool words={texts.projector.button} onClick={page.toggleProjector} />
-          <FilePick words={texts.open.other} kind="button replay-tool" onFile={onFile} />
+          <Tool label={texts.tools.compare} onClick={() => onSheet('compare')} />
+          <Tool label={texts.links.button} onClick={() => onSheet('share')} />
+          <Tool label={texts.save.button} onClick={() => onSheet('save')} />
+          <Tool label={texts.projector.button} onClick={page.toggleProjector} />
+          <FilePick label={texts.open.other} kind="button replay-tool" onFile={onFile} />
         </>
       }
     />
   )
 }
 
-function Tool({ words, onClick }: { words: string; onClick: () => void }) {
+function Tool({ label, onClick }: { label: string; onClick: () => void }) {
   return (
     <button type="button" class="button replay-tool" onClick={onClick}>
-      {words}
+      {label}
     </button>
   )
 }

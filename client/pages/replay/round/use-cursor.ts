@@ -6,7 +6,7 @@ import { factBeside, factIndexAt } from '../../../model/replay/replay.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 
 /** How often text and lists update during playback. The stage updates on every frame. */
-const wordsEveryMs = 100
+const PANEL_REFRESH_MS = 100
 
 /** The page's cursor: a time, and a fact index that distinguishes facts within one millisecond. */
 export interface PageCursor {
@@ -40,7 +40,7 @@ export function useCursor(round: Round, picked: NodeId | null): PageCursor {
       const ms = play.at(now)
       setNowMs(ms)
       if (ms >= round.endMs) play.pause(now)
-    }, wordsEveryMs)
+    }, PANEL_REFRESH_MS)
     return () => clearInterval(timer)
   }, [playing, play])
 

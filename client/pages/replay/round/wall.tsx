@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { factWords } from '../../../localized/fact-words.ts'
+import { describeFact } from '../../../localized/fact-words.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
@@ -72,7 +72,7 @@ export function ProjectorCaption({ round, index, below }: { round: Round; index:
             all.factsLeft
           ) : (
             <>
-              <time class="mono">{clockText(fact.atMs)}</time> {factWords(fact, round.mission)}
+              <time class="mono">{clockText(fact.atMs)}</time> {describeFact(fact, round.mission)}
             </>
           )}
         </p>

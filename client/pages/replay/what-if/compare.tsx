@@ -24,7 +24,7 @@ export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
   const running = useRef(new AbortController())
   useEffect(() => () => running.current.abort(), [])
   const take = (loading: Loading): void => {
-    if (loading.state !== 'ready') return setSaid(loading.state === 'idle' ? '' : loading.words)
+    if (loading.state !== 'ready') return setSaid(loading.state === 'idle' ? '' : loading.statusText)
     const found = compared(round, loading.round)
     if (found.ok) onBeside(found.beside)
     else setSaid(found.error)
@@ -38,8 +38,8 @@ export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
     .filter(one => one.id !== id)
     .toSorted((a, b) => Number(b.sameSeed) - Number(a.sameSeed))
   return (
-    <Sheet title={texts.head} closeWords={texts.close} onClose={onClose}>
-      <p>{texts.words}</p>
+    <Sheet title={texts.head} closeLabel={texts.close} onClose={onClose}>
+      <p>{texts.description}</p>
       {others.length > 0 && (
         <ul class="compare-list">
           {others.map(one => (
@@ -51,7 +51,7 @@ export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
         </ul>
       )}
       <FilePick
-        words={texts.file}
+        label={texts.file}
         kind="button"
         onFile={file => load((tell, signal) => loadFile(file, tell, signal))}
       />

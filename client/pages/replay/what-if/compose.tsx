@@ -53,7 +53,7 @@ export function Compose({ round, atMs, node, decisions, onDone, onClose }: Compo
   const [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
   const add = (part: Alternative): void => setParts(now => withPart(now, part))
   return (
-    <Sheet title={texts.title(clockText(atMs))} closeWords={texts.close} onClose={onClose}>
+    <Sheet title={texts.title(clockText(atMs))} closeLabel={texts.close} onClose={onClose}>
       <Segmented
         label={texts.what}
         value={kind}
@@ -222,12 +222,12 @@ function WithoutPart({
           <span>{texts.all}</span>
         </label>
       )}
-      {recorded.map(({ no, words, acts, atMs: fromMs }) => (
+      {recorded.map(({ no, description, acts, atMs: fromMs }) => (
         <label key={no}>
           <input type="checkbox" checked={gone.has(no)} onChange={() => take(one => gone.has(one) !== (one === no))} />
           <time class="mono">{clockText(fromMs)}</time>
           <span>
-            {words}
+            {description}
             {acts && <small> {texts.acts}</small>}
           </span>
         </label>
@@ -260,10 +260,10 @@ function PlayerPart({ round, onAdd }: { round: Round; onAdd: (part: Alternative)
         {[
           ['', texts.rules] as const,
           ...Object.entries(misconceptions).map(([id, { idea }]) => [id, texts.idea(idea)] as const),
-        ].map(([id, words]) => (
+        ].map(([id, label]) => (
           <label key={id}>
             <input type="radio" name="belief" value={id} checked={belief === id} onChange={() => setBelief(id)} />
-            <span>{words}</span>
+            <span>{label}</span>
           </label>
         ))}
       </fieldset>

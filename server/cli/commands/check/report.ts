@@ -1,7 +1,7 @@
 import { isStart } from '#shared/consistency/draw/index.ts'
 import { withFailed } from '#shared/consistency/failed.ts'
 import type { History, Operation, Status } from '#shared/consistency/history.ts'
-import { valueWords } from '#shared/consistency/linearizable/explain/words.ts'
+import { formatValue } from '#shared/consistency/linearizable/explain/words.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { foremost } from '#shared/consistency/verdict.ts'
 import type { Check, Witness } from '#shared/consistency/verdict.ts'
@@ -19,7 +19,7 @@ interface WitnessOperation {
   key: string | null
   arg: Json
   result: Json
-  words: string
+  description: string
   /** The status within the witness, which is `info` for a relaxed operation. */
   status: Status
   call: number
@@ -131,7 +131,7 @@ function operationsOf(witness: Witness, history: History, lineOf: (id: number) =
       key,
       arg,
       result: operation.result ?? null,
-      words: model.describe(operation),
+      description: model.describe(operation),
       status,
       call,
       ret: original.ret,
@@ -168,7 +168,7 @@ export function reportLines(report: FileReport, title: string): string[] {
             : [`All of this is about ${JSON.stringify(report.key)}; other keys do not matter for it.`]),
           ...(isStart(report.from, report.init) || report.from.length === 0
             ? []
-            : [`Just before these, its state was ${statesWords(report.from)}.`]),
+            : [`Just before these, its state was ${formatStates(report.from)}.`]),
           ...table(
             [
               ['', 'client', ...(keyed ? ['key'] : []), 'operation', 'from', 'to', ''],
@@ -176,7 +176,7 @@ export function reportLines(report: FileReport, title: string): string[] {
                 String(number),
                 String(one.client),
                 ...(keyed ? [one.key ?? ''] : []),
-                one.words,
+                one.description,
                 moment(one.stamps?.[0] ?? one.call, one.callMs),
                 one.ret === null ? 'no answer' : moment(one.stamps?.[1] ?? one.ret, one.retMs),
                 [
@@ -208,8 +208,8 @@ export function reportLines(report: FileReport, title: string): string[] {
 }
 
 /** Formats a list of states, e.g. `null, 4 or 2`. */
-function statesWords(states: readonly Json[]): string {
-  const told = states.slice(0, STATES_PRINTED_MAX).map(valueWords)
+function formatStates(states: readonly Json[]): string {
+  const told = states.slice(0, STATES_PRINTED_MAX).map(formatValue)
   const more = states.length - told.length
   if (told.length === 1 && more === 0) return told.join('')
   return `${told.slice(0, -1).join(', ')}${more > 0 ? `, ${told.at(-1)}, or one of ${more} more, which --json lists` : ` or ${told.at(-1)}`}`

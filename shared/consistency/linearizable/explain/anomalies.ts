@@ -47,8 +47,8 @@ import {
   textsDisagree,
   withoutAppends,
 } from './text.ts'
-import { didWords, overWords, plainWords, valueWords } from './words.ts'
-import type { Words } from './words.ts'
+import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './words.ts'
+import type { ClientNaming } from './words.ts'
 
 const ofRegister = {
   'thin-air': thinAir,
@@ -165,8 +165,8 @@ export interface Explained {
 }
 
 /** Lists the possible initial states, or returns a generic phrase if there are too many. */
-function startWords({ from }: Scene): string {
-  const told = from.map(valueWords)
+function describeStartStates({ from }: Scene): string {
+  const told = from.map(formatValue)
   return told.length > STATES_TOLD_MAX ? ', whatever came before' : ` (at the start: ${and(told, 'or')})`
 }
 
@@ -175,20 +175,20 @@ function startWords({ from }: Scene): string {
  * the check. `type` is the model's registry name, and `naming` names the clients. A large witness is classified as
  * `no-order` without a search, because detection takes cubic time.
  */
-export function explain(type: string, scene: Scene, words: Words = plainWords): Explained {
+export function explain(type: string, scene: Scene, naming: ClientNaming = defaultNaming): Explained {
   for (const shape of namesOf(type, scene)) {
     const telling = find(shape, type, scene)
-    if (telling !== null) return { shape, sentence: telling.sentence(words), cast: telling.cast }
+    if (telling !== null) return { shape, sentence: telling.sentence(naming), cast: telling.cast }
   }
   const { operations } = scene
   const told = operations.slice(0, LISTED_MAX)
   const more = operations.length - told.length
-  const list = told.map(one => `${didWords(one, words)}${overWords(one)}`).join('; ')
+  const list = told.map(one => `${describeOperation(one, naming)}${formatReturnTime(one)}`).join('; ')
   return {
     shape: 'no-order',
     cast: operations,
     sentence: capital(
-      `no order of these ${operations.length} operations explains their answers${startWords(scene)}: ${list}${more > 0 ? `; and ${more} more` : ''}.`,
+      `no order of these ${operations.length} operations explains their answers${describeStartStates(scene)}: ${list}${more > 0 ? `; and ${more} more` : ''}.`,
     ),
   }
 }

@@ -8,8 +8,17 @@ import { sameJson } from '../../json.ts'
 import { answered, firstOf } from './scene.ts'
 import type { Scene, Shape } from './scene.ts'
 import { reach } from '../useless.ts'
-import { atWords, clientsWords, didWords, lockWords, nounWords, overWords, timesWords, valueWords } from './words.ts'
-import type { Words } from './words.ts'
+import {
+  formatCallTime,
+  formatClients,
+  describeOperation,
+  formatLock,
+  describeAsNoun,
+  formatReturnTime,
+  formatTimes,
+  formatValue,
+} from './words.ts'
+import type { ClientNaming } from './words.ts'
 
 /** Creates a detector for two acquires, or two releases, between which the opposite operation cannot lie. */
 function twice(f: 'acquire' | 'release', done: string, missing: string): Shape {
@@ -27,11 +36,11 @@ function twice(f: 'acquire' | 'release', done: string, missing: string): Shape {
             ? null
             : {
                 cast: [one, other],
-                sentence: words =>
+                sentence: naming =>
                   capital(
                     scene.before(one, other)
-                      ? `${didWords(one, words)}${overWords(one)}, and after that ${words.client(other.client)} ${done} it${overWords(other)} ${one.client === other.client ? 'again' : 'too'}, but nobody can have ${missing} it between.`
-                      : `${clientsWords([one, other], words)} ${one.client === other.client ? 'twice' : 'both'} ${done} ${lockWords(one)}, but nobody can have ${missing} it between.`,
+                      ? `${describeOperation(one, naming)}${formatReturnTime(one)}, and after that ${naming.client(other.client)} ${done} it${formatReturnTime(other)} ${one.client === other.client ? 'again' : 'too'}, but nobody can have ${missing} it between.`
+                      : `${formatClients([one, other], naming)} ${one.client === other.client ? 'twice' : 'both'} ${done} ${formatLock(one)}, but nobody can have ${missing} it between.`,
                   ),
               }
         }),
@@ -57,9 +66,9 @@ export const heldFromStart: Shape = {
         return null
       return {
         cast: [one],
-        sentence: words =>
+        sentence: naming =>
           capital(
-            `${didWords(one, words)}${overWords(one)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
+            `${describeOperation(one, naming)}${formatReturnTime(one)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
           ),
       }
     })
@@ -114,12 +123,12 @@ export const tooOften = (...deeds: readonly ('acquire' | 'release')[]): Shape =>
       const other = f === 'acquire' ? 'released' : 'acquired'
       return {
         cast: [...many, ...back],
-        sentence: words =>
+        sentence: naming =>
           capital(
-            `${lockWords(many[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${timesWords(many.length)}, by ${clientsWords(many, words)}, but ${
+            `${formatLock(many[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(many.length)}, by ${formatClients(many, naming)}, but ${
               back.length === 0
                 ? `nobody can have ${other} it`
-                : `can have been ${other} only ${timesWords(back.length)}`
+                : `can have been ${other} only ${formatTimes(back.length)}`
             } ${fromStart ? 'by then' : 'between'}.`,
           ),
       }
@@ -138,9 +147,9 @@ export const countTooLow: Shape = {
         ? null
         : {
             cast: [read],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${didWords(read, words)}${atWords(read)}, but after all that was over before, it can have been no less than ${min}.`,
+                `${describeOperation(read, naming)}${formatCallTime(read)}, but after all that was over before, it can have been no less than ${min}.`,
               ),
           }
     })
@@ -155,9 +164,9 @@ export const countTooHigh: Shape = {
         ? null
         : {
             cast: [read],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${didWords(read, words)}${atWords(read)}, but with all that had begun by then, it can have been no more than ${max}.`,
+                `${describeOperation(read, naming)}${formatCallTime(read)}, but with all that had begun by then, it can have been no more than ${max}.`,
               ),
           }
     })
@@ -182,9 +191,9 @@ export const countJump: Shape = {
           ? null
           : {
               cast: [earlier, later],
-              sentence: words =>
+              sentence: naming =>
                 capital(
-                  `${didWords(earlier, words)}${overWords(earlier)}, and after that ${didWords(later, words)}${atWords(later)}, but with what can have come between, it can have been no ${count < min ? `less than ${min}` : `more than ${max}`}.`,
+                  `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but with what can have come between, it can have been no ${count < min ? `less than ${min}` : `more than ${max}`}.`,
                 ),
             }
       }),
@@ -231,7 +240,7 @@ function leftOver(scene: Scene, one: Operation, put: readonly Operation[]): Left
   return null
 }
 
-const takenWords = ({ takers }: LeftOver, what: string): string =>
+const describeRemovals = ({ takers }: LeftOver, what: string): string =>
   takers.length === 0
     ? `nobody had taken ${what} out`
     : `at most ${takers.length === 1 ? 'one' : takers.length} of them can have been taken out`
@@ -240,8 +249,8 @@ const takenWords = ({ takers }: LeftOver, what: string): string =>
 const NAMED_MAX = 4
 
 /** Formats a subject and verb, such as `client 1's enqueue of 5 and client 2's enqueue of 6 were`. */
-const enqueuesWords = ({ left }: LeftOver, words: Words): string => {
-  const names = left.map(one => nounWords(one, words))
+const describeEnqueues = ({ left }: LeftOver, naming: ClientNaming): string => {
+  const names = left.map(one => describeAsNoun(one, naming))
   return names.length === 1
     ? `${names[0]} was`
     : names.length > NAMED_MAX
@@ -257,8 +266,10 @@ export const itemFromThinAir: Shape = {
         ? null
         : {
             cast: [one],
-            sentence: words =>
-              capital(`${didWords(one, words)}${atWords(one)}, but nobody had enqueued ${valueWords(value)}.`),
+            sentence: naming =>
+              capital(
+                `${describeOperation(one, naming)}${formatCallTime(one)}, but nobody had enqueued ${formatValue(value)}.`,
+              ),
           }
     })
   },
@@ -274,9 +285,9 @@ export const itemBeforeEnqueue: Shape = {
         ? null
         : {
             cast: [one, first],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${didWords(one, words)}${overWords(one)} before anybody began to enqueue it: the first to do so was ${words.client(first.client)}${atWords(first)}.`,
+                `${describeOperation(one, naming)}${formatReturnTime(one)} before anybody began to enqueue it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
               ),
           }
     })
@@ -294,8 +305,8 @@ export const doubleDequeue: Shape = {
         ? null
         : {
             cast: [...taking, ...enqueues(scene, value)],
-            sentence: words =>
-              `${valueWords(value)} was dequeued ${timesWords(taking.length)}, by ${clientsWords(taking, words)}, but was in the queue only ${timesWords(came)} by then.`,
+            sentence: naming =>
+              `${formatValue(value)} was dequeued ${formatTimes(taking.length)}, by ${formatClients(taking, naming)}, but was in the queue only ${formatTimes(came)} by then.`,
           }
     })
   },
@@ -318,9 +329,9 @@ export const outOfOrder: Shape = {
       if (over === null) return null
       return {
         cast: [...over.left, ...over.takers, taken],
-        sentence: words =>
+        sentence: naming =>
           capital(
-            `${didWords(taken, words)}${atWords(taken)}, but ${enqueuesWords(over, words)} over before anybody began to enqueue ${valueWords(value)}, and ${takenWords(over, valueWords(over.left[0]!.arg))}.`,
+            `${describeOperation(taken, naming)}${formatCallTime(taken)}, but ${describeEnqueues(over, naming)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(over, formatValue(over.left[0]!.arg))}.`,
           ),
       }
     })
@@ -341,9 +352,9 @@ export const lostItem: Shape = {
         if (over === null) return null
         return {
           cast: [...over.left, ...over.takers, empty],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${didWords(empty, words)}${atWords(empty)}, but ${enqueuesWords(over, words)} over by then${over.left.length === 1 ? overWords(over.left[0]!) : ''}, and ${takenWords(over, 'it')}.`,
+              `${describeOperation(empty, naming)}${formatCallTime(empty)}, but ${describeEnqueues(over, naming)} over by then${over.left.length === 1 ? formatReturnTime(over.left[0]!) : ''}, and ${describeRemovals(over, 'it')}.`,
             ),
         }
       },

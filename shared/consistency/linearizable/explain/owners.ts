@@ -4,11 +4,11 @@ import { capital } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
 import { answered, firstOf } from './scene.ts'
 import type { Scene, Shape } from './scene.ts'
-import { didWords, overWords, valueWords } from './words.ts'
-import type { Words } from './words.ts'
+import { describeOperation, formatReturnTime, formatValue } from './words.ts'
+import type { ClientNaming } from './words.ts'
 
-const ownerWords = ({ arg, client }: Operation, words: Words): string =>
-  arg === client ? words.client(client) : valueWords(arg)
+const ownerName = ({ arg, client }: Operation, naming: ClientNaming): string =>
+  arg === client ? naming.client(client) : formatValue(arg)
 
 /** Returns whether the opposite operation for the owner of `first` can lie between `first` and `last`. */
 const canUndo = ({ operations, before }: Scene, first: Operation, last: Operation): boolean =>
@@ -32,9 +32,9 @@ function notUndone(
             ? null
             : {
                 cast: [first, last],
-                sentence: words =>
+                sentence: naming =>
                   capital(
-                    `${didWords(first, words)}${overWords(first)}, and after that ${didWords(last, words)}${overWords(last)}, but ${ownerWords(first, words)} ${undone}.`,
+                    `${describeOperation(first, naming)}${formatReturnTime(first)}, and after that ${describeOperation(last, naming)}${formatReturnTime(last)}, but ${ownerName(first, naming)} ${undone}.`,
                   ),
               },
         ),
@@ -64,9 +64,9 @@ export const notHeld: Shape = {
         ? null
         : {
             cast: [release],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${didWords(release, words)}${overWords(release)}, but ${ownerWords(release, words)} did not hold it.`,
+                `${describeOperation(release, naming)}${formatReturnTime(release)}, but ${ownerName(release, naming)} did not hold it.`,
               ),
           },
     ),

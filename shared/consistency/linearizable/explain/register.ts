@@ -9,8 +9,16 @@ import { Numbering } from '../numbering.ts'
 import { answered, firstOf } from './scene.ts'
 import type { Scene, Shape } from './scene.ts'
 import { found, leaves } from '../useless.ts'
-import { atWords, clientsWords, didWords, nounWords, overWords, timesWords, valueWords } from './words.ts'
-import type { Words } from './words.ts'
+import {
+  formatCallTime,
+  formatClients,
+  describeOperation,
+  describeAsNoun,
+  formatReturnTime,
+  formatTimes,
+  formatValue,
+} from './words.ts'
+import type { ClientNaming } from './words.ts'
 
 /** Returns the completed operations that observed a value, each with that value. */
 const meetings = (scene: Scene): { one: Operation; value: Json }[] =>
@@ -93,8 +101,10 @@ export const thinAir: Shape = {
         ? null
         : {
             cast: [one],
-            sentence: words =>
-              capital(`${didWords(one, words)}${atWords(one)}, but nobody had written ${valueWords(value)}.`),
+            sentence: naming =>
+              capital(
+                `${describeOperation(one, naming)}${formatCallTime(one)}, but nobody had written ${formatValue(value)}.`,
+              ),
           },
     )
   },
@@ -108,9 +118,9 @@ export const readBeforeWrite: Shape = {
       if (first === undefined || atStart(scene, value) || !all.every(bringer => scene.before(one, bringer))) return null
       return {
         cast: [one, first],
-        sentence: words =>
+        sentence: naming =>
           capital(
-            `${didWords(one, words)}${overWords(one)} before anybody began to write ${valueWords(value)}: the first to do so was ${words.client(first.client)}${atWords(first)}.`,
+            `${describeOperation(one, naming)}${formatReturnTime(one)} before anybody began to write ${formatValue(value)}: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
           ),
       }
     })
@@ -141,12 +151,12 @@ export const staleRead: Shape = {
         const older = lastWriter(scene, value, newer)
         return {
           cast: older === null ? [newer, one] : [older, newer, one],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${didWords(one, words)}${atWords(one)}, but ${nounWords(newer, words)} was over by then${overWords(newer)}, and ${
+              `${describeOperation(one, naming)}${formatCallTime(one)}, but ${describeAsNoun(newer, naming)} was over by then${formatReturnTime(newer)}, and ${
                 older === null
-                  ? `nobody can have written ${valueWords(value)} after it`
-                  : `${valueWords(value)} had last been written before it, by ${words.client(older.client)}`
+                  ? `nobody can have written ${formatValue(value)} after it`
+                  : `${formatValue(value)} had last been written before it, by ${naming.client(older.client)}`
               }.`,
             ),
         }
@@ -171,17 +181,17 @@ export const newOldInversion: Shape = {
         if (canCome(scene, value, [heldAfter(earlier)!], over, one)) return null
         const older = lastWriter(scene, value, earlier)
         const olderStill = older !== null || bringNewer.length === 0 ? null : lastWriter(scene, value, ...bringNewer)
-        const ending = (words: Words): string =>
+        const ending = (naming: ClientNaming): string =>
           older !== null
-            ? `${valueWords(value)} had last been written before ${words.client(earlier.client)} asked, by ${words.client(older.client)}`
+            ? `${formatValue(value)} had last been written before ${naming.client(earlier.client)} asked, by ${naming.client(older.client)}`
             : olderStill !== null
-              ? `${valueWords(value)} had last been written before anybody began to write ${valueWords(newer)}, by ${words.client(olderStill.client)}`
-              : `nobody can have written ${valueWords(value)} between`
+              ? `${formatValue(value)} had last been written before anybody began to write ${formatValue(newer)}, by ${naming.client(olderStill.client)}`
+              : `nobody can have written ${formatValue(value)} between`
         return {
           cast: [...(older !== null ? [older] : olderStill !== null ? [olderStill, ...bringNewer] : []), earlier, one],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${didWords(earlier, words)}${overWords(earlier)}, and after that ${didWords(one, words)}${atWords(one)}, but ${ending(words)}.`,
+              `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(one, naming)}${formatCallTime(one)}, but ${ending(naming)}.`,
             ),
         }
       }),
@@ -213,9 +223,9 @@ export const readsDisagree: Shape = {
           return null
         return {
           cast: [one, other],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${didWords(one, words)}${atWords(one)} and ${didWords(other, words)}${atWords(other)}, but whichever came first, nobody can then have written what the other found.`,
+              `${describeOperation(one, naming)}${formatCallTime(one)} and ${describeOperation(other, naming)}${formatCallTime(other)}, but whichever came first, nobody can then have written what the other found.`,
             ),
         }
       }),
@@ -247,9 +257,9 @@ export const refusedThenMet: Shape = {
           ? null
           : {
               cast: [refused, one],
-              sentence: words =>
+              sentence: naming =>
                 capital(
-                  `${didWords(refused, words)}${overWords(refused)}, so it did not hold ${valueWords(value)}; and after that ${didWords(one, words)}${atWords(one)}, but nobody can have written ${valueWords(value)} between.`,
+                  `${describeOperation(refused, naming)}${formatReturnTime(refused)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(one, naming)}${formatCallTime(one)}, but nobody can have written ${formatValue(value)} between.`,
                 ),
             }
       }),
@@ -317,12 +327,12 @@ export const cameBack: Shape = {
         ? null
         : {
             cast: [...chain, ...bringing],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${chain.map(one => didWords(one, words)).join(', then ')}${atWords(last)}, but ${
+                `${chain.map(one => describeOperation(one, naming)).join(', then ')}${formatCallTime(last)}, but ${
                   bringing.length === 0
-                    ? `nobody can have written ${valueWords(value)} in that time`
-                    : `${valueWords(value)} can have been written only ${timesWords(bringing.length)} ${sinceEver ? 'by then' : 'in that time'}`
+                    ? `nobody can have written ${formatValue(value)} in that time`
+                    : `${formatValue(value)} can have been written only ${formatTimes(bringing.length)} ${sinceEver ? 'by then' : 'in that time'}`
                 }.`,
               ),
           }
@@ -342,11 +352,11 @@ export const casTwice: Shape = {
         ? null
         : {
             cast: [...taking, ...came],
-            sentence: words =>
-              `${taking.length} compare-and-sets from ${valueWords(value)}${taking[0]!.key === null ? '' : ` of ${taking[0]!.key}`} were done, by ${clientsWords(taking, words)}, but ${
+            sentence: naming =>
+              `${taking.length} compare-and-sets from ${formatValue(value)}${taking[0]!.key === null ? '' : ` of ${taking[0]!.key}`} were done, by ${formatClients(taking, naming)}, but ${
                 start && came.length === 0
-                  ? `nobody can have written ${valueWords(value)} between`
-                  : `${valueWords(value)} was written only ${timesWords(came.length)} ${start ? 'between' : 'by then'}`
+                  ? `nobody can have written ${formatValue(value)} between`
+                  : `${formatValue(value)} was written only ${formatTimes(came.length)} ${start ? 'between' : 'by then'}`
               }.`,
           }
     })
@@ -364,13 +374,13 @@ export const casRefused: Shape = {
           const left = leaves(one)
           return left !== undefined && !sameJson(left, value)
         })
-        const ending = (words: string): string => `, though it held ${words} all the time`
+        const ending = (naming: string): string => `, though it held ${naming} all the time`
         if (scene.from.every(state => sameJson(state, value)) && others.every(other => scene.before(refused, other))) {
           return {
             cast: [refused],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${didWords(refused, words)}${atWords(refused)}${ending(`${valueWords(value)}, the value at the start,`)}.`,
+                `${describeOperation(refused, naming)}${formatCallTime(refused)}${ending(`${formatValue(value)}, the value at the start,`)}.`,
               ),
           }
         }
@@ -387,9 +397,9 @@ export const casRefused: Shape = {
           if (!others.every(other => scene.before(other, shows) || scene.before(refused, other))) return null
           return {
             cast: [shows, refused],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${didWords(shows, words)}${overWords(shows)}, and after that ${didWords(refused, words)}${atWords(refused)}${ending(valueWords(value))}: nobody can have changed it between.`,
+                `${describeOperation(shows, naming)}${formatReturnTime(shows)}, and after that ${describeOperation(refused, naming)}${formatCallTime(refused)}${ending(formatValue(value))}: nobody can have changed it between.`,
               ),
           }
         })

@@ -1,7 +1,7 @@
 import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import type { Before } from '../order.ts'
-import type { Words } from './words.ts'
+import type { ClientNaming } from './words.ts'
 
 /** Everything that an explanation may rely on: a witness's operations in call order, initial states and ordering. */
 export interface Scene {
@@ -14,7 +14,7 @@ export interface Scene {
 /** The explanation of an anomaly. `mentioned` lists the operations that the sentence mentions. */
 export interface Telling {
   cast: readonly Operation[]
-  sentence(words: Words): string
+  sentence(naming: ClientNaming): string
 }
 
 /**

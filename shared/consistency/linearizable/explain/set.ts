@@ -8,8 +8,8 @@ import { identityOf } from '../../json.ts'
 import { elementsOf, has } from '../../models/set.ts'
 import { answered, firstOf } from './scene.ts'
 import type { Scene, Shape, Telling } from './scene.ts'
-import { atWords, nounWords, overWords, place, valueWords } from './words.ts'
-import type { Words } from './words.ts'
+import { formatCallTime, describeAsNoun, formatReturnTime, place, formatValue } from './words.ts'
+import type { ClientNaming } from './words.ts'
 
 const reads = (scene: Scene): readonly Operation[] =>
   answered(scene).filter(({ f, result }) => f === 'read' && result !== undefined)
@@ -23,9 +23,9 @@ const onlyIn = (one: Operation, other: Operation): Json | undefined =>
   elementsOf(one.result).find(element => !has(other.result, element))
 
 /** Describes a read by selected elements, such as `client 3 read the set with 4 and without 5`. */
-function readWords(read: Operation, words: Words, ...elements: readonly Json[]): string {
-  const told = elements.map(element => `${has(read.result, element) ? 'with' : 'without'} ${valueWords(element)}`)
-  return `${words.client(read.client)} read the set${place('at', read)} ${told.join(' and ')}${atWords(read)}`
+function describeRead(read: Operation, naming: ClientNaming, ...elements: readonly Json[]): string {
+  const told = elements.map(element => `${has(read.result, element) ? 'with' : 'without'} ${formatValue(element)}`)
+  return `${naming.client(read.client)} read the set${place('at', read)} ${told.join(' and ')}${formatCallTime(read)}`
 }
 
 /**
@@ -57,8 +57,8 @@ export const elementFromThinAir: Shape = {
           ? null
           : {
               cast: [read],
-              sentence: words =>
-                capital(`${readWords(read, words, element)}, but nobody had added ${valueWords(element)}.`),
+              sentence: naming =>
+                capital(`${describeRead(read, naming, element)}, but nobody had added ${formatValue(element)}.`),
             },
     ),
 }
@@ -70,9 +70,9 @@ export const elementBeforeAdd: Shape = {
       if (first === undefined || !adds.every(add => scene.before(read, add))) return null
       return {
         cast: [read, first],
-        sentence: words =>
+        sentence: naming =>
           capital(
-            `${readWords(read, words, element)} before anybody began to add it: the first to do so was ${words.client(first.client)}${atWords(first)}.`,
+            `${describeRead(read, naming, element)} before anybody began to add it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
           ),
       }
     }),
@@ -85,9 +85,9 @@ export const lostElement: Shape = {
       if (add === undefined) return null
       return {
         cast: [add, read],
-        sentence: words =>
+        sentence: naming =>
           capital(
-            `${readWords(read, words, add.arg)}, but ${nounWords(add, words)} was over by then${overWords(add)}.`,
+            `${describeRead(read, naming, add.arg)}, but ${describeAsNoun(add, naming)} was over by then${formatReturnTime(add)}.`,
           ),
       }
     }),
@@ -102,7 +102,7 @@ export const lostFromStart: Shape = {
       if (lost === undefined) return null
       return {
         cast: [read],
-        sentence: words => capital(`${readWords(read, words, lost)}, which was in it at the start.`),
+        sentence: naming => capital(`${describeRead(read, naming, lost)}, which was in it at the start.`),
       }
     }),
 }
@@ -116,9 +116,9 @@ export const setShrank: Shape = {
         if (gone === undefined) return null
         return {
           cast: [earlier, later],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${readWords(earlier, words, gone)}, and after that ${readWords(later, words, gone)}, but the set only grows.`,
+              `${describeRead(earlier, naming, gone)}, and after that ${describeRead(later, naming, gone)}, but the set only grows.`,
             ),
         }
       }),
@@ -137,9 +137,9 @@ export const setsDisagree: Shape = {
         if (here === undefined || there === undefined) return null
         return {
           cast: [one, other],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${readWords(one, words, here, there)}, and ${readWords(other, words, there, here)}, but the set only grows.`,
+              `${describeRead(one, naming, here, there)}, and ${describeRead(other, naming, there, here)}, but the set only grows.`,
             ),
         }
       }),
@@ -157,9 +157,9 @@ export const addOrder: Shape = {
         if (earlier === undefined) return null
         return {
           cast: [earlier, read],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${readWords(read, words, element, earlier.arg)}, but ${nounWords(earlier, words)} was over${overWords(earlier)} before anybody began to add ${valueWords(element)}.`,
+              `${describeRead(read, naming, element, earlier.arg)}, but ${describeAsNoun(earlier, naming)} was over${formatReturnTime(earlier)} before anybody began to add ${formatValue(element)}.`,
             ),
         }
       }

@@ -6,7 +6,14 @@ import type { Operation } from '../../history.ts'
 import { answered, firstOf } from './scene.ts'
 import type { Scene, Shape } from './scene.ts'
 import { canBeMade } from './texts.ts'
-import { atWords, didWords, nounWords, overWords, toDoWords, valueWords } from './words.ts'
+import {
+  formatCallTime,
+  describeOperation,
+  describeAsNoun,
+  formatReturnTime,
+  describeRequest,
+  formatValue,
+} from './words.ts'
 
 const gets = (scene: Scene): { get: Operation; text: string }[] =>
   answered(scene).flatMap(get => (typeof get.result === 'string' ? [{ get, text: get.result }] : []))
@@ -28,9 +35,9 @@ export const textFromThinAir: Shape = {
         ? null
         : {
             cast: [get],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${didWords(get, words)}${atWords(get)}, but what had been put and appended by then cannot make that text.`,
+                `${describeOperation(get, naming)}${formatCallTime(get)}, but what had been put and appended by then cannot make that text.`,
               ),
           },
     )
@@ -60,9 +67,9 @@ export const textBeforeWrite: Shape = {
         ? null
         : {
             cast: [get, needed],
-            sentence: words =>
+            sentence: naming =>
               capital(
-                `${didWords(get, words)}${overWords(get)} before ${words.client(needed.client)} began to ${toDoWords(needed)}${atWords(needed)}, without which there is no such text.`,
+                `${describeOperation(get, naming)}${formatReturnTime(get)} before ${naming.client(needed.client)} began to ${describeRequest(needed)}${formatCallTime(needed)}, without which there is no such text.`,
               ),
           }
     })
@@ -78,9 +85,9 @@ export const lostAppend: Shape = {
           return null
         return {
           cast: [append, get],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${nounWords(append, words)} was over${overWords(append)} before ${words.client(get.client)} asked for the text${atWords(get)}, but the answer ${valueWords(text)} lacks it, and no put between explains that.`,
+              `${describeAsNoun(append, naming)} was over${formatReturnTime(append)} before ${naming.client(get.client)} asked for the text${formatCallTime(get)}, but the answer ${formatValue(text)} lacks it, and no put between explains that.`,
             ),
         }
       }),
@@ -98,9 +105,9 @@ export const textShrank: Shape = {
           return null
         return {
           cast: [earlier, later],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${didWords(earlier, words)}${overWords(earlier)}, and after that ${didWords(later, words)}${atWords(later)}, which does not begin with the earlier text, and no put between explains that.`,
+              `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, which does not begin with the earlier text, and no put between explains that.`,
             ),
         }
       }),
@@ -119,9 +126,9 @@ export const appendOrder: Shape = {
           ? null
           : {
               cast: [one, other],
-              sentence: words =>
+              sentence: naming =>
                 capital(
-                  `${didWords(one, words)}${atWords(one)} and ${didWords(other, words)}${atWords(other)}: neither is the beginning of the other, and no put between explains that.`,
+                  `${describeOperation(one, naming)}${formatCallTime(one)} and ${describeOperation(other, naming)}${formatCallTime(other)}: neither is the beginning of the other, and no put between explains that.`,
                 ),
             }
       }),
@@ -144,9 +151,9 @@ export const textsDisagree: Shape = {
           return null
         return {
           cast: [shorter, longer],
-          sentence: words =>
+          sentence: naming =>
             capital(
-              `${didWords(shorter, words)}${atWords(shorter)} and ${didWords(longer, words)}${atWords(longer)}, which goes on from there, but nobody can have appended the rest between, and no put between explains it.`,
+              `${describeOperation(shorter, naming)}${formatCallTime(shorter)} and ${describeOperation(longer, naming)}${formatCallTime(longer)}, which goes on from there, but nobody can have appended the rest between, and no put between explains it.`,
             ),
         }
       }),

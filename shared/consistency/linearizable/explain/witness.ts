@@ -12,8 +12,8 @@ import type { Scene } from './scene.ts'
 import { explain, find } from './anomalies.ts'
 import type { Explained } from './anomalies.ts'
 import { rulesFor } from '../useless.ts'
-import { plainWords } from './words.ts'
-import type { Words } from './words.ts'
+import { defaultNaming } from './words.ts'
+import type { ClientNaming } from './words.ts'
 
 /** The violation for which a witness is wanted. */
 export interface Subject {
@@ -35,7 +35,7 @@ export interface Subject {
   breaks: BreaksFrom
   /** Requires the witness to start from the history's initial state, however long that makes it. */
   fromStart?: boolean
-  words?: Words
+  naming?: ClientNaming
 }
 
 /**
@@ -61,7 +61,7 @@ const PLAIN_HISTORY_MAX = 100
  * operations, or O(log n) for a named anomaly.
  */
 export function witnessOf(subject: Subject): Witness {
-  const { type, model, from, before, breaks, operations, words = plainWords } = subject
+  const { type, model, from, before, breaks, operations, naming = defaultNaming } = subject
   const rules = rulesFor(type, model, before)
   const sceneOf = (some: readonly Operation[], states: readonly Json[]): Scene => ({
     operations: inOrder(some),
@@ -72,9 +72,9 @@ export function witnessOf(subject: Subject): Witness {
     const both = as.shape === 'thin-air' ? withLaterWrite(subject, scene) : null
     return both === null ? tell(subject, scene, as) : tell(subject, both)
   }
-  const told = (scene: Scene): Witness => toldAs(scene, explain(type, scene, words))
+  const told = (scene: Scene): Witness => toldAs(scene, explain(type, scene, naming))
   const toldByName = (scene: Scene): Witness | null => {
-    const as = explain(type, scene, words)
+    const as = explain(type, scene, naming)
     return as.shape === 'no-order' ? null : toldAs(scene, as)
   }
 
@@ -157,9 +157,9 @@ function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Sce
  * explains the subhistory would also explain the witness.
  */
 export function tell(
-  { type, model, partition, words = plainWords }: Pick<Subject, 'type' | 'model' | 'partition' | 'words'>,
+  { type, model, partition, naming = defaultNaming }: Pick<Subject, 'type' | 'model' | 'partition' | 'naming'>,
   scene: Scene,
-  as: Explained = explain(type, scene, words),
+  as: Explained = explain(type, scene, naming),
 ): Witness {
   const { shape, sentence, cast } = as
   const { idle, helpful } = rulesFor(type, model, scene.before)
@@ -174,7 +174,7 @@ export function tell(
     },
   }
   const isSame = (some: readonly Operation[]): boolean =>
-    find(shape, type, { ...scene, operations: some })?.sentence(words) === sentence
+    find(shape, type, { ...scene, operations: some })?.sentence(naming) === sentence
   const isCast = new Set(cast)
   const few = [
     (one: Operation): boolean => !isCast.has(one),
@@ -195,8 +195,8 @@ const inOrder = (operations: readonly Operation[]): readonly Operation[] =>
   [...operations].sort((a, b) => a.call - b.call)
 
 /** The description of linearizability that the check and the invariant share. */
-export const linearizableWords = {
-  words:
+export const linearizabilityText = {
+  statement:
     'Every operation takes effect at one moment between its call and its answer, and its answer fits what took effect before.',
   concept: 'linearizability',
   prevention:

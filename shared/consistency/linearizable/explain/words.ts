@@ -6,17 +6,17 @@ import { answersOld } from '../../models/replaced.ts'
 import { leaves, rise } from '../useless.ts'
 
 /** The naming of clients in explanations. The default is `client 3`. */
-export interface Words {
+export interface ClientNaming {
   client(client: number): string
 }
-export const plainWords: Words = { client: client => `client ${client}` }
+export const defaultNaming: ClientNaming = { client: client => `client ${client}` }
 
 const SHOWN_MAX = 40
 
 /**
  * Formats a value for display. A long string keeps only its end, because the latest appends are the most informative.
  */
-export function valueWords(value: Json | undefined): string {
+export function formatValue(value: Json | undefined): string {
   if (typeof value === 'string' && value.length > SHOWN_MAX)
     return `"…${JSON.stringify(value.slice(-SHOWN_MAX)).slice(1)}`
   const text = valueText(value)
@@ -24,87 +24,90 @@ export function valueWords(value: Json | undefined): string {
 }
 
 /** Formats the call time as ` (at 02:14)`, or returns an empty string if it is unknown. */
-export const atWords = ({ atMs }: Operation): string =>
+export const formatCallTime = ({ atMs }: Operation): string =>
   atMs === undefined ? '' : ` (at ${clockText(atMs[0], 'mm:ss')})`
 
 /** Formats the return time as ` (at 02:14)`, or returns an empty string if it is unknown. */
-export const overWords = ({ atMs }: Operation): string =>
+export const formatReturnTime = ({ atMs }: Operation): string =>
   atMs === undefined || atMs[1] === null ? '' : ` (at ${clockText(atMs[1], 'mm:ss')})`
 
 /** Formats a count as `once`, `twice` or `3 times`. */
-export const timesWords = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
+export const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
 /** Lists the distinct clients, such as `client 1, client 2 and client 3`. */
-export function clientsWords(operations: readonly Operation[], words: Words): string {
-  return and([...new Set(operations.map(({ client }) => words.client(client)))])
+export function formatClients(operations: readonly Operation[], naming: ClientNaming): string {
+  return and([...new Set(operations.map(({ client }) => naming.client(client)))])
 }
 
 /** Formats the key after a preposition, such as ` from x`. Returns an empty string in a single-object history. */
 export const place = (word: string, { key }: Operation): string => (key === null ? '' : ` ${word} ${key}`)
 
 /** Names the lock, such as `the lock of x`. */
-export const lockWords = (one: Operation): string => `the lock${place('of', one)}`
+export const formatLock = (one: Operation): string => `the lock${place('of', one)}`
 
 /** Formats a lock's owner, such as ` for "a"`, unless the owner is the client itself. */
-const forWords = ({ arg, client }: Operation): string =>
-  arg === null || arg === client ? '' : ` for ${valueWords(arg)}`
+const formatOwner = ({ arg, client }: Operation): string =>
+  arg === null || arg === client ? '' : ` for ${formatValue(arg)}`
 
 /** Verb phrases for each operation name: the past tense for a completed operation, and the infinitive for a request. */
 const deeds: { readonly [f: string]: (operation: Operation) => readonly [did: string, toDo: string] } = {
   read: one => [
-    one.result === undefined ? `read${place('from', one)}` : `read ${valueWords(one.result)}${place('from', one)}`,
+    one.result === undefined ? `read${place('from', one)}` : `read ${formatValue(one.result)}${place('from', one)}`,
     `read${place('from', one)}`,
   ],
   get: one => [
-    one.result === undefined ? `got${place('what is at', one)}` : `got ${valueWords(one.result)}${place('from', one)}`,
+    one.result === undefined ? `got${place('what is at', one)}` : `got ${formatValue(one.result)}${place('from', one)}`,
     `get${place('what is at', one)}`,
   ],
-  write: one => [`wrote ${valueWords(one.arg)}${place('to', one)}`, `write ${valueWords(one.arg)}${place('to', one)}`],
-  put: one => [`put ${valueWords(one.arg)}${place('at', one)}`, `put ${valueWords(one.arg)}${place('at', one)}`],
+  write: one => [
+    `wrote ${formatValue(one.arg)}${place('to', one)}`,
+    `write ${formatValue(one.arg)}${place('to', one)}`,
+  ],
+  put: one => [`put ${formatValue(one.arg)}${place('at', one)}`, `put ${formatValue(one.arg)}${place('at', one)}`],
   append: one => [
-    `appended ${valueWords(one.arg)}${place('to', one)}`,
-    `append ${valueWords(one.arg)}${place('to', one)}`,
+    `appended ${formatValue(one.arg)}${place('to', one)}`,
+    `append ${formatValue(one.arg)}${place('to', one)}`,
   ],
   cas(one) {
     const [from, to] = one.arg as readonly [Json, Json]
-    const change = `${place('of', one)} from ${valueWords(from)} to ${valueWords(to)}`
+    const change = `${place('of', one)} from ${formatValue(from)} to ${formatValue(to)}`
     return [
       `${one.result === true ? 'did' : one.result === false ? 'was refused' : 'made'} a compare-and-set${change}`,
       `compare-and-set${change}`,
     ]
   },
-  acquire: one => [`acquired ${lockWords(one)}${forWords(one)}`, `acquire ${lockWords(one)}${forWords(one)}`],
-  release: one => [`released ${lockWords(one)}${forWords(one)}`, `release ${lockWords(one)}${forWords(one)}`],
-  add: one => [`added ${valueWords(one.arg)}${place('to', one)}`, `add ${valueWords(one.arg)}${place('to', one)}`],
+  acquire: one => [`acquired ${formatLock(one)}${formatOwner(one)}`, `acquire ${formatLock(one)}${formatOwner(one)}`],
+  release: one => [`released ${formatLock(one)}${formatOwner(one)}`, `release ${formatLock(one)}${formatOwner(one)}`],
+  add: one => [`added ${formatValue(one.arg)}${place('to', one)}`, `add ${formatValue(one.arg)}${place('to', one)}`],
   increment: one => [`added ${rise(one)}${place('to', one)}`, `add ${rise(one)}${place('to', one)}`],
   decrement: one => [`took ${-rise(one)}${place('from', one)}`, `take ${-rise(one)}${place('from', one)}`],
   enqueue: one => [
-    `enqueued ${valueWords(one.arg)}${place('in', one)}`,
-    `enqueue ${valueWords(one.arg)}${place('in', one)}`,
+    `enqueued ${formatValue(one.arg)}${place('in', one)}`,
+    `enqueue ${formatValue(one.arg)}${place('in', one)}`,
   ],
   dequeue: one => [
     one.result === null
       ? `found the queue empty${place('at', one)}`
       : one.result === undefined
         ? `dequeued${place('from', one)}`
-        : `dequeued ${valueWords(one.result)}${place('from', one)}`,
+        : `dequeued ${formatValue(one.result)}${place('from', one)}`,
     `dequeue${place('from', one)}`,
   ],
 }
 
 /** Describes an operation, such as `client 3 read 4`, or `client 3 asked to write 4` if it did not complete. */
-export function didWords(operation: Operation, words: Words): string {
+export function describeOperation(operation: Operation, naming: ClientNaming): string {
   const deed = deeds[operation.f]?.(operation) ?? [
-    `did ${operation.f} ${valueWords(operation.arg)}`,
-    `do ${operation.f} ${valueWords(operation.arg)}`,
+    `did ${operation.f} ${formatValue(operation.arg)}`,
+    `do ${operation.f} ${formatValue(operation.arg)}`,
   ]
-  const old = answersOld(operation) ? ` where it found ${valueWords(operation.result)}` : ''
-  return `${words.client(operation.client)} ${operation.status === 'ok' ? deed[0] + old : `asked to ${deed[1]}`}`
+  const old = answersOld(operation) ? ` where it found ${formatValue(operation.result)}` : ''
+  return `${naming.client(operation.client)} ${operation.status === 'ok' ? deed[0] + old : `asked to ${deed[1]}`}`
 }
 
 /** Describes the request as an infinitive, such as `write 4`. */
-export const toDoWords = (operation: Operation): string =>
-  deeds[operation.f]?.(operation)[1] ?? `do ${operation.f} ${valueWords(operation.arg)}`
+export const describeRequest = (operation: Operation): string =>
+  deeds[operation.f]?.(operation)[1] ?? `do ${operation.f} ${formatValue(operation.arg)}`
 
 const nouns: { readonly [f: string]: string } = {
   read: 'read',
@@ -119,9 +122,9 @@ const nouns: { readonly [f: string]: string } = {
 }
 
 /** Describes an operation as a noun phrase, such as `client 3's write of 4`. */
-export function nounWords(operation: Operation, words: Words): string {
+export function describeAsNoun(operation: Operation, naming: ClientNaming): string {
   const noun = nouns[operation.f] ?? operation.f
   const what =
     operation.f === 'cas' ? (leaves(operation) ?? (operation.arg as readonly [Json, Json])[1]) : operation.arg
-  return `${words.client(operation.client)}'s ${noun}${noun.endsWith(' of') || noun.endsWith(' to') ? ` ${valueWords(what)}` : ''}`
+  return `${naming.client(operation.client)}'s ${noun}${noun.endsWith(' of') || noun.endsWith(' to') ? ` ${formatValue(what)}` : ''}`
 }

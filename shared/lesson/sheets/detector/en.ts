@@ -1,7 +1,7 @@
-import type { SheetWords } from '../worksheet.ts'
+import type { SheetText } from '../worksheet.ts'
 import type { Answers, Belief, Code, LinkState, PeerState } from './shape.ts'
 
-const common: SheetWords<Answers, Code> = {
+const common: SheetText<Answers, Code> = {
   task: 'What can your node believe about one peer? Name these states. Then say for each arrow what changes its mind.',
   takes: 'From your round it takes what your node believed about one peer.',
   rubric: {
@@ -45,7 +45,7 @@ const lineStates: { [state in Belief | PeerState | LinkState]: string } = {
   delays: 'some late',
 }
 
-export const words = {
+export const text = {
   ...common,
   about: (node: string, peer: string) => `What ${node} believed about ${peer}, and what was true.`,
   heard: (node: string) => `${node} heard`,
@@ -72,4 +72,4 @@ export const words = {
   arrow: (from: string, to: string, when: string) => `From ${from} to ${to}: ${when}`,
   unfinished: 'Arrows that lack an end:',
 }
-export type DetectorWords = typeof words
+export type DetectorText = typeof text

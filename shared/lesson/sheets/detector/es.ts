@@ -1,6 +1,6 @@
-import type { DetectorWords } from './en.ts'
+import type { DetectorText } from './en.ts'
 
-export const words: DetectorWords = {
+export const text: DetectorText = {
   task: '¿Qué puede creer tu nodo de un compañero? Nombra esos estados. Luego di en cada flecha qué le hace cambiar de opinión.',
   takes: 'De tu ronda toma lo que tu nodo creía de un compañero.',
   rubric: {

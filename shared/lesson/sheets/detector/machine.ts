@@ -47,4 +47,4 @@ export function trustAndSuspicion(machine: Machine): { trust: number; suspicion:
 const TIME = /\d\s*(ms|s|secs?|segs?|mins?|h|(mill?i)?se(cond|gundo)s?|minut[eo]s?|hours?|horas?)(?![a-záéíóúñ])/i
 
 /** Returns true if the text has a duration with a unit, in English or Spanish, e.g. `18 s` or `2 minutos`. */
-export const namesATime = (words: string): boolean => TIME.test(words)
+export const namesATime = (text: string): boolean => TIME.test(text)

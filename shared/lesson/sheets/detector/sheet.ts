@@ -2,7 +2,7 @@ import { isWritten } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import { beliefAndTruth } from './belief.ts'
-import type { DetectorWords } from './en.ts'
+import type { DetectorText } from './en.ts'
 import { leadsTo, looseStates, namedIn, namesATime, trustAndSuspicion, wholeArrows } from './machine.ts'
 import { EMPTY_ARROW, STATES, answersShape, givenShape } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
@@ -15,7 +15,7 @@ function waysOf(machine: Answers): number {
 }
 
 /** Worksheet: draw the state machine of a failure detector. */
-export const detector: Worksheet<Given, Answers, DetectorWords> = {
+export const detector: Worksheet<Given, Answers, DetectorText> = {
   id: 'detector',
   givenShape,
   answersShape,
@@ -60,5 +60,5 @@ export const detector: Worksheet<Given, Answers, DetectorWords> = {
       atLeast('time', Number(arrows.some(({ when }) => namesATime(when))), 1, 'target'),
     ]
   },
-  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

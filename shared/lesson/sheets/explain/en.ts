@@ -1,8 +1,8 @@
 import { and, secondsText } from '../../../i18n/format.ts'
-import type { SheetWords } from '../worksheet.ts'
+import type { SheetText } from '../worksheet.ts'
 import type { Answers, Code } from './shape.ts'
 
-const common: SheetWords<Answers, Code> = {
+const common: SheetText<Answers, Code> = {
   task: 'Explain the difference with a product that you know. Use at most 200 words.',
   takes: 'From your round it takes what copies or shards did for the customers.',
   rubric: {
@@ -22,7 +22,7 @@ const common: SheetWords<Answers, Code> = {
   },
 }
 
-export const words = {
+export const text = {
   ...common,
   product: 'The product',
   productHint: 'A shop, a chat, a game ...',
@@ -39,4 +39,4 @@ export const words = {
       ? 'No customer waited in vain.'
       : `Customers waited in vain for ${ranges.length === 1 ? 'range' : 'ranges'} ${and(ranges)}.`,
 }
-export type ExplainWords = typeof words
+export type ExplainText = typeof text

@@ -1,7 +1,7 @@
 import { and, secondsText } from '../../../i18n/format.ts'
-import type { ExplainWords } from './en.ts'
+import type { ExplainText } from './en.ts'
 
-export const words: ExplainWords = {
+export const text: ExplainText = {
   task: 'Explica la diferencia con un producto que conozcas. Usa 200 palabras como mucho.',
   takes: 'De tu ronda toma lo que las copias o los fragmentos hicieron por los clientes.',
   rubric: {

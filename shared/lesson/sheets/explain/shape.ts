@@ -3,7 +3,7 @@ import { NODE_IDS } from '../../../sim/model/types.ts'
 import { timeMs, typed, whole } from '../shapes.ts'
 
 export const PRODUCT_CHARS_MAX = 60
-export const WORDS_MAX = 200
+export const WORD_COUNT_MAX = 200
 /** Allows about 50% more than the word limit, so that students can write too much and then shorten it themselves. */
 export const TEXT_CHARS_MAX = 2_400
 

@@ -1,16 +1,16 @@
 import { isWritten, wordCount } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
-import type { ExplainWords } from './en.ts'
+import type { ExplainText } from './en.ts'
 import { givenOf } from './given.ts'
-import { answersShape, givenShape, WORDS_MAX } from './shape.ts'
+import { answersShape, givenShape, WORD_COUNT_MAX } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
 
 /** Stems of the two terms in both languages, because a student may not write in the page's language. */
 const TERMS = [/r[eé]plic/i, /shard|partition|partici[oó]n|fragment/i]
 
 /** Worksheet: explain replication versus sharding in 200 words. */
-export const explain: Worksheet<Given, Answers, ExplainWords> = {
+export const explain: Worksheet<Given, Answers, ExplainText> = {
   id: 'explain',
   givenShape,
   answersShape,
@@ -18,12 +18,18 @@ export const explain: Worksheet<Given, Answers, ExplainWords> = {
   given: givenOf,
   blank: () => ({ product: '', text: '' }),
   count(_given, { product, text }) {
-    const words = wordCount(text)
+    const wordTotal = wordCount(text)
     return [
       atLeast('terms', TERMS.filter(term => term.test(text)).length, TERMS.length, 'minimum'),
-      { code: 'words', have: words, want: WORDS_MAX, isMet: words > 0 && words <= WORDS_MAX, level: 'minimum' },
+      {
+        code: 'words',
+        have: wordTotal,
+        want: WORD_COUNT_MAX,
+        isMet: wordTotal > 0 && wordTotal <= WORD_COUNT_MAX,
+        level: 'minimum',
+      },
       atLeast('product', Number(isWritten(product)), 1, 'target'),
     ]
   },
-  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

@@ -1,8 +1,8 @@
 import type { InvariantId } from '../../../missions/election/claims/index.ts'
-import type { SheetWords } from '../worksheet.ts'
+import type { SheetText } from '../worksheet.ts'
 import type { Answers, Code, Reign } from './shape.ts'
 
-const common: SheetWords<Answers, Code> = {
+const common: SheetText<Answers, Code> = {
   task: 'Name five ways in which a cluster with a leader can go wrong. For each, name one sign by which a machine could notice.',
   takes: 'From your round it takes the moments at which a leader went wrong.',
   rubric: {
@@ -61,7 +61,7 @@ const invariants: { [invariant in InvariantId]: string } = {
   'leader-returns': 'The network was whole again, and for too long nobody could serve.',
 }
 
-export const words = {
+export const text = {
   ...common,
   twoLeaders: (old: Reign, next: Reign) =>
     `${next.node} led term ${next.term}, while ${old.node} still thought that it led term ${old.term}.`,
@@ -89,4 +89,4 @@ export const words = {
   watchers: { peer: 'a peer', leader: 'the leader', customer: 'a customer', operator: 'an operator' },
   ofRow: (field: string, row: number) => `${field}, row ${row}`,
 }
-export type LeaderMapWords = typeof words
+export type LeaderMapText = typeof text

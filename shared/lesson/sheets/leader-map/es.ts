@@ -1,5 +1,5 @@
 import type { InvariantId } from '../../../missions/election/claims/index.ts'
-import type { LeaderMapWords } from './en.ts'
+import type { LeaderMapText } from './en.ts'
 
 const invariants: { [invariant in InvariantId]: string } = {
   'one-vote': 'Un nodo votó dos veces en un mismo mandato.',
@@ -11,7 +11,7 @@ const invariants: { [invariant in InvariantId]: string } = {
   'leader-returns': 'La red volvió a estar entera, y durante demasiado tiempo nadie pudo atender.',
 }
 
-export const words: LeaderMapWords = {
+export const text: LeaderMapText = {
   task: 'Nombra cinco formas en que puede fallar un clúster con líder. Para cada una, di una señal por la que una máquina podría notarlo.',
   takes: 'De tu ronda toma los momentos en que falló un líder.',
   rubric: {

@@ -1,7 +1,7 @@
 import { isWritten } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
-import type { LeaderMapWords } from './en.ts'
+import type { LeaderMapText } from './en.ts'
 import { leaderMoments } from './moments.ts'
 import { ROWS, answersShape, givenShape } from './shape.ts'
 import type { Answers, Given, Row } from './shape.ts'
@@ -13,7 +13,7 @@ function wayOf({ what, other }: Row): string[] {
 }
 
 /** Worksheet: name five failure modes of a leader-based cluster, each with a measurable symptom. */
-export const leaderMap: Worksheet<Given, Answers, LeaderMapWords> = {
+export const leaderMap: Worksheet<Given, Answers, LeaderMapText> = {
   id: 'leader-map',
   givenShape,
   answersShape,
@@ -35,5 +35,5 @@ export const leaderMap: Worksheet<Given, Answers, LeaderMapWords> = {
     atLeast('signs', rows.filter(({ sign }) => isWritten(sign)).length, ROWS, 'minimum'),
     atLeast('watchers', rows.filter(({ seenBy }) => seenBy !== null).length, ROWS, 'target'),
   ],
-  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

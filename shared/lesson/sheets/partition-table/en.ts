@@ -1,9 +1,9 @@
 import { and, capital, ofNeeded } from '../../../i18n/format.ts'
-import type { SheetWords } from '../worksheet.ts'
+import type { SheetText } from '../worksheet.ts'
 import { holdersOf } from './shape.ts'
 import type { Answers, Code, Kind, State } from './shape.ts'
 
-const common: SheetWords<Answers, Code> = {
+const common: SheetText<Answers, Code> = {
   task: 'Four moments of a cut. Mark each row, and say how you would repair it, or why nobody has to.',
   takes: 'From your round it takes the writes that were made during a cut.',
   rubric: {
@@ -83,7 +83,7 @@ const model: { [kind in Kind]: string } = {
   healed: 'Safe for reads if R + W > N. A holder should now send it to the rest, before a disk is lost.',
 }
 
-export const words = {
+export const text = {
   ...common,
   tell,
   model,
@@ -104,4 +104,4 @@ export const words = {
   stateHint: 'Who has what, and what did the customer hear?',
   remove: 'remove this row',
 }
-export type PartitionWords = typeof words
+export type PartitionText = typeof text

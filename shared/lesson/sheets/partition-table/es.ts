@@ -1,5 +1,5 @@
 import { and, capital, ofNeeded } from '../../../i18n/format.ts'
-import type { PartitionWords } from './en.ts'
+import type { PartitionText } from './en.ts'
 import { holdersOf } from './shape.ts'
 import type { Kind, State } from './shape.ts'
 
@@ -32,7 +32,7 @@ function tell(state: State, own: string | null): string {
   return sentences[state.kind].map(capital).join(' ')
 }
 
-export const words: PartitionWords = {
+export const text: PartitionText = {
   task: 'Cuatro momentos de un corte. Marca cada fila, y di cómo la repararías, o por qué no hace falta.',
   takes: 'De tu ronda toma las escrituras hechas durante un corte.',
   rubric: {

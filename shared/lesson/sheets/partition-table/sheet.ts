@@ -2,7 +2,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { isWritten } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { OwnRound, Worksheet } from '../worksheet.ts'
-import type { PartitionWords } from './en.ts'
+import type { PartitionText } from './en.ts'
 import { EXAMPLE_STATES, PRACTICE_STATES } from './example.ts'
 import { answersShape, EMPTY_ROW, givenShape, KINDS, ROWS_GIVEN } from './shape.ts'
 import type { Answers, Given, State } from './shape.ts'
@@ -39,7 +39,7 @@ function givenOf(round: OwnRound): Given | null {
  * Worksheet: classify replica states during a partition as safe or in need of repair. A good reason can justify either
  * verdict.
  */
-export const partitionTable: Worksheet<Given, Answers, PartitionWords> = {
+export const partitionTable: Worksheet<Given, Answers, PartitionText> = {
   id: 'partition-table',
   givenShape,
   answersShape,
@@ -60,5 +60,5 @@ export const partitionTable: Worksheet<Given, Answers, PartitionWords> = {
       atLeast('explained', explained.size, ROWS_GIVEN, 'target'),
     ]
   },
-  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

@@ -1,8 +1,8 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { SheetWords } from '../worksheet.ts'
+import type { SheetText } from '../worksheet.ts'
 import type { Answers, Code, Question } from './shape.ts'
 
-const common: SheetWords<Answers, Code> = {
+const common: SheetText<Answers, Code> = {
   task: 'Choose one question. Answer it with one example from your round or your own work, in 50 to 150 words.',
   takes: 'From your round it takes the worst moment: a broken guarantee, or a customer who left.',
   rubric: {
@@ -33,7 +33,7 @@ const questions: { [question in Question]: string } = {
   measure: 'A new service with copies starts tomorrow: what do you measure first?',
 }
 
-export const words = {
+export const text = {
   ...common,
   questions,
   question: 'Your question',
@@ -49,4 +49,4 @@ export const words = {
   },
   ago: (ms: number | null) => (ms === null ? 'nothing yet' : `${secondsText(ms, 'running')} ago`),
 }
-export type ReflectionWords = typeof words
+export type ReflectionText = typeof text

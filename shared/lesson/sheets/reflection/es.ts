@@ -1,7 +1,7 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { ReflectionWords } from './en.ts'
+import type { ReflectionText } from './en.ts'
 
-export const words: ReflectionWords = {
+export const text: ReflectionText = {
   task: 'Elige una pregunta. Respóndela con un ejemplo de tu ronda o de tu propio trabajo, en 50 a 150 palabras.',
   takes: 'De tu ronda toma el peor momento: una garantía rota, o un cliente que se fue.',
   rubric: {

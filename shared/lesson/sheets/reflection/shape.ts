@@ -5,8 +5,8 @@ import { nodeId, timeMs, typed } from '../shapes.ts'
 export const QUESTIONS = ['weaken', 'notice', 'old-value', 'order', 'measure'] as const
 export type Question = (typeof QUESTIONS)[number]
 
-export const WORDS_MIN = 50
-export const WORDS_MAX = 150
+export const WORD_COUNT_MIN = 50
+export const WORD_COUNT_MAX = 150
 /** Allows about 50% more than the word limit, so that students can write too much and then shorten it themselves. */
 export const TEXT_CHARS_MAX = 1_800
 

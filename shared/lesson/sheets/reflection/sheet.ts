@@ -1,13 +1,13 @@
 import { wordCount } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
-import type { ReflectionWords } from './en.ts'
+import type { ReflectionText } from './en.ts'
 import { givenOf } from './given.ts'
-import { answersShape, givenShape, QUESTIONS, WORDS_MAX, WORDS_MIN } from './shape.ts'
+import { answersShape, givenShape, QUESTIONS, WORD_COUNT_MAX, WORD_COUNT_MIN } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
 
 /** Worksheet: answer one of five questions with an example. */
-export const reflection: Worksheet<Given, Answers, ReflectionWords> = {
+export const reflection: Worksheet<Given, Answers, ReflectionText> = {
   id: 'reflection',
   givenShape,
   answersShape,
@@ -27,11 +27,11 @@ export const reflection: Worksheet<Given, Answers, ReflectionWords> = {
   blank: (_given, question = 0) => ({ question: QUESTIONS[question - 1] ?? null, text: '' }),
   count(_given, { question, text }) {
     const have = wordCount(text)
-    const isMet = have >= WORDS_MIN && have <= WORDS_MAX
+    const isMet = have >= WORD_COUNT_MIN && have <= WORD_COUNT_MAX
     return [
       atLeast('question', Number(question !== null), 1, 'minimum'),
-      { code: 'words', have, want: have > WORDS_MAX ? WORDS_MAX : WORDS_MIN, isMet, level: 'minimum' },
+      { code: 'words', have, want: have > WORD_COUNT_MAX ? WORD_COUNT_MAX : WORD_COUNT_MIN, isMet, level: 'minimum' },
     ]
   },
-  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

@@ -1,8 +1,8 @@
-import type { SheetWords } from '../worksheet.ts'
+import type { SheetText } from '../worksheet.ts'
 import { EXAMPLE_SOLVED } from './shape.ts'
 import type { Answers, Code } from './shape.ts'
 
-const common: SheetWords<Answers, Code> = {
+const common: SheetText<Answers, Code> = {
   task: 'Give each of the four requests its Lamport clock and its vector. Then mark the pairs that are concurrent.',
   takes: 'From your round it takes four requests about one order, some of them concurrent.',
   rubric: {
@@ -24,7 +24,7 @@ const common: SheetWords<Answers, Code> = {
   },
 }
 
-export const words = {
+export const text = {
   ...common,
   verbs: { create: 'create', pay: 'pay', ship: 'ship', cancel: 'cancel' },
   /** Names a request whose verb is repeated. `nth` is 2, 3 or 4. */
@@ -49,4 +49,4 @@ export const words = {
   carried: 'Follows from an earlier slip, and has its point. It should be',
   relations: { concurrent: 'concurrent', ordered: 'ordered' },
 }
-export type StampsWords = typeof words
+export type TimestampsText = typeof text

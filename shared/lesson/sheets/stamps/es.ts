@@ -1,7 +1,7 @@
-import type { StampsWords } from './en.ts'
+import type { TimestampsText } from './en.ts'
 import { EXAMPLE_SOLVED } from './shape.ts'
 
-export const words: StampsWords = {
+export const text: TimestampsText = {
   task: 'Da a cada una de las cuatro peticiones su reloj de Lamport y su vector. Luego marca los pares que son concurrentes.',
   takes: 'De tu ronda toma cuatro peticiones sobre un pedido, algunas concurrentes.',
   rubric: {

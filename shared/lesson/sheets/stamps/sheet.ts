@@ -1,7 +1,7 @@
 import { isWritten } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
-import type { StampsWords } from './en.ts'
+import type { TimestampsText } from './en.ts'
 import { fourRequests } from './four-requests.ts'
 import { PAIRS, REQUESTS, hasVector } from './history.ts'
 import { judge, pointsOf } from './judge.ts'
@@ -15,7 +15,7 @@ const events = (...all: (readonly [lane: number, request: number])[]): Given['ev
  * Worksheet: compute Lamport and vector clocks for four requests. Students see the correct answers only with their
  * grade.
  */
-export const stamps: Worksheet<Given, Answers, StampsWords> = {
+export const stamps: Worksheet<Given, Answers, TimestampsText> = {
   id: 'stamps',
   givenShape,
   answersShape,
@@ -50,5 +50,5 @@ export const stamps: Worksheet<Given, Answers, StampsWords> = {
     const { earned, of } = pointsOf(judged)
     return [atLeast('grow', Number(judged.doClocksGrow), 1, 'minimum'), atLeast('points', earned, of, 'target')]
   },
-  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

@@ -1,8 +1,8 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { SheetWords } from '../worksheet.ts'
+import type { SheetText } from '../worksheet.ts'
 import type { Answers, Code, Step } from './shape.ts'
 
-const common: SheetWords<Answers, Code> = {
+const common: SheetText<Answers, Code> = {
   task: 'Plan the time of a real request: its steps, a limit for each, and how often each is late. Then improve the worst step.',
   takes: "From your round it takes your node's slowest answer to a customer.",
   rubric: {
@@ -33,7 +33,7 @@ const common: SheetWords<Answers, Code> = {
   },
 }
 
-export const words = {
+export const text = {
   ...common,
   slowest: (node: string, ms: number) => `The slowest answer of ${node} took ${secondsText(ms)}.`,
   gameTime: 'This shows what steps are. Do not copy its seconds: your budget is for a real request, in ms.',
@@ -69,4 +69,4 @@ export const words = {
       : `${sumMs} of ${objectiveMs} ms are given out.`,
   why: 'A call is late when it takes longer than its limit. Late calls add up: three steps, each late for 1 call in 100, can make 3 of 100 requests late. Only 1 of 100 may be.',
 }
-export type TimeBudgetWords = typeof words
+export type TimeBudgetText = typeof text

@@ -1,7 +1,7 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { TimeBudgetWords } from './en.ts'
+import type { TimeBudgetText } from './en.ts'
 
-export const words: TimeBudgetWords = {
+export const text: TimeBudgetText = {
   task: 'Planifica el tiempo de una petición real: sus pasos, un límite para cada uno y cuántas veces se retrasa. Luego mejora el peor.',
   takes: 'De tu ronda toma la respuesta más lenta de tu nodo a un cliente.',
   rubric: {

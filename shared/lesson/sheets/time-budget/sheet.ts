@@ -2,13 +2,13 @@ import { isWritten } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import { LATE_ONE_IN, inThousand, isRareEnough, sumsOf } from './budget.ts'
-import type { TimeBudgetWords } from './en.ts'
+import type { TimeBudgetText } from './en.ts'
 import { EMPTY_STEP, STEPS, answersShape, givenShape } from './shape.ts'
 import type { Answers, Given } from './shape.ts'
 import { slowestRequest } from './slowest.ts'
 
 /** Worksheet: set a latency budget for the steps of one request, and improve the worst step. */
-export const timeBudget: Worksheet<Given, Answers, TimeBudgetWords> = {
+export const timeBudget: Worksheet<Given, Answers, TimeBudgetText> = {
   id: 'time-budget',
   givenShape,
   answersShape,
@@ -53,5 +53,5 @@ export const timeBudget: Worksheet<Given, Answers, TimeBudgetWords> = {
       atLeast('worst', Number(worst !== null && sums.worst.includes(worst)), 1, 'target'),
     ]
   },
-  words: { en: () => import('./en.ts'), es: () => import('./es.ts') },
+  text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

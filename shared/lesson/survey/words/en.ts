@@ -1,7 +1,7 @@
-import type { SurveyWords } from '../questions.ts'
+import type { SurveyText } from '../questions.ts'
 
 /** Options are in the order of the answer key. They are shuffled for students. */
-export const words: SurveyWords = {
+export const surveyText: SurveyText = {
   silence: {
     ask: 'A has heard nothing from B for a minute. What does A know?',
     options: [

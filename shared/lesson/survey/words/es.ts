@@ -1,6 +1,6 @@
-import type { SurveyWords } from '../questions.ts'
+import type { SurveyText } from '../questions.ts'
 
-export const words: SurveyWords = {
+export const surveyText: SurveyText = {
   silence: {
     ask: 'A lleva un minuto sin saber nada de B. ¿Qué sabe A?',
     options: [

@@ -25,7 +25,7 @@ const SPELLED: { readonly [char: string]: string } = { ß: 'ss', ø: 'o', æ: 'a
  * Splits a name into lower-case tokens without accents or punctuation. `Müller`, `Mueller` and `muller` give the same
  * token.
  */
-function wordsOf(name: string): string[] {
+function tokenizeName(name: string): string[] {
   const plain = name
     .normalize('NFKD')
     .toLowerCase()
@@ -55,17 +55,17 @@ export function matchAll(
   people: readonly Person[],
   choices: Choices,
 ): Map<string, Match> {
-  const listed = people.map(person => ({ person, words: wordsOf(person.name) }))
+  const listed = people.map(person => ({ person, tokens: tokenizeName(person.name) }))
   const matchOf = (id: string, name: string): Match => {
     const chosen = choices[id] === '' ? null : people.find(({ key }) => key === choices[id])
     if (chosen !== undefined) return { is: 'chosen', person: chosen }
-    const words = wordsOf(name)
+    const tokens = tokenizeName(name)
     // Ignore the suffix that distinguishes duplicate names, as in `Ana 2`.
-    const typed = words.filter(word => !/^\d+$/.test(word))
-    const fitting = listed.filter(one => fits(typed, one.words) || (one.words.length > 1 && fits(one.words, typed)))
+    const typed = tokens.filter(word => !/^\d+$/.test(word))
+    const fitting = listed.filter(one => fits(typed, one.tokens) || (one.tokens.length > 1 && fits(one.tokens, typed)))
     const [only] = fitting
     if (only === undefined || fitting.length > 1) return { is: 'open', fitting: fitting.map(({ person }) => person) }
-    const isSame = words.toSorted().join(' ') === only.words.toSorted().join(' ')
+    const isSame = tokens.toSorted().join(' ') === only.tokens.toSorted().join(' ')
     return { is: isSame ? 'same' : 'guess', person: only.person }
   }
   return new Map(students.map(({ id, name }) => [id, matchOf(id, name)]))

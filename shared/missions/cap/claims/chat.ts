@@ -16,7 +16,7 @@ const showsOrphan = (reply: Reply): boolean =>
  * cut (Lloyd, Freedman, Kaminsky and Andersen, "Don't settle for eventual", 2011). Only a thread with a gap tries it.
  */
 export const replyAfterParent: Invariant<object> = {
-  words: 'The chat never shows a reply without the post that it answers.',
+  statement: 'The chat never shows a reply without the post that it answers.',
   severity: 'severe',
   concept: 'causality',
   prevention: 'Hold a reply back until all posts above it have arrived.',
@@ -48,7 +48,7 @@ function excuse({ waiting }: Posting, { node }: { node: NodeId }): void {
  * refusal is no answer. A node that crashes or stands still is excused, and so is one whose customer leaves earlier.
  */
 export const chatOpen: Invariant<Posting> = {
-  words: `A node that runs takes every post within ${seconds(POST_WITHIN_MS)}, in a cut too.`,
+  statement: `A node that runs takes every post within ${seconds(POST_WITHIN_MS)}, in a cut too.`,
   severity: 'liveness',
   concept: 'availability',
   prevention: 'Take a post at once and pass it on later. It needs no word from any peer.',

@@ -32,7 +32,7 @@ export const isSure = (reply: Reply): reply is Extract<Reply, { kind: 'balance' 
  * consistent, available, partition-tolerant web services", 2002). One that is marked "so far" promises nothing.
  */
 export const freshOrMarked: Invariant<State> = {
-  words: 'A balance that is called sure counts every payment and deposit that was finished before the question.',
+  statement: 'A balance that is called sure counts every payment and deposit that was finished before the question.',
   severity: 'severe',
   concept: 'consistency',
   prevention: 'Say "sure" only when every peer has sent its lists since the question. If not, mark it "so far".',

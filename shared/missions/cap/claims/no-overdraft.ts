@@ -20,7 +20,7 @@ interface Books {
  * pays last may have kept to its part: `debtor` is the node that is deepest below zero, and it pays for the breach.
  */
 export const noOverdraft: Invariant<{ books: { [node: NodeId]: Books } }> = {
-  words: 'All nodes together never pay out more than the account holds.',
+  statement: 'All nodes together never pay out more than the account holds.',
   severity: 'severe',
   concept: 'consistency',
   prevention: 'Pay only from your own part, and take what you lend out of it.',

@@ -41,7 +41,7 @@ const dueMs = ({ heal }: Healing): SimMs[] =>
  * were told before it. Reported once a heal for each node whose entries did not get everywhere.
  */
 export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts } }> = {
-  words: `Within ${seconds(RECONCILED_WITHIN_MS)} of a heal, every node has all that was done before it.`,
+  statement: `Within ${seconds(RECONCILED_WITHIN_MS)} of a heal, every node has all that was done before it.`,
   severity: 'liveness',
   concept: 'convergence',
   prevention: 'Send your lists to all, again and again. Of two copies of a list keep the longer one.',

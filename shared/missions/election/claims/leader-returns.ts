@@ -22,7 +22,7 @@ function arrivesLater(state: RecoveryWatch, fact: FactOf<'released' | 'caught'>,
  * Constant time a fact.
  */
 export const leaderReturns: Invariant<RecoveryWatch> = {
-  words: 'Within 240 s of the last heal, a leader holds a lease.',
+  statement: 'Within 240 s of the last heal, a leader holds a lease.',
   severity: 'liveness',
   concept: 'liveness',
   prevention: 'Start an election when you hear no leader for your timeout, and draw that timeout afresh each time.',

@@ -157,7 +157,7 @@ const leadersTry = trials<State & { knew: boolean }>({
  * to the same from its first heartbeat. A mere follower may let a request of a higher term pass. Constant time a fact.
  */
 export const stepsDown: Invariant<State> = {
-  words:
+  statement:
     'A leader that hears of a higher term answers nobody any more and steps down within 10 s. Requests for votes do not count.',
   severity: 'severe',
   concept: 'terms',

@@ -56,7 +56,7 @@ const olderTermsTry = trials<Spoken>({
 
 /** A node's term never goes back, in what it says, crashes included. Constant time a fact. */
 export const termMonotonic: Invariant<Terms> = {
-  words: 'The term that a node speaks of never goes back.',
+  statement: 'The term that a node speaks of never goes back.',
   severity: 'severe',
   concept: 'durable state',
   prevention: 'Write the term to disk before you speak of it.',
@@ -131,7 +131,7 @@ const staleNodesTry = trials<Asking>({
 
 /** No customer is answered in the name of a term after another was answered in a later one. Constant time a fact. */
 export const noStaleServe: Invariant<Served> = {
-  words: 'Nobody answers a customer as leader of a term after somebody answered as leader of a later one.',
+  statement: 'Nobody answers a customer as leader of a term after somebody answered as leader of a later one.',
   severity: 'severe',
   concept: 'lease',
   prevention:

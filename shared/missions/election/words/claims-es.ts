@@ -12,26 +12,26 @@ const voters = (said: Json | undefined): string =>
 export const spanish: { readonly [C in InvariantId]: InvariantText } = {
   ...votingInvariants,
   'term-monotonic': {
-    words: 'El mandato del que habla un nodo nunca retrocede.',
+    statement: 'El mandato del que habla un nodo nunca retrocede.',
     prevention: 'Escribe el mandato en el disco antes de hablar de él.',
     sentence: v => `${v['node']} había hablado del mandato ${v['highest']}, y volvió al mandato ${v['term']}.`,
   },
   'quorum-to-lead': {
-    words: 'Para mandar en un mandato hacen falta los votos de más de la mitad de todos los nodos.',
+    statement: 'Para mandar en un mandato hacen falta los votos de más de la mitad de todos los nodos.',
     prevention:
       'Cuenta los votos de este mandato, el tuyo incluido, y manda solo con más de la mitad de todos los nodos.',
     sentence: v =>
       `${v['node']} mandó en el mandato ${v['term']} con ${v['count']} de ${v['nodes']} votos: ${voters(v['voters'])}. Hacen falta ${v['majority']}.`,
   },
   'steps-down': {
-    words:
+    statement:
       'Un líder que oye de un mandato mayor ya no responde a nadie y deja el mando en 10 s. Las peticiones de voto no cuentan.',
     prevention: 'Un mandato mayor gana: adóptalo, y sigue.',
     sentence: v =>
       `${v['node']} había oído de ${v['from']} el mandato ${v['heard']}, y ${v['served'] === true ? `aun así respondió a un cliente como líder del mandato ${v['term']}` : `10 s después aún mandaba en el mandato ${v['term']}`}.`,
   },
   'no-stale-serve': {
-    words:
+    statement:
       'Nadie responde a un cliente como líder de un mandato después de que otro respondiera como líder de uno posterior.',
     prevention:
       'Responde solo con permiso: mientras una mayoría haya respondido a un latido que enviaste en los últimos 14 s (28 s en L0).',
@@ -39,7 +39,7 @@ export const spanish: { readonly [C in InvariantId]: InvariantText } = {
       `${v['node']} respondió a un cliente como líder del mandato ${v['term']}, después de que ${v['leader']} respondiera como líder del mandato ${v['later']}.`,
   },
   'leader-returns': {
-    words: 'En los 240 s tras la última cura, un líder tiene permiso.',
+    statement: 'En los 240 s tras la última cura, un líder tiene permiso.',
     prevention: 'Preséntate cuando no oigas a un líder en tu espera, y sortea esa espera de nuevo cada vez.',
     sentence: v =>
       `Desde el segundo ${inSeconds(Number(v['sinceMs']), 'whole')} de la ronda no había nada roto, y 240 s después nadie había mandado con permiso.`,

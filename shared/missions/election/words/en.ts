@@ -1,6 +1,6 @@
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
@@ -237,7 +237,7 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type ElectionWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
+export type ElectionWords = Omit<Translation<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
   readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords

@@ -7,7 +7,7 @@ export type InvariantsWords = {
 
 export const english: InvariantsWords = {
   'no-double-charge': {
-    words: 'No purchase is booked twice.',
+    statement: 'No purchase is booked twice.',
     prevention: 'Use the purchase as the key at every try, and book only a key that is not in the book on disk.',
     sentence: v =>
       `${v['bank']} booked ${v['purchase']} at ${seconds(v['firstMs'])} and again at ${seconds(v['atMs'])}. ${
@@ -15,7 +15,7 @@ export const english: InvariantsWords = {
       }`,
   },
   'no-lost-payment': {
-    words: 'If a customer is told "paid", the payment is on the disk of the bank.',
+    statement: 'If a customer is told "paid", the payment is on the disk of the bank.',
     prevention: 'A till says "paid" only after "booked". The bank says "booked" only of a key in its book.',
     sentence: v =>
       `${v['till']} said "paid" at ${seconds(v['atMs'])}, but ${v['purchase']} was not booked.${
@@ -23,13 +23,13 @@ export const english: InvariantsWords = {
       }`,
   },
   'no-hidden-charge': {
-    words: 'If a customer is told "not charged", no money moves for that purchase.',
+    statement: 'If a customer is told "not charged", no money moves for that purchase.',
     prevention: 'Silence does not mean no. Try again with the same key until the bank answers.',
     sentence: v =>
       `${v['payer']} said "not charged" at ${seconds(v['deniedMs'])}. ${v['bank']} booked ${v['purchase']} at ${seconds(v['bookedMs'])}.`,
   },
   'short-line': {
-    words: 'At most six letters wait behind the desk of the bank.',
+    statement: 'At most six letters wait behind the desk of the bank.',
     prevention: 'When every place is taken, say "busy".',
     sentence: v =>
       `${v['payer']} took one more letter at ${seconds(v['atMs'])}, so ${v['waiting']} waited behind its desk.`,

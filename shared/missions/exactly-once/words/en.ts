@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Refusal } from '../types.ts'
@@ -170,7 +170,7 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type OnceWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
+export type OnceWords = Omit<Translation<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
   readonly invariants: InvariantsWords
   readonly facts: FactWords

@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 
 const looked = (key: string, twin: string | null): string =>
   twin === null ? `${key} is at my desk.` : `${key} is at my desk, and ${twin} is in my book.`
@@ -75,4 +75,4 @@ export const debrief = {
   },
 }
 
-export type DebriefWords = Words<typeof debrief>
+export type DebriefWords = Translation<typeof debrief>

@@ -99,7 +99,7 @@ const returnsTry = trials<State & { heard: number }>({
  * of fixed size.
  */
 export const accuracyReturns: Invariant<State> = {
-  words: 'If you suspect a node and then hear from it, trust it again within 10 s (20 s at L0).',
+  statement: 'If you suspect a node and then hear from it, trust it again within 10 s (20 s at L0).',
   severity: 'severe',
   concept: 'accuracy',
   prevention: 'A heartbeat proves that its sender lived when it sent it. Take the suspicion back.',

@@ -97,7 +97,7 @@ const crashesTry = trials<State>({
  * fixed size.
  */
 export const strongCompleteness: Invariant<State> = {
-  words: 'A crashed node is suspected within 30 s (60 s at L0) by every node that runs.',
+  statement: 'A crashed node is suspected within 30 s (60 s at L0) by every node that runs.',
   severity: 'severe',
   concept: 'completeness',
   prevention: 'When a timeout runs out, say that you suspect. You may take it back.',

@@ -74,7 +74,7 @@ const suspicionsTry = trials<State>({
  * still or was slow decided by what it could see, which was silence: such a click is not judged. Constant time a fact.
  */
 export const suspicionEarned: Invariant<State> = {
-  words: 'After you hear a heartbeat, wait at least 12 s (24 s at L0) before you suspect its sender.',
+  statement: 'After you hear a heartbeat, wait at least 12 s (24 s at L0) before you suspect its sender.',
   severity: 'severe',
   concept: 'failure detector',
   prevention: 'Wait longer than a usual gap between two heartbeats, and longer still where they come unevenly.',

@@ -1,5 +1,5 @@
 import { and } from '../../../i18n/format.ts'
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import { invariants } from '../claims/index.ts'
@@ -174,7 +174,7 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type HeartbeatWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
+export type HeartbeatWords = Omit<Translation<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
   readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords

@@ -19,7 +19,7 @@ function excuse(state: State, nodes: readonly NodeId[]): void {
  * A node that crashed, stood still or was slow meanwhile could not keep its deadline, and is excused.
  */
 export const boundedWait: Invariant<State> = {
-  words: 'No customer leaves a running node without an answer.',
+  statement: 'No customer leaves a running node without an answer.',
   severity: 'severe',
   concept: 'bounded waits',
   prevention: 'Give every wait an end. Before the customer leaves, answer with what you have.',

@@ -39,7 +39,7 @@ const following = <T extends Lines>(
 
 /** Backpressure: nobody is taken into a line that is full. Who was in it when it was made shorter may stay. */
 export const shortLine: Invariant<Lines> = {
-  words: 'No desk takes anybody into a line that is full.',
+  statement: 'No desk takes anybody into a line that is full.',
   severity: 'minor',
   concept: 'backpressure',
   prevention: 'When every place is taken, say "busy": the peer can then ask somebody else at once.',

@@ -12,7 +12,7 @@ interface State {
 
 /** A page that is called whole has all its parts: each has reached the node, for this very request. */
 export const wholeMeansWhole: Invariant<State> = {
-  words: 'A page that is called whole has all three parts.',
+  statement: 'A page that is called whole has all three parts.',
   severity: 'severe',
   concept: 'graceful degradation',
   prevention: 'If a part is missing, wait for it, or answer without it and say so.',

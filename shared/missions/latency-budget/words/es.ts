@@ -121,18 +121,18 @@ export const spanish: LatencyWords = {
   },
   invariants: {
     'whole-means-whole': {
-      words: 'Una página que se da por entera tiene las tres partes.',
+      statement: 'Una página que se da por entera tiene las tres partes.',
       prevention: 'Si falta una parte, espérala, o responde sin ella y dilo.',
       sentence: v =>
         `${v['node']} dijo a un cliente que la página ${v['page']} estaba entera. Tenía ${v['had']} de las 3 partes.`,
     },
     'bounded-wait': {
-      words: 'Ningún cliente se va sin respuesta de un nodo en marcha.',
+      statement: 'Ningún cliente se va sin respuesta de un nodo en marcha.',
       prevention: 'Pon fin a toda espera. Antes de que el cliente se vaya, responde con lo que tengas.',
       sentence: v => `${v['node']} estaba en marcha, y dejó ir sin respuesta al cliente de la página ${v['page']}.`,
     },
     'short-line': {
-      words: 'Ninguna ventanilla acepta a nadie en una fila llena.',
+      statement: 'Ninguna ventanilla acepta a nadie en una fila llena.',
       prevention: 'Si no quedan puestos, di «ocupado»: así el compañero puede pedir a otro enseguida.',
       sentence: v => `${v['node']} dejó crecer su fila hasta ${v['count']}. El límite era ${v['places']}.`,
     },

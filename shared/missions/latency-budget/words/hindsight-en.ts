@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import type { Part } from '../types.ts'
 import { theParts } from './parts-en.ts'
 
@@ -58,4 +58,4 @@ export const debrief = {
   },
 }
 
-export type DebriefWords = Words<typeof debrief>
+export type DebriefWords = Translation<typeof debrief>

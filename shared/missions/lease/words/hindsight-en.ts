@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
 export const debrief = {
@@ -108,4 +108,4 @@ export const debrief = {
   },
 }
 
-export type DebriefWords = Words<typeof debrief>
+export type DebriefWords = Translation<typeof debrief>

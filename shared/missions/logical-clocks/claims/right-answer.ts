@@ -63,7 +63,7 @@ function wayOf(state: State, first: Mark, last: Mark): FactNo[] {
  * takes a search for the way that shows it.
  */
 export const rightAnswer: Invariant<State> = {
-  words: 'Whoever asks which of two operations came first is told the truth: before, after, or concurrent.',
+  statement: 'Whoever asks which of two operations came first is told the truth: before, after, or concurrent.',
   severity: 'severe',
   concept: 'happened before',
   prevention: 'Compare the vectors. A lower Lamport stamp does not mean that it happened before.',

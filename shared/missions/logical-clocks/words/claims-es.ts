@@ -12,13 +12,13 @@ const relations: { readonly [said: string]: string } = { before: 'antes que', af
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
 export const spanish: { readonly [C in InvariantId]: InvariantText } = {
   'clock-condition': {
-    words: 'Lo que sucedió antes tiene el sello de Lamport menor.',
+    statement: 'Lo que sucedió antes tiene el sello de Lamport menor.',
     prevention: 'Cuenta cada suceso, y de lo que te dicen toma antes el máximo de los dos relojes.',
     sentence: v =>
       `${at(v, 'first')} sucedió antes que ${at(v, 'second')}, pero sus sellos son ${v['firstClock']} y ${v['secondClock']}.`,
   },
   'vector-exactness': {
-    words: 'Un vector está por debajo de otro justo cuando su suceso fue antes que el otro.',
+    statement: 'Un vector está por debajo de otro justo cuando su suceso fue antes que el otro.',
     prevention:
       'Sube tu propia cifra en cada suceso, y de cada otra toma el máximo de lo que tienes y lo que te dicen.',
     sentence(v) {
@@ -29,25 +29,26 @@ export const spanish: { readonly [C in InvariantId]: InvariantText } = {
     },
   },
   'causal-delivery': {
-    words: 'Ninguna operación se aplica en un nodo antes que otra de su pasado causal.',
+    statement: 'Ninguna operación se aplica en un nodo antes que otra de su pasado causal.',
     prevention: 'Retén una operación hasta que aquí se haya aplicado todo lo que conocía quien la hizo.',
     sentence: v =>
       `«${event(v['lacks'])}» (${secondsText(Number(v['knownMs']), 'exact', ',')}) fue antes de que ${v['maker']} hiciera «${event(v['operation'])}» (${secondsText(Number(v['madeMs']), 'exact', ',')}), y ${v['node']} aplicó «${event(v['operation'])}» a los ${secondsText(Number(v['atMs']), 'exact', ',')} sin haber aplicado «${event(v['lacks'])}».`,
   },
   'same-outcome': {
-    words: 'Los nodos que recibieron las mismas operaciones tienen el mismo libro.',
+    statement: 'Los nodos que recibieron las mismas operaciones tienen el mismo libro.',
     prevention: 'Une de modo que no importe el orden en que llegan las operaciones, ni cuántas veces.',
     sentence: v =>
       `${v['first']} a los ${secondsText(Number(v['firstMs']), 'exact', ',')} y ${v['second']} a los ${secondsText(Number(v['secondMs']), 'exact', ',')} tenían las mismas operaciones (${v['updates'] === '' ? 'ninguna' : v['updates']}), pero no el mismo libro.`,
   },
   'applied-everywhere': {
-    words: 'Todo nodo aplica toda operación en 60 s, o en ese tiempo desde la última cura.',
+    statement: 'Todo nodo aplica toda operación en 60 s, o en ese tiempo desde la última cura.',
     prevention: 'Envía una operación otra vez hasta que todos la confirmen, o compara de vez en cuando con los demás.',
     sentence: v =>
       `${v['maker']} hizo «${event(v['operation'])}» a los ${secondsText(Number(v['madeMs']), 'exact', ',')}${v['healedMs'] === null ? '' : `, y todo se curó a los ${secondsText(Number(v['healedMs']), 'exact', ',')}`}; ${secondsText(Number(v['withinMs']), 'exact', ',')} después ${v['node']} no la había aplicado.`,
   },
   'right-answer': {
-    words: 'A quien pregunta cuál de dos operaciones fue antes se le dice la verdad: antes, después o concurrentes.',
+    statement:
+      'A quien pregunta cuál de dos operaciones fue antes se le dice la verdad: antes, después o concurrentes.',
     prevention: 'Compara los vectores. Un sello de Lamport menor no significa que sucediera antes.',
     sentence: v =>
       `${v['node']} dijo que ${v['said'] === 'concurrent' ? `${v['first']} y ${v['second']} eran concurrentes` : `${v['first']} sucedió ${relations[String(v['said'])]} ${v['second']}`}. En verdad ${v['truth'] === 'concurrent' ? 'ninguna sucedió antes que la otra' : `${v['first']} sucedió ${relations[String(v['truth'])]} ${v['second']}`}.`,

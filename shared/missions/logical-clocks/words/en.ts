@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
@@ -203,7 +203,7 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type ClockWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
+export type ClockWords = Omit<Translation<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
   readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords

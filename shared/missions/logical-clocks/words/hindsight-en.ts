@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 
 const operations = (count: number): string => `${count} ${count === 1 ? 'operation' : 'operations'}`
 
@@ -45,4 +45,4 @@ export const debrief = {
   },
 }
 
-export type DebriefWords = Words<typeof debrief>
+export type DebriefWords = Translation<typeof debrief>

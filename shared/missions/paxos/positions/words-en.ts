@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import type { Message, Report } from '../types.ts'
 
 /** All that is said of the start positions, in English. No brief tells what its position is a trap for. */
@@ -60,4 +60,4 @@ export const english = {
 }
 
 /** The same in any language. */
-export type PositionWords = Words<typeof english>
+export type PositionWords = Translation<typeof english>

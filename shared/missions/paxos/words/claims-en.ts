@@ -8,25 +8,25 @@ export type InvariantsWords = {
 
 export const english: InvariantsWords = {
   agreement: {
-    words: 'At most one gate is chosen for a flight.',
+    statement: 'At most one gate is chosen for a flight.',
     prevention: 'Keep your promises, and propose the reported gate with the highest number.',
     sentence: v =>
       `Flight ${v['flight']} has two gates. ${and(v['firstNodes'] as string[])} accepted ${v['first']} #${v['firstNumber']}. Then ${and(v['secondNodes'] as string[])} accepted ${v['second']} #${v['secondNumber']}.`,
   },
   'chosen-before-said': {
-    words: 'A customer is told a gate only after a majority had it on disk, with the same number.',
+    statement: 'A customer is told a gate only after a majority had it on disk, with the same number.',
     prevention: 'Wait until a majority has said "accepted". Say "accepted" only when it is on your disk.',
     sentence: v =>
       `${v['node']} told a customer ${v['gate']} for flight ${v['flight']} at ${seconds(v['atMs'])}. No majority had written that gate to disk with the same number.`,
   },
   'promise-kept': {
-    words: 'No node accepts a number below its promise, crashes included.',
+    statement: 'No node accepts a number below its promise, crashes included.',
     prevention: 'Write each promise to disk before you send it, and say no to every lower number.',
     sentence: v =>
       `${v['node']} promised ${v['promised']} for flight ${v['flight']}, and then accepted ${v['number']}.`,
   },
   'adopt-highest': {
-    words: 'A proposal has the promises of a majority, and the gate of their highest report if there is one.',
+    statement: 'A proposal has the promises of a majority, and the gate of their highest report if there is one.',
     prevention: 'Wait for a majority of promises. If any reports a gate, propose the one with the highest number.',
     sentence: v =>
       `${v['node']} proposed ${v['gate']} #${v['number']} for flight ${v['flight']}. ${
@@ -36,7 +36,7 @@ export const english: InvariantsWords = {
       }`,
   },
   validity: {
-    words: 'A chosen gate is one that a customer wanted for that flight.',
+    statement: 'A chosen gate is one that a customer wanted for that flight.',
     prevention: 'If no promise reports a gate, propose the one that your customer wants.',
     sentence: v =>
       `${v['node']} proposed ${v['gate']} #${v['number']} for flight ${v['flight']}, and it came to be chosen. No customer had wanted that gate.`,

@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import { and } from '../../../i18n/format.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
 import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
@@ -180,7 +180,7 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type PaxosWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
+export type PaxosWords = Omit<Translation<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
   readonly invariants: InvariantsWords
   readonly facts: FactWords

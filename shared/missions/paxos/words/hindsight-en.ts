@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import { and, capital, secondsText } from '../../../i18n/format.ts'
 import type { Deed, Gate, Proposal, Slot } from '../types.ts'
 
@@ -94,4 +94,4 @@ export const debrief = {
   botLog: { note, inMemory: 'I keep it in memory.' },
 }
 
-export type DebriefWords = Words<typeof debrief>
+export type DebriefWords = Translation<typeof debrief>

@@ -55,7 +55,7 @@ const powerCutsTry = trials<Cuts>({
  * a customer was told of, or a newer one. Looked at a few seconds into each calm.
  */
 export const noLostWrite: Invariant<State> = {
-  words: 'If a customer was told "stored", the value is still there after all faults are over.',
+  statement: 'If a customer was told "stored", the value is still there after all faults are over.',
   severity: 'severe',
   concept: 'durability',
   prevention: 'Acknowledge a write only when it is on your disk, and answer only when enough disks have it.',

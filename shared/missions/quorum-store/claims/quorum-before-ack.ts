@@ -19,7 +19,7 @@ interface State {
  * asked (Gifford, "Weighted voting for replicated data", 1979). A disk counts once its write was done.
  */
 export const quorumBeforeAck: Invariant<State> = {
-  words: 'A write is answered only after as many disks took it as W says.',
+  statement: 'A write is answered only after as many disks took it as W says.',
   severity: 'minor',
   concept: 'quorum',
   prevention: 'Count acknowledgements, your own disk among them, and answer at W, not before.',

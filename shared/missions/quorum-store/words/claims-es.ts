@@ -22,34 +22,34 @@ const wentBack =
 export const spanish: { readonly [C in InvariantId]: InvariantText } = {
   linearizable: linearizableInSpanish,
   'no-lost-write': {
-    words: 'Si a un cliente se le dijo «guardado», el valor sigue ahí cuando acaban todos los fallos.',
+    statement: 'Si a un cliente se le dijo «guardado», el valor sigue ahí cuando acaban todos los fallos.',
     prevention:
       'Confirma una escritura solo cuando esté en tu disco, y responde solo cuando la tengan bastantes discos.',
     sentence: v =>
       `${v['node']} dijo a un cliente que ${v['key']} estaba guardado como versión ${v['version']}. Cuando todo se curó, ningún nodo lo tenía ya.`,
   },
   'read-your-writes': {
-    words: 'Una sesión nunca lee una versión anterior a la que escribió.',
+    statement: 'Una sesión nunca lee una versión anterior a la que escribió.',
     prevention: 'Recuerda la versión de tu última escritura, y lee solo de una copia que la tenga.',
     sentence: wentBack('escribió', 'leyó'),
   },
   'monotonic-reads': {
-    words: 'Una sesión nunca lee una versión anterior a otra que ya leyó.',
+    statement: 'Una sesión nunca lee una versión anterior a otra que ya leyó.',
     prevention: 'Recuerda la versión más nueva que leíste, y lee solo de una copia que la tenga.',
     sentence: wentBack('leyó', 'leyó'),
   },
   'monotonic-writes': {
-    words: 'Cada escritura de una sesión va después de sus escrituras anteriores, para todo lector.',
+    statement: 'Cada escritura de una sesión va después de sus escrituras anteriores, para todo lector.',
     prevention: 'Que una copia acepte una escritura solo cuando tenga las anteriores de esa sesión.',
     sentence: wentBack('escribió', 'escribió'),
   },
   'writes-follow-reads': {
-    words: 'Cada escritura de una sesión va después de lo que la sesión había leído, para todo lector.',
+    statement: 'Cada escritura de una sesión va después de lo que la sesión había leído, para todo lector.',
     prevention: 'Que una copia acepte una escritura solo cuando tenga lo que su sesión leyó antes.',
     sentence: wentBack('leyó', 'escribió'),
   },
   'quorum-before-ack': {
-    words: 'Una escritura se confirma solo cuando la tienen tantos discos como dice W.',
+    statement: 'Una escritura se confirma solo cuando la tienen tantos discos como dice W.',
     prevention: 'Cuenta las confirmaciones, tu disco incluido, y responde al llegar a W, no antes.',
     sentence: v =>
       `${v['node']} dijo a un cliente que la versión ${v['version']} de ${v['key']} estaba guardada, cuando la tenían ${v['count']} de ${v['nodes']} discos. W era ${v['wanted']}.`,

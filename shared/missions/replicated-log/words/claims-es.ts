@@ -18,7 +18,7 @@ function told(value: Json | undefined, rival: Json | undefined): string {
 export const spanish: { readonly [C in InvariantId]: InvariantText } = {
   ...votingInvariants,
   'log-matching': {
-    words: 'Dos registros que tienen una entrada con el mismo índice y mandato son iguales hasta ahí.',
+    statement: 'Dos registros que tienen una entrada con el mismo índice y mandato son iguales hasta ahí.',
     prevention:
       'Acepta entradas solo si tu registro tiene la anterior, con el mismo mandato; y un líder escribe una sola entrada en cada sitio.',
     sentence: v =>
@@ -27,7 +27,7 @@ export const spanish: { readonly [C in InvariantId]: InvariantText } = {
         : `La entrada ${v['index']} del mandato ${v['term']} seguía a una del mandato ${v['firstBefore']} en ${v['first']}, y a una del mandato ${v['secondBefore']} en ${v['second']}.`,
   },
   'leader-completeness': {
-    words: 'Lo que se confirmó en un mandato está en el registro de todo líder de un mandato posterior.',
+    statement: 'Lo que se confirmó en un mandato está en el registro de todo líder de un mandato posterior.',
     prevention:
       'Vota solo por registros tan al día como el tuyo, y cuenta copias solo de entradas de tu propio mandato.',
     sentence: v =>
@@ -37,7 +37,7 @@ export const spanish: { readonly [C in InvariantId]: InvariantText } = {
         : `${v['node']} tenía en su lugar una del mandato ${v['instead']}.`),
   },
   'no-lost-commit': {
-    words: 'Una entrada confirmada está en los discos de una mayoría, para siempre, y ninguna otra ocupa su lugar.',
+    statement: 'Una entrada confirmada está en los discos de una mayoría, para siempre, y ninguna otra ocupa su lugar.',
     prevention:
       'Confirma una entrada de tu mandato cuando una mayoría la tenga en disco; di que la tienes solo cuando esté en tu disco.',
     sentence: v =>
@@ -47,7 +47,7 @@ export const spanish: { readonly [C in InvariantId]: InvariantText } = {
         : `y ${v['also']} confirmó en su lugar una del mandato ${v['instead']}.`),
   },
   'state-machine-safety': {
-    words: 'Todos los nodos aplican la misma orden en el mismo índice.',
+    statement: 'Todos los nodos aplican la misma orden en el mismo índice.',
     prevention: 'Aplica solo lo confirmado, en el orden del registro.',
     sentence: v =>
       `Como entrada ${v['index']}, ${v['first']} aplicó ${told(v['firstCommand'], v['secondCommand'])}, y después ${v['second']} aplicó ${told(v['secondCommand'], v['firstCommand'])}.`,

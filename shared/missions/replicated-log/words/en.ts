@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import { ofNeeded } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { OwnSentences } from '../../../sim/model/scenario.ts'
@@ -183,7 +183,7 @@ export const english = {
 }
 
 /** The words of the mission in any language. */
-export type LogWords = Omit<Words<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
+export type LogWords = Omit<Translation<typeof english>, 'lesson' | 'invariants' | 'facts'> & {
   readonly lesson: Lesson
   readonly invariants: { readonly [C in InvariantId]: InvariantText }
   readonly facts: FactWords

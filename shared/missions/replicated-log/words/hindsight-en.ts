@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 import type { Operation, Spot } from '../types.ts'
 import { command, count, end, entries } from './names-en.ts'
 
@@ -86,4 +86,4 @@ export const debrief = {
   },
 }
 
-export type DebriefWords = Words<typeof debrief>
+export type DebriefWords = Translation<typeof debrief>

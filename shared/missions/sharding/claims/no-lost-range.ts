@@ -17,7 +17,7 @@ interface State {
 
 /** Every range is on some disk. Who waits for "have" keeps that whatever the network does. */
 export const noLostRange: Invariant<State> = {
-  words: 'No range is lost in a move: some disk has it.',
+  statement: 'No range is lost in a move: some disk has it.',
   severity: 'severe',
   concept: 'durability',
   prevention: 'Keep your copy until the new owner has it, and say that you have it only when you do.',

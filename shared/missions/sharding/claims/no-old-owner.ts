@@ -11,7 +11,7 @@ interface State {
 
 /** The epoch is a fencing token: the answers about a range never go back to a lower one. */
 export const noOldOwner: Invariant<State> = {
-  words: 'Once the new owner of a range has answered, no earlier owner does.',
+  statement: 'Once the new owner of a range has answered, no earlier owner does.',
   severity: 'severe',
   concept: 'fencing',
   prevention: 'Stop serving a range before you send it, and never take an old copy over.',

@@ -10,7 +10,7 @@ interface State {
 
 /** No two disks ever hold a range under the same epoch: else no map could tell which of them is its owner. */
 export const oneOwner: Invariant<State> = {
-  words: 'A range has one owner in each epoch.',
+  statement: 'A range has one owner in each epoch.',
   severity: 'severe',
   concept: 'sharding',
   prevention: 'Give away only what you own, and take over only an epoch that you never had.',

@@ -148,19 +148,19 @@ export const spanish: ShardingWords = {
   invariants: {
     linearizable: linearizableInSpanish,
     'one-owner': {
-      words: 'Un rango tiene un solo dueño en cada época.',
+      statement: 'Un rango tiene un solo dueño en cada época.',
       prevention: 'Da solo lo que es tuyo, y asume solo una época que nunca tuviste.',
       sentence: v =>
         `${v['first']} y ${v['second']} fueron dueños del rango ${v['range']} en la misma época, la ${v['epoch']}.`,
     },
     'no-old-owner': {
-      words: 'Cuando el nuevo dueño de un rango ha respondido, ya no responde ninguno anterior.',
+      statement: 'Cuando el nuevo dueño de un rango ha respondido, ya no responde ninguno anterior.',
       prevention: 'Deja de atender un rango antes de enviarlo, y no asumas nunca una copia vieja.',
       sentence: v =>
         `${v['node']} respondió por el rango ${v['range']} en la época ${v['epoch']}, después de que ${v['newer']} respondiera por él en la época ${v['newerEpoch']}.`,
     },
     'no-lost-range': {
-      words: 'Ningún rango se pierde en un traslado: algún disco lo tiene.',
+      statement: 'Ningún rango se pierde en un traslado: algún disco lo tiene.',
       prevention: 'Guarda tu copia hasta que el nuevo dueño tenga el rango, y di que lo tienes solo si es verdad.',
       sentence: v =>
         `${v['node']} tiró su copia del rango ${v['range']}. ${secondsText(GRACE_MS)} después ningún otro nodo lo había asumido.`,

@@ -1,4 +1,4 @@
-import type { Words } from '../../../i18n/catalogue.ts'
+import type { Translation } from '../../../i18n/catalogue.ts'
 
 export const rangeCount = (count: number): string => (count === 1 ? '1 range' : `${count} ranges`)
 const waited = (count: number): string => (count === 0 ? 'nobody waited' : `${count} waited`)
@@ -67,4 +67,4 @@ export const debrief = {
   },
 }
 
-export type DebriefWords = Words<typeof debrief>
+export type DebriefWords = Translation<typeof debrief>

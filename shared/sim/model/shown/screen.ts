@@ -117,7 +117,7 @@ export interface Badge {
   fill: 'empty' | 'third' | 'full'
   pennant: boolean
   tab: string
-  words: string
+  summary: string
   /**
    * The node's last few items, such as log entries, for comparison with other nodes, in ascending order of `column`.
    * `isFinal` means that the node considers the item permanent.
@@ -145,7 +145,7 @@ interface RuleCard {
 }
 
 /** A role as introduced to its player. `name` is a word or two; `description` is one sentence. */
-interface RoleWords {
+interface RoleText {
   name: string
   youAre: string
   ruleCard: RuleCard
@@ -157,7 +157,7 @@ export interface Lesson {
   /** In a mission with roles, the card for the projector and instructor views. Students see their role's card. */
   ruleCard: RuleCard
   /** The roles that `cast` assigns, the most common first. */
-  roles?: { readonly [role: string]: RoleWords }
+  roles?: { readonly [role: string]: RoleText }
   /**
    * The instructor's timed cues. `faultType` is the fault that `cue` calls for, if the default plan has one at about
    * that time. `answers` has two to five options for a question to the whole class. `table` holds a few numbers that

@@ -3,7 +3,7 @@ import { readRecording, replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { reportCsv } from '#shared/report/csv.ts'
 import { reportOf } from '#shared/report/index.ts'
-import { reportWords } from '#shared/report/words.ts'
+import { reportText } from '#shared/report/words.ts'
 import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
 import { about, ask } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
@@ -39,7 +39,7 @@ export const formulas: Attack = {
     if (!read.ok || mission === undefined) throw new Error('the recording cannot be read')
     const named = { report: reportOf(replay(read.recording), mission), about: (await about(url, id, secret)).body }
     for (const [locale, separator] of Object.entries({ en: ',', es: ';' })) {
-      const text = [...reportCsv('seats', [named], mission.title, reportWords, dialectOf(locale))].join('')
+      const text = [...reportCsv('seats', [named], mission.title, reportText, dialectOf(locale))].join('')
       foiled(text.includes('SUM(1)') && text.includes('Ada;'), 'the names are not in the table at all')
       for (const by of [',', ';', '\t']) {
         const found = (by === separator ? readCsv(text, by).flat() : cellsOf(text, by)).filter(isFormula)

@@ -58,7 +58,7 @@ function bent(): InstructorModel['clusters'][number] {
           clockOffsetsMs: [...settings.clockOffsetsMs],
           nowMs: 60_000,
           facts,
-          badges: nodes.map(() => ({ fill: 'empty', pennant: false, tab: '', words: '' })),
+          badges: nodes.map(() => ({ fill: 'empty', pennant: false, tab: '', summary: '' })),
           plans: [],
           marks: [],
         },
@@ -77,7 +77,7 @@ const within = (value: ComponentChildren): ComponentChildren[] => [
   value,
   ...(isNode(value) ? toChildArray(value.props.children).flatMap(within) : []),
 ]
-const wordsOf = (value: ComponentChildren): string =>
+const textOf = (value: ComponentChildren): string =>
   within(value)
     .filter(one => typeof one === 'string')
     .join(' ')
@@ -94,7 +94,7 @@ test('lists clocks that remain skewed after a fault ends, and resets them with o
   const at = (atMs: number) => BentClocks({ session, cluster, atMs })
   expect([at(4_000), at(9_000)]).toEqual([null, null])
   const shown = at(20_000)
-  expect(wordsOf(shown)).toBe('Clocks are still bent: B −4.0 s Set clocks right')
+  expect(textOf(shown)).toBe('Clocks are still bent: B −4.0 s Set clocks right')
   const press = (): void =>
     within(shown)
       .filter(isNode)

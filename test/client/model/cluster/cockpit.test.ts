@@ -12,7 +12,7 @@ import {
   paramsFor,
   presetsFor,
   defaultFormValues,
-  wordsOf,
+  summarizeParams,
 } from '#client/model/faults/form.ts'
 import { neverAllowed, previewOf } from '#client/model/faults/preview.ts'
 import { readHash } from '#client/link/room/host-link.ts'
@@ -29,8 +29,8 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 
 const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badge: Badge = { fill: 'empty', pennant: false, tab: 'T0', words: 'follows' }
-const leads: Badge = { fill: 'full', pennant: true, tab: 'T2', words: 'leads term 2' }
+const badge: Badge = { fill: 'empty', pennant: false, tab: 'T0', summary: 'follows' }
+const leads: Badge = { fill: 'full', pennant: true, tab: 'T2', summary: 'leads term 2' }
 
 function round(seed: number, rules = 'good'): Fact[] {
   const facts: Fact[] = []
@@ -346,18 +346,18 @@ describe('fault form', () => {
     expect(all.filter(([, fault]) => neverAllowed(fault, open) !== null)).toEqual([])
   })
   test('summarises parameters for a chip', () => {
-    expect(wordsOf(named('partition'), { side: ['A', 'B'] })).toBe('A B')
-    expect(wordsOf(named('loss'), { from: ['A'], to: ['B', 'C'], share: 20 })).toBe('A to B C, 20%')
-    expect(wordsOf(named('loss'), { from: ids, to: ids, share: 20 }, ids)).toBe('all to all, 20%')
-    expect(wordsOf(named('latency'), { from: ['A'], to: ['B'], extraMs: 2_500, share: 100, shape: 'constant' })).toBe(
-      'A to B, 2,500 ms',
-    )
-    expect(wordsOf(named('rate'), { from: ['A'], to: ['B'], perMinute: 12, queue: 4, drop: 'newest' })).toBe(
+    expect(summarizeParams(named('partition'), { side: ['A', 'B'] })).toBe('A B')
+    expect(summarizeParams(named('loss'), { from: ['A'], to: ['B', 'C'], share: 20 })).toBe('A to B C, 20%')
+    expect(summarizeParams(named('loss'), { from: ids, to: ids, share: 20 }, ids)).toBe('all to all, 20%')
+    expect(
+      summarizeParams(named('latency'), { from: ['A'], to: ['B'], extraMs: 2_500, share: 100, shape: 'constant' }),
+    ).toBe('A to B, 2,500 ms')
+    expect(summarizeParams(named('rate'), { from: ['A'], to: ['B'], perMinute: 12, queue: 4, drop: 'newest' })).toBe(
       'A to B, 12 messages a minute',
     )
-    expect(wordsOf(named('ring'), {})).toBe('')
-    expect(wordsOf(named('bridge'), { bridge: 'A', side: ['D', 'E'] })).toBe('A, one side D E')
-    expect(wordsOf(named('rate'), { from: ['A'], to: ['B'], perMinute: 1, queue: 4, drop: 'newest' })).toBe(
+    expect(summarizeParams(named('ring'), {})).toBe('')
+    expect(summarizeParams(named('bridge'), { bridge: 'A', side: ['D', 'E'] })).toBe('A, one side D E')
+    expect(summarizeParams(named('rate'), { from: ['A'], to: ['B'], perMinute: 1, queue: 4, drop: 'newest' })).toBe(
       'A to B, 1 message a minute',
     )
   })

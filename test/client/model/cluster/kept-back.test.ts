@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { above } from '#client/model/cluster/observer.ts'
-import { measuredWords, nowWords } from '#client/model/cluster/fault-effects.ts'
+import { describeFaultStats, describeFaultState } from '#client/model/cluster/fault-effects.ts'
 import { flightAt, queueAt } from '#client/stage/flight.ts'
 import { layoutNodes, tearsOf } from '#client/stage/layout.ts'
 import { linkEffectOf } from '#shared/faults/effects.ts'
@@ -219,19 +219,19 @@ describe('held message', () => {
 describe('fault statistics on a chip', () => {
   const way: [string, string][] = [['A', 'B']]
   const between = { from: ['A'], to: ['B'] }
-  const wordsOf = (...facts: Fact[]): string | null => {
+  const statsText = (...facts: Fact[]): string | null => {
     const seen = seenOf(...facts)
     const fault = seen.faults[0]
-    return fault === undefined ? null : measuredWords(fault, seen.measured(fault))
+    return fault === undefined ? null : describeFaultStats(fault, seen.measured(fault))
   }
   test('shows how many messages a hold currently has', () => {
     const hold = started(0, 'hold', between, way)
-    expect(wordsOf(hold)).toBe('0 kept back')
+    expect(statsText(hold)).toBe('0 kept back')
     expect(
-      wordsOf(hold, sent(1, 0, [500]), sent(2, 0, [600]), held(3, 500, 1, 'hold', [0]), held(4, 600, 2, 'hold', [0])),
+      statsText(hold, sent(1, 0, [500]), sent(2, 0, [600]), held(3, 500, 1, 'hold', [0]), held(4, 600, 2, 'hold', [0])),
     ).toBe('2 kept back')
     expect(
-      wordsOf(
+      statsText(
         hold,
         sent(1, 0, [500]),
         sent(2, 0, [600]),
@@ -243,7 +243,7 @@ describe('fault statistics on a chip', () => {
   })
   test('shows the waiting and dropped messages of a rate limit', () => {
     expect(
-      wordsOf(
+      statsText(
         started(0, 'rate', { ...between, perMinute: 6, queue: 1, drop: 'oldest' }, way),
         sent(1, 0, [500]),
         sent(2, 0, [500]),
@@ -256,7 +256,7 @@ describe('fault statistics on a chip', () => {
   })
   test('shows counts for reordering, corruption and burst loss', () => {
     expect(
-      wordsOf(
+      statsText(
         started(0, 'reorder', { ...between, share: 25, gap: 1 }, way),
         sent(1, 0, [500]),
         sent(2, 0, [500]),
@@ -265,17 +265,17 @@ describe('fault statistics on a chip', () => {
       ),
     ).toBe('1 of 2 overtaken')
     expect(
-      wordsOf(
+      statsText(
         started(0, 'corrupt', { ...between, share: 10, damage: 'caught by a checksum' }, way),
         sent(1, 0, [500]),
         lost(2, 500, 1, 'corrupted', [0]),
       ),
     ).toBe('1 of 1 damaged')
     expect(
-      wordsOf(started(0, 'corrupt', { ...between, share: 10, damage: 'let through' }, way), sent(1, 0, [500])),
+      statsText(started(0, 'corrupt', { ...between, share: 10, damage: 'let through' }, way), sent(1, 0, [500])),
     ).toBeNull()
     expect(
-      wordsOf(
+      statsText(
         started(0, 'burst-loss', { ...between, p: 5, r: 20, lossBad: 100, lossGood: 0 }, way),
         sent(1, 0, [500]),
         sent(2, 0, [500]),
@@ -296,7 +296,7 @@ describe('fault statistics on a chip', () => {
       copy: 0,
     })
     expect(
-      wordsOf(
+      statsText(
         started(0, 'slow-node', { nodes: ['B'], workMs: 2_000 }, [], ['B']),
         sent(1, 0, [500]),
         sent(2, 0, [600]),
@@ -325,7 +325,10 @@ describe('fault statistics on a chip', () => {
     ])
     const seen = seenOf(started(0, 'flapping', { side: ['A'], everyMs: 5_000 }, links), turned)
     const fault = seen.faults[0]
-    expect([4_999, 5_000].map(nowMs => fault && nowWords(fault, nowMs, () => 0))).toEqual(['cut now', 'open now'])
+    expect([4_999, 5_000].map(nowMs => fault && describeFaultState(fault, nowMs, () => 0))).toEqual([
+      'cut now',
+      'open now',
+    ])
     expect([1_000, 4_999, 5_400].map(nowMs => seen.sceneAt(nowMs, [], {}).cuts.length)).toEqual([1, 1, 0])
     expect(seen.cutSpans).toMatchObject([{ fromMs: 0, toMs: 5_000 }])
   })
@@ -391,7 +394,7 @@ describe('clock offsets', () => {
     expect([9_999, 10_000, 60_000, 79_000].map(nowMs => seen.bentMs('A', nowMs))).toEqual([0, 10_000, 10_000, 0])
     expect(seen.bentMs('B', 60_000)).toBe(0)
     const bump = seen.faults[0]
-    expect(bump && nowWords(bump, 12_000, seen.bentMs)).toBe('A bent by +10.0 s, C bent by +10.0 s')
+    expect(bump && describeFaultState(bump, 12_000, seen.bentMs)).toBe('A bent by +10.0 s, C bent by +10.0 s')
   })
 })
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { above } from '#client/model/cluster/observer.ts'
 import type { Look } from '#client/model/cluster/observer.ts'
-import { measuredWords } from '#client/model/cluster/fault-effects.ts'
+import { describeFaultStats } from '#client/model/cluster/fault-effects.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
@@ -10,7 +10,7 @@ import { scenarios } from '#shared/missions/index.ts'
 
 const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badges: Badge[] = ids.map(() => ({ fill: 'empty', pennant: false, tab: 'T1', words: 'follows' }))
+const badges: Badge[] = ids.map(() => ({ fill: 'empty', pennant: false, tab: 'T1', summary: 'follows' }))
 const look: Look = {}
 
 function round(seed: number, chaos: 'default' | 'monkey', rules = 'good'): Fact[] {
@@ -238,17 +238,17 @@ describe('link fault statistics', () => {
     type,
     healed: true,
   })
-  const wordsOf = (...facts: Fact[]) => {
+  const statsText = (...facts: Fact[]) => {
     const seen = above(ids, election)
     seen.add(facts)
     const fault = seen.faults[0]
-    return fault === undefined ? null : measuredWords(fault, seen.measured(fault))
+    return fault === undefined ? null : describeFaultStats(fault, seen.measured(fault))
   }
   const between = { from: ['A'], to: ['B'] }
   test("counts the fault's own losses against the messages sent over its links", () => {
-    expect(wordsOf(start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]))).toBeNull()
+    expect(statsText(start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]))).toBeNull()
     expect(
-      wordsOf(
+      statsText(
         start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]),
         sent(1, []),
         lost(2, 1, [0], 'loss'),
@@ -257,11 +257,11 @@ describe('link fault statistics', () => {
         lost(5, 4, [99], 'loss'),
       ),
     ).toBe('1 of 3 lost')
-    expect(wordsOf(start(0, 'loss', { from: ['B'], to: ['A'], share: 20 }, [['B', 'A']]), sent(1, [900]))).toBeNull()
+    expect(statsText(start(0, 'loss', { from: ['B'], to: ['A'], share: 20 }, [['B', 'A']]), sent(1, [900]))).toBeNull()
   })
   test('ignores messages sent after the fault ends', () =>
     expect(
-      wordsOf(
+      statsText(
         start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]),
         sent(1, [900]),
         ended(2, 0, 'loss'),
@@ -270,7 +270,7 @@ describe('link fault statistics', () => {
     ).toBe('0 of 1 lost'))
   test("counts a partition's losses, including messages in flight", () =>
     expect(
-      wordsOf(
+      statsText(
         sent(0, [900]),
         start(1, 'partition', { side: ['A'] }, [
           ['A', 'B'],
@@ -283,10 +283,14 @@ describe('link fault statistics', () => {
     ).toBe('2 lost'))
   test('reports duplicates and mean latency', () => {
     expect(
-      wordsOf(start(0, 'duplicate', { ...between, share: 30 }, [['A', 'B']]), sent(1, [900, 800], [0]), sent(2, [900])),
+      statsText(
+        start(0, 'duplicate', { ...between, share: 30 }, [['A', 'B']]),
+        sent(1, [900, 800], [0]),
+        sent(2, [900]),
+      ),
     ).toBe('1 of 2 doubled')
     expect(
-      wordsOf(
+      statsText(
         start(0, 'latency', { ...between, extraMs: 2_500, share: 100, shape: 'constant' }, [['A', 'B']]),
         sent(1, [5_000]),
         sent(2, [4_200]),
@@ -294,7 +298,7 @@ describe('link fault statistics', () => {
     ).toBe('got 4.6 s one way')
   })
   test('reports nothing for a crash', () =>
-    expect(wordsOf({ ...start(0, 'crash', { nodes: ['A'] }, []) }, sent(1, [900]))).toBeNull())
+    expect(statsText({ ...start(0, 'crash', { nodes: ['A'] }, []) }, sent(1, [900]))).toBeNull())
 })
 
 describe('one-way partitions', () => {

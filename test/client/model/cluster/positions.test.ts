@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { needsOf } from '#client/model/cluster/attention.ts'
 import type { ClusterSeen } from '#client/model/cluster/cockpit.ts'
 import { heldPlaces } from '#client/model/cluster/held.ts'
-import { wordsOf } from '#client/model/faults/form.ts'
+import { summarizeParams } from '#client/model/faults/form.ts'
 import { texts } from '#client/texts/cockpit.ts'
 import { firstCause } from '#shared/analysis/worst-first.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited.ts'
@@ -58,5 +58,5 @@ test('the debrief of Figure 8 points at the early commit, not at its symptoms', 
 
 test('summarises a fault within one group as "each to each"', () => {
   const among = ['B', 'C', 'D']
-  expect(wordsOf(registry['one-way'] as Fault, { from: among, to: among })).toBe('B C D, each to each')
+  expect(summarizeParams(registry['one-way'] as Fault, { from: among, to: among })).toBe('B C D, each to each')
 })

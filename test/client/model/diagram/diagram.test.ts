@@ -19,7 +19,7 @@ import {
 } from '#client/model/diagram/view.ts'
 import { roundSteps } from '#client/model/replay/replay.ts'
 import type { Round } from '#client/model/replay/replay.ts'
-import { factWords } from '#client/localized/fact-words.ts'
+import { describeFact } from '#client/localized/fact-words.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
@@ -356,8 +356,8 @@ describe('search', () => {
   test('matches facts that contain every term in their description, message, kind or command', () => {
     expect(matching(texts, '  ')).toEqual([])
     for (const fact of facts.filter((_, n) => n % 97 === 0)) {
-      const words = factWords(fact, round.mission)
-      expect(matching(texts, words.toUpperCase())).toContain(fact.n)
+      const description = describeFact(fact, round.mission)
+      expect(matching(texts, description.toUpperCase())).toContain(fact.n)
     }
     const sent = facts.filter(fact => fact.kind === 'sent').filter((_, n) => n % 29 === 0)
     expect(sent.length).toBeGreaterThan(5)

@@ -12,7 +12,7 @@ import {
 } from '#client/model/replay/replay.ts'
 import type { Round } from '#client/model/replay/replay.ts'
 import { bandRows } from '#client/model/timeline.ts'
-import { digestWords, warnings } from '#client/model/replay/replay-words.ts'
+import { describeDigest, warnings } from '#client/model/replay/replay-words.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
@@ -195,7 +195,7 @@ describe('replay warnings', () => {
   } as const
   test('are empty for an intact recording', () => {
     expect(warnings(sound)).toEqual([])
-    expect(digestWords(sound)).toBe(
+    expect(describeDigest(sound)).toBe(
       `replayed to the same digest ${'ab'.repeat(8)}, ${facts.length.toLocaleString('en')} facts`,
     )
   })
@@ -229,8 +229,8 @@ describe('replay warnings', () => {
     expect(warnings(older)).toEqual([])
     expect(warnings({ ...older, closed: false })).toHaveLength(2)
     expect(warnings({ ...sound, closed: false })[0]).toContain('not brought to its end')
-    expect(digestWords({ ...sound, digestOk: false })).toContain('not the recorded one')
-    expect(digestWords({ ...sound, fromCache: true })).toContain('facts that were kept')
-    expect(digestWords({ ...sound, digestsCompared: 0 })).toContain('none in the recording to compare with')
+    expect(describeDigest({ ...sound, digestOk: false })).toContain('not the recorded one')
+    expect(describeDigest({ ...sound, fromCache: true })).toContain('facts that were kept')
+    expect(describeDigest({ ...sound, digestsCompared: 0 })).toContain('none in the recording to compare with')
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { refusalWords } from '#shared/describe/refusals.ts'
+import { describeRefusal } from '#shared/describe/refusals.ts'
 import { deskOf, keyAt, KEYS_MAX, defaultTargetPeer } from '#client/model/student/actions.ts'
 import type { Choice, Desk, Picked } from '#client/model/student/desk.ts'
 import { STEADY_MS, CONFIRM_MS_MIN, CONFIRM_MS_MAX, makeHands } from '#client/model/student/selection.ts'
@@ -86,7 +86,7 @@ describe('buildActionPanel', () => {
       for (let n = 0; n < 8; n++) {
         const refused: string[] = []
         const sim = round(n, level, fact => {
-          if (fact.kind === 'refused') refused.push(refusalWords(fact.reason, null))
+          if (fact.kind === 'refused') refused.push(describeRefusal(fact.reason, null))
         })
         let picked = none
         for (let atMs = 1_000; atMs < 180_000; atMs += 1_500) {

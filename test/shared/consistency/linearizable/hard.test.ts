@@ -155,13 +155,13 @@ describe("a model's optional pruning hints change no verdict", () => {
       } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 14, operationsMax: 28, keysMax: 1 })
       const model = models[type]?.make(init)
       if (model === undefined) throw new Error(`no model ${type}`)
-      const { step, equal, hash, describe: inWords, partition, pure } = model
+      const { step, equal, hash, describe: describeOp, partition, pure } = model
       const ofOne = operations.filter(
         operation => model.partition(operation) === model.partition(operations[0] as Operation),
       )
       const verdict = isLinearizable(model, ofOne, new Meter({ steps: 1_000_000 }))
       const plain = isLinearizable(
-        { init, step, equal, hash, describe: inWords, partition, pure },
+        { init, step, equal, hash, describe: describeOp, partition, pure },
         ofOne,
         new Meter({ steps: 1_000_000 }),
       )

@@ -6,7 +6,7 @@ import { unanswered } from '#shared/consistency/linearizable/relax.ts'
 import { find, holds } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import type { shapes } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { rulesFor } from '#shared/consistency/linearizable/useless.ts'
-import { plainWords } from '#shared/consistency/linearizable/explain/words.ts'
+import { defaultNaming } from '#shared/consistency/linearizable/explain/words.ts'
 import { witnessOf } from '#shared/consistency/linearizable/explain/witness.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
@@ -211,7 +211,8 @@ export function faultOf(
     if (
       one.status === 'ok' &&
       !hasOrder(model, less, from, before) &&
-      (shape === 'no-order' || find(shape, type, { operations: less, from, before })?.sentence(plainWords) === sentence)
+      (shape === 'no-order' ||
+        find(shape, type, { operations: less, from, before })?.sentence(defaultNaming) === sentence)
     )
       return `${one.id} could be relaxed`
   }

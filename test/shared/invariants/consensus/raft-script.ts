@@ -3,7 +3,7 @@
  * in its recipient's inbox until the script answers it. The second half of the file has the scripts that several test
  * files share.
  */
-import { refusalWords } from '#shared/describe/refusals.ts'
+import { describeRefusal } from '#shared/describe/refusals.ts'
 import { faults } from '#shared/faults/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import { answerTo, hasWon } from '#shared/missions/replicated-log/state.ts'
@@ -123,7 +123,7 @@ export class RaftScript {
     this.#submit({ kind: 'act', atMs: this.#sim.world.nowMs, seat: this.#sim.ids.indexOf(node), action })
     const refusal = this.facts.slice(factsBefore).find(fact => fact.kind === 'refused')
     if (refusal !== undefined)
-      throw new Error(`${node} cannot ${action.kind}: ${refusalWords(refusal.reason, this.mission)}`)
+      throw new Error(`${node} cannot ${action.kind}: ${describeRefusal(refusal.reason, this.mission)}`)
     this.wait(waitMs)
   }
 

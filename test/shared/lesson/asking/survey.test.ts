@@ -13,7 +13,7 @@ import {
   sittingsOf,
   surveyFor,
 } from '#shared/lesson/survey/sittings.ts'
-import { words } from '#shared/lesson/survey/words/en.ts'
+import { surveyText } from '#shared/lesson/survey/words/en.ts'
 
 function must(change: Change): ClassRecord {
   if (!change.ok) throw new Error(change.reason)
@@ -34,7 +34,7 @@ const empty = newClass('Class')
 
 describe('survey', () => {
   test('the answer key points at the correct options', () => {
-    expect(SURVEY_QUESTIONS.map((id, at) => words[id].options[RIGHT_OPTIONS[at]!])).toEqual([
+    expect(SURVEY_QUESTIONS.map((id, at) => surveyText[id].options[RIGHT_OPTIONS[at]!])).toEqual([
       'Only that nothing arrived.',
       'Nothing: no cut, no choice.',
       'The number of reads that can be served.',

@@ -80,7 +80,7 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
     sheet: id,
     from: null,
     given: sheet.exampleGiven,
-    answers: (await sheet.words[language]()).words.example,
+    answers: (await sheet.text[language]()).text.example,
   })
 
   test('bounds every string, array and object in its schemas', () => {
@@ -103,10 +103,10 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
   })
 
   test('translates every criterion, sentence and title', async () => {
-    const [english, spanish] = [(await sheet.words.en()).words, (await sheet.words.es()).words]
+    const [english, spanish] = [(await sheet.text.en()).text, (await sheet.text.es()).text]
     const counts = [beginWork(id), await exampleIn('en')].flatMap(markersCountsOf)
-    const said = (words: typeof english) =>
-      textsIn([words, counts.map(count => words.counts[count.code]?.(count) ?? 'undefined')])
+    const said = (catalogue: typeof english) =>
+      textsIn([catalogue, counts.map(count => catalogue.counts[count.code]?.(count) ?? 'undefined')])
     const there = new Map(said(spanish))
     expect([...there.keys()].toSorted()).toEqual(
       said(english)

@@ -6,7 +6,7 @@ import type { Count } from '#shared/lesson/sheets/worksheet.ts'
 import { botsRound } from './bots-round.ts'
 
 const lacking = (counts: Count[]): string[] => counts.flatMap(({ code, isMet }) => (isMet ? [] : [code]))
-const wordsLong = (count: number): string => 'word '.repeat(count)
+const textOfLength = (count: number): string => 'word '.repeat(count)
 
 describe('essay worksheets', () => {
   test('count whitespace-separated words that contain a letter or digit', () => {
@@ -15,14 +15,14 @@ describe('essay worksheets', () => {
 
   test('an explanation needs both terms in either language, and at most 200 words', () => {
     const count = (text: string) => lacking(explain.count(explain.exampleGiven, { product: 'A shop', text }))
-    expect(count(`Réplicas, shards ${wordsLong(198)}`)).toEqual([])
-    expect(count(`Replication, fragmentos ${wordsLong(199)}`)).toEqual(['words'])
+    expect(count(`Réplicas, shards ${textOfLength(198)}`)).toEqual([])
+    expect(count(`Replication, fragmentos ${textOfLength(199)}`)).toEqual(['words'])
     expect(count('Replication and more replication')).toEqual(['terms'])
   })
 
   test('a reflection needs 50 to 150 words, and starts with the assigned question', () => {
-    const count = (words: number) =>
-      lacking(reflection.count(reflection.exampleGiven, { question: 'order', text: wordsLong(words) }))
+    const count = (length: number) =>
+      lacking(reflection.count(reflection.exampleGiven, { question: 'order', text: textOfLength(length) }))
     expect([49, 50, 150, 151].map(count)).toEqual([['words'], [], [], ['words']])
     expect([undefined, 0, 3, 6].map(n => reflection.blank(reflection.exampleGiven, n).question)).toEqual([
       null,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { words } from '#shared/lesson/sheets/partition-table/en.ts'
+import { text } from '#shared/lesson/sheets/partition-table/en.ts'
 import { PRACTICE_STATES } from '#shared/lesson/sheets/partition-table/example.ts'
 import { EMPTY_ROW, KINDS } from '#shared/lesson/sheets/partition-table/shape.ts'
 import type { Row, State } from '#shared/lesson/sheets/partition-table/shape.ts'
@@ -135,7 +135,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
     state.newest === (newest?.value ?? null) &&
     (state.kind === 'healed' || state.atMs < (cut?.endsAtMs ?? 0)) &&
     [...state.far, ...state.near].every(({ node, value }) => on(node) === value) &&
-    words
+    text
       .tell(state, null)
       .replaceAll('*', '')
       .split(/\. ?/)
@@ -157,7 +157,7 @@ describe('the partition table', () => {
         const isTrue = facts.some(
           ({ atMs, n }) => atMs === state.atMs && holds(state, facts.slice(0, n + 1), header.nodes),
         )
-        expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${words.tell(state, null)}`).toBe(true)
+        expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${text.tell(state, null)}`).toBe(true)
       }
     expect(KINDS.filter(kind => !kinds.has(kind))).toEqual([])
   })

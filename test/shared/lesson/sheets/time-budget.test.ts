@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { oneInThatFits } from '#shared/lesson/sheets/time-budget/budget.ts'
-import { words } from '#shared/lesson/sheets/time-budget/en.ts'
+import { text } from '#shared/lesson/sheets/time-budget/en.ts'
 import { EMPTY_STEP } from '#shared/lesson/sheets/time-budget/shape.ts'
 import type { Answers, BudgetStep } from '#shared/lesson/sheets/time-budget/shape.ts'
 import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
@@ -12,7 +12,7 @@ import { playedRound } from './played-round.ts'
 const counted = (part: Partial<Answers>): { [code: string]: [have: number, isMet: boolean] } =>
   Object.fromEntries(
     timeBudget
-      .count(timeBudget.exampleGiven, { ...words.example, ...part })
+      .count(timeBudget.exampleGiven, { ...text.example, ...part })
       .map(({ code, have, isMet }) => [code, [have, isMet]]),
   )
 const step = (lateOneIn: number | null, limitMs: number | null = 10): BudgetStep => ({

@@ -7,12 +7,12 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { dialectOf } from '#shared/export/csv-dialect.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
-import { termWords as spanish } from '#shared/lesson/term/words-es.ts'
+import { termText as spanish } from '#shared/lesson/term/words-es.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import { reportOf } from '#shared/report/index.ts'
-import { reportWords } from '#shared/report/words.ts'
+import { reportText } from '#shared/report/words.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { needs } from '../../../needs.ts'
 import { readCsv } from '../../export/csv-reader.ts'
@@ -73,12 +73,12 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
   const mission = scenarios['election']!
   const round = recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })
   const named = [{ report: reportOf(replay(round), mission), about: null }]
-  const filesFor = (locale: string, words: typeof naming): { [name: string]: string } =>
+  const filesFor = (locale: string, context: typeof naming): { [name: string]: string } =>
     Object.fromEntries(
       [
-        ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, words, dialectOf(locale))] as const),
+        ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, context, dialectOf(locale))] as const),
         ...REPORT_TABLES.map(
-          table => [table, reportCsv(table, named, mission.title, reportWords, dialectOf(locale))] as const,
+          table => [table, reportCsv(table, named, mission.title, reportText, dialectOf(locale))] as const,
         ),
       ].map(([table, parts]) => [table, [...parts].join('')]),
     )
@@ -91,13 +91,13 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
   test.each([
     ['en-US', ',', 1033, naming],
     ['de-DE', ';', 1031, naming],
-    ['es-ES', ';', 3082, { ...naming, language: 'es', words: spanish }],
-    ['es-MX', ',', 2058, { ...naming, language: 'es', words: spanish }],
+    ['es-ES', ';', 3082, { ...naming, language: 'es', t: spanish }],
+    ['es-MX', ',', 2058, { ...naming, language: 'es', t: spanish }],
     ['de-CH', ';', 2055, naming],
-  ] as const)('in %s, columns, numbers and text are preserved', (locale, separator, language, words) => {
+  ] as const)('in %s, columns, numbers and text are preserved', (locale, separator, language, context) => {
     const { careless, ...held } = opened(
       {
-        ...filesFor(locale, words),
+        ...filesFor(locale, context),
         careless: `2024-03-04${separator}=1+1${separator}7${dialectOf(locale).point === ',' ? '.' : ','}5\r\n`,
       },
       separator,
@@ -111,7 +111,7 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
       ['Zoë Müller', 2, 38, 1, 1, 0, 0, 0, null, 0, 75],
       ["'Jan 2", 0, null, 1, 0, null, null, null, null, null, null],
     ])
-    for (const [table, text] of Object.entries(filesFor('en', words))) {
+    for (const [table, text] of Object.entries(filesFor('en', context))) {
       // The time of a violation is correctly detected as a time.
       const rows = meant(text).map((row, at) => (table === 'breaches' && at > 0 ? row.with(1, { type: 'time' }) : row))
       expect([table, held[table]]).toEqual([table, rows])

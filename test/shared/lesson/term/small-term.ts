@@ -9,7 +9,7 @@ import type { Naming } from '#shared/lesson/term/items.ts'
 import type { Points } from '#shared/lesson/term/points.ts'
 import { termOf } from '#shared/lesson/term/table.ts'
 import type { Reckoned } from '#shared/lesson/term/table.ts'
-import { termWords } from '#shared/lesson/term/words.ts'
+import { termText } from '#shared/lesson/term/words.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import type { ClassWork, HandedPiece, Item, MarkLevel } from '#shared/wire/work.ts'
 
@@ -32,7 +32,7 @@ export const exercise: Exercise = {
   dueAtMs: DUE_MS,
   par: { total: 20, low: 18, high: 22 },
 }
-export const naming: Naming = { language: 'en', words: termWords, exercises: [exercise] }
+export const naming: Naming = { language: 'en', t: termText, exercises: [exercise] }
 export const sheet: Item = { kind: 'sheet', name: 'explain', occasion: 'r2' }
 export const homework: Item = { kind: 'round', name: 'election', occasion: 'hone' }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { watchTrials } from '#shared/analysis/trials.ts'
-import { factWords } from '#shared/describe/facts.ts'
-import { factWords as enEspanol } from '#shared/describe/facts-es.ts'
+import { describeFact } from '#shared/describe/facts.ts'
+import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { startOf } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { eachTries } from '#shared/invariants/common/trials.ts'
@@ -43,7 +43,7 @@ const invariantsAgainst = ({ invariants }: Mission, told: Told, whole: boolean):
 
 /** Why a fact is not told in Spanish as it is in English, with the same names and numbers; null when it is. */
 function untranslated(fact: Fact, english: Mission, spanish: Mission): string | null {
-  const here = factWords(fact, english)
+  const here = describeFact(fact, english)
   const there = enEspanol(fact, spanish)
   const isSpanish =
     here !== there &&
@@ -147,7 +147,7 @@ describe('in as many rounds is found', () => {
 test('stories made by hand are held to it too: a court throws when a witness alone shows nothing', () => {
   const [first] = Object.values(scenarios)
   const forgetful: Invariant<{ seen: number }> = {
-    words: 'No node crashes twice.',
+    statement: 'No node crashes twice.',
     severity: 'minor',
     concept: 'crashes',
     prevention: 'Do not.',

@@ -61,7 +61,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
 
   test('tells its claims, rules and misconceptions in sentences, and every breach how it would have been prevented', () => {
     for (const invariant of Object.values(mission.invariants))
-      for (const text of [invariant.words, invariant.prevention]) expect(text).toMatch(isSentence)
+      for (const text of [invariant.statement, invariant.prevention]) expect(text).toMatch(isSentence)
     for (const rule of Object.values(mission.rules)) expect(saidAt(rule.sentence, mission, 'L2')).toMatch(isSentence)
     for (const one of Object.values(mission.misconceptions)) expect(one.idea).toMatch(isSentence)
   })

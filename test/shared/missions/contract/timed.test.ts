@@ -37,7 +37,7 @@ describe.each(both)('%s in %s', (_id, _language, mission, byHand) => {
       .filter(name => usual[name] !== slow[name])
       .map(name => [inS(usual[name]), `${inS(usual[name])} (${inS(slow[name])} ${byHand})`] as const)
     const wrong = Object.values(mission.invariants)
-      .flatMap(({ words, prevention }) => [words, prevention])
+      .flatMap(({ statement, prevention }) => [statement, prevention])
       .filter(text =>
         (text.match(written) ?? []).some(named => {
           const whole = differ.filter(([short]) => short === named)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { captionOf, headlineOf } from '#client/localized/reveal-words.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { wrongPlan } from '#shared/chaos/validate-plan.ts'
-import { factWords } from '#shared/describe/facts.ts'
+import { describeFact } from '#shared/describe/facts.ts'
 import { runThrough } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -76,7 +76,7 @@ describe('a second gate', () => {
   })
 
   test('has a witness whose writes name gate and number', () => {
-    const steps = violation.because.map(n => factWords(facts[n]!, mission, violation))
+    const steps = violation.because.map(n => describeFact(facts[n]!, mission, violation))
     expect([steps[0], steps[3]]).toEqual(['C accepts west #15 for flight 1.', 'A accepts south #21 for flight 1.'])
   })
 })

@@ -40,7 +40,7 @@ function violationText(mission: Mission, plan: RoundPlan, invariant: string): st
   const facts = firstViolation(mission, plan, invariant)
   return facts === null
     ? `${invariant} is not broken by this plan any more.\n`
-    : textOf(mission, plan, `This breaks: ${mission.invariants[invariant]?.words ?? invariant}`, facts)
+    : textOf(mission, plan, `This breaks: ${mission.invariants[invariant]?.statement ?? invariant}`, facts)
 }
 
 /** How much is told of a round in which the same happens over and over. */

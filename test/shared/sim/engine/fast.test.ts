@@ -147,7 +147,7 @@ describe('attempt counters', () => {
       expect(countAttempt(attempts, finish(n) | 0)).toBe(1)
       expect(countAttempt(attempts, finish(Math.max(0, n - 500)) | 0)).toBeGreaterThan(1)
     }
-    expect(attempts.reduce((words, bucket) => words + bucket.length, 0)).toBeLessThanOrEqual(2 * ATTEMPTS_MAX)
+    expect(attempts.reduce((total, bucket) => total + bucket.length, 0)).toBeLessThanOrEqual(2 * ATTEMPTS_MAX)
   })
 })
 

@@ -4,14 +4,14 @@ import { finish, hashOnce, hashText, hexOfText } from '#shared/sim/engine/hash.t
 
 /** The known-answer vectors of Random123 1.14 (`kat_vectors`, threefry2x32, 20 rounds). */
 const known = [
-  { key: [0, 0], counter: [0, 0], words: [0x6b200159, 0x99ba4efe] },
-  { key: [0xffffffff, 0xffffffff], counter: [0xffffffff, 0xffffffff], words: [0x1cb996fc, 0xbb002be7] },
-  { key: [0x13198a2e, 0x03707344], counter: [0x243f6a88, 0x85a308d3], words: [0xc4923a9c, 0x483df7a0] },
+  { key: [0, 0], counter: [0, 0], output: [0x6b200159, 0x99ba4efe] },
+  { key: [0xffffffff, 0xffffffff], counter: [0xffffffff, 0xffffffff], output: [0x1cb996fc, 0xbb002be7] },
+  { key: [0x13198a2e, 0x03707344], counter: [0x243f6a88, 0x85a308d3], output: [0xc4923a9c, 0x483df7a0] },
 ] as const
 
-test.each(known)('Threefry-2x32-20 gives the published answer for the key $key', ({ key, counter, words }) => {
-  expect(threefry(key[0], key[1], counter[0], counter[1])).toBe(words[0])
-  expect(threefry(key[0], key[1], counter[0], counter[1], true)).toBe(words[1])
+test.each(known)('Threefry-2x32-20 gives the published answer for the key $key', ({ key, counter, output }) => {
+  expect(threefry(key[0], key[1], counter[0], counter[1])).toBe(output[0])
+  expect(threefry(key[0], key[1], counter[0], counter[1], true)).toBe(output[1])
 })
 
 test('a draw depends on each of seed, purpose, key and n, and on nothing else', () => {

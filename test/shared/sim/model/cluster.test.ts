@@ -19,7 +19,7 @@ describe('a cluster', () => {
   test('draws its roles from the seed; each node knows its own, and invariants know all', () => {
     let told: ClusterInfo | null = null
     const invariant = {
-      words: '',
+      statement: '',
       severity: 'minor',
       concept: '',
       prevention: '',

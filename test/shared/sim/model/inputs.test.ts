@@ -6,7 +6,7 @@ import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { refusalWords } from '#shared/describe/refusals.ts'
+import { describeRefusal } from '#shared/describe/refusals.ts'
 import { fork, resume, start } from '#shared/sim/simulation.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { bench, probe } from '../probe.ts'
@@ -73,7 +73,7 @@ describe('a student action', () => {
     const { act, of, sim } = bench()
     const before = JSON.stringify(sim.world.nodes.map(node => node.self.memory))
     act(1_000, 0, { ...action, kind: String(action['kind']) })
-    expect(of('refused').map(fact => refusalWords(fact.reason, mission))).toEqual([reason])
+    expect(of('refused').map(fact => describeRefusal(fact.reason, mission))).toEqual([reason])
     expect(of('acted')).toEqual([])
     expect(JSON.stringify(sim.world.nodes.map(node => node.self.memory))).toBe(before)
   })
@@ -83,7 +83,7 @@ describe('a student action', () => {
     act(1_000, 0, { kind: 'write', value: 99, to: 'B', durable: false })
     act(1_001, 0, { kind: 'mark' })
     expect(of('refused').map(fact => fact.reason)).toEqual([{ code: 'page-full', value: 99 }])
-    expect(of('refused').map(fact => refusalWords(fact.reason, mission))).toEqual(['The page is full: it has 99.'])
+    expect(of('refused').map(fact => describeRefusal(fact.reason, mission))).toEqual(['The page is full: it has 99.'])
   })
 
   test('refers to its message by global id, which its fact records', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { faultRefusalWords } from '#shared/describe/refusals.ts'
+import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { Bench } from '../probe.ts'
 import { bench } from '../probe.ts'
@@ -209,7 +209,7 @@ describe('faults', () => {
     expect(
       one
         .of('fault-refused')
-        .map(({ reason }) => faultRefusalWords(reason, faults))
+        .map(({ reason }) => describeFaultRefusal(reason, faults))
         .join(),
     ).toMatch(/^\w.* .*\.$/)
     expect(one.facts).toHaveLength(1)

@@ -1,5 +1,5 @@
 import { clockText } from '#shared/i18n/format.ts'
-import type { DetectorWords } from '#shared/lesson/sheets/detector/en.ts'
+import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
 import type { Given, Line } from '#shared/lesson/sheets/detector/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
@@ -7,22 +7,22 @@ import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 const TICKS = 5
 
 /** Draws a timeline of the heartbeats that a node received and what it believed about a peer, above the true state. */
-export function BeliefLines({ given, words }: { given: Given; words: DetectorWords }) {
+export function BeliefLines({ given, text }: { given: Given; text: DetectorText }) {
   const { node, peer, fromMs, toMs, beatsAtMs } = given
   const own = useOwnNode()
   const percent = (ms: number): string => `${Math.max(0, Math.min(100, (100 * ms) / Math.max(1, toMs - fromMs)))}%`
   const doubtMs = given.belief.find(({ state }) => state === 'suspected')?.atMs ?? fromMs
-  const spans = (line: Line<keyof DetectorWords['lineStates']>) => (
+  const spans = (line: Line<keyof DetectorText['lineStates']>) => (
     <dd>
       {line.map(({ atMs, state }, at) => (
         <span
           key={at}
           class={`detector-span is-${state}`}
           style={{ left: percent(atMs - fromMs), width: percent((line[at + 1]?.atMs ?? toMs) - atMs) }}
-          title={`${clockText(atMs, 'm:ss')} ${words.lineStates[state]}`}
+          title={`${clockText(atMs, 'm:ss')} ${text.lineStates[state]}`}
         >
           <span class="sr-only">{clockText(atMs, 'm:ss')} </span>
-          <small>{words.lineStates[state]}</small>
+          <small>{text.lineStates[state]}</small>
         </span>
       ))}
     </dd>
@@ -30,12 +30,12 @@ export function BeliefLines({ given, words }: { given: Given; words: DetectorWor
   return (
     <div class="ws-given detector-round">
       <p>
-        <b>{words.about(node, peer)}</b> <small>{words.horizon(node)}</small> <SeeIt atMs={doubtMs} />
+        <b>{text.about(node, peer)}</b> <small>{text.horizon(node)}</small> <SeeIt atMs={doubtMs} />
       </p>
       <dl class="detector-lines">
-        <dt>{words.heard(node)}</dt>
+        <dt>{text.heard(node)}</dt>
         <dd>
-          <span class="sr-only">{words.beats(beatsAtMs.length)}</span>
+          <span class="sr-only">{text.beats(beatsAtMs.length)}</span>
           {beatsAtMs.map((atMs, at) => (
             <span key={at} class="detector-beat" style={{ left: percent(atMs - fromMs) }}>
               <PacketGlyph family="beat" letter="H" sizePx={16} />
@@ -43,14 +43,14 @@ export function BeliefLines({ given, words }: { given: Given; words: DetectorWor
           ))}
         </dd>
         <dt>
-          {words.believed(node)} <NodeGlyph letter={node} own={node === own} sizePx={22} />
+          {text.believed(node)} <NodeGlyph letter={node} own={node === own} sizePx={22} />
         </dt>
         {spans(given.belief)}
         <dt class="detector-horizon">
-          {words.truth(peer)} <NodeGlyph letter={peer} sizePx={22} />
+          {text.truth(peer)} <NodeGlyph letter={peer} sizePx={22} />
         </dt>
         {spans(given.truth)}
-        <dt>{words.link(peer, node)}</dt>
+        <dt>{text.link(peer, node)}</dt>
         {spans(given.link)}
       </dl>
       <div class="detector-times mono" aria-hidden="true">

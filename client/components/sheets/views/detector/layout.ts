@@ -14,11 +14,11 @@ export const LINE_HEIGHT = 16
 /** Distance of the lanes from the centre. Labels start beyond them. */
 const LANES_X = { min: STATE_WIDTH / 2 + 22, max: STATE_WIDTH / 2 + 64 } as const
 const LANES_APART_MAX = 16
-export const WORDS_X = LANES_X.max + 12
-export const HALF_WIDTH = WORDS_X + 150
+export const LABEL_X = LANES_X.max + 12
+export const HALF_WIDTH = LABEL_X + 150
 /** Characters of average width that fit between `LABEL_X` and the edge. */
 const LINE_CHARS_MAX = 22
-const WORDS_APART = 10
+const LABEL_GAP = 10
 const STATE_GAP_MIN = 26
 
 export interface PlacedArrow extends WholeArrow {
@@ -29,7 +29,7 @@ export interface PlacedArrow extends WholeArrow {
   /** Distance of the arrow's lane from the centre. */
   laneX: number
   /** Vertical centre of the label. */
-  wordsY: number
+  labelY: number
 }
 
 export interface Layout {
@@ -41,8 +41,8 @@ export interface Layout {
 const LINE = new RegExp(`[^ ].{0,${LINE_CHARS_MAX - 1}}(?= |$)|[^ ]{${LINE_CHARS_MAX}}`, 'gu')
 
 /** Wraps text into lines. Keeps a number with the next word, and breaks words that are longer than a line. */
-const linesOf = (words: string): string[] =>
-  words.trim().replaceAll(/\s+/g, ' ').replaceAll(/(\d) /g, '$1\u00a0').match(LINE) ?? []
+const linesOf = (text: string): string[] =>
+  text.trim().replaceAll(/\s+/g, ' ').replaceAll(/(\d) /g, '$1\u00a0').match(LINE) ?? []
 
 /** Assigns each arrow on one side the innermost lane that is free along its whole length, shortest arrows first. */
 function chooseLanes(arrows: readonly PlacedArrow[]): void {
@@ -61,7 +61,7 @@ function chooseLanes(arrows: readonly PlacedArrow[]): void {
 }
 
 const heightOf = (arrows: readonly PlacedArrow[]): number =>
-  arrows.reduce((sum, { lines }) => sum + Math.max(1, lines.length) * LINE_HEIGHT + WORDS_APART, 0)
+  arrows.reduce((sum, { lines }) => sum + Math.max(1, lines.length) * LINE_HEIGHT + LABEL_GAP, 0)
 
 /**
  * Lays out a state machine without overlapping labels. The column is a stack of bands: state 0, the gap below it, state
@@ -81,7 +81,7 @@ export function layOut(machine: Answers): Layout {
     const [band = top] = Array.from({ length: lengthOf(arrow) / 2 }, (_, gap) => top + 1 + 2 * gap).toSorted(
       (a, b) => onSide(a, side).length - onSide(b, side).length || Math.abs(a - middle) - Math.abs(b - middle),
     )
-    bands[band]?.push({ ...arrow, side, lines: linesOf(arrow.when), fromY: 0, toY: 0, laneX: 0, wordsY: 0 })
+    bands[band]?.push({ ...arrow, side, lines: linesOf(arrow.when), fromY: 0, toY: 0, laneX: 0, labelY: 0 })
   }
   const middles: number[] = []
   let height = 0
@@ -91,7 +91,7 @@ export function layOut(machine: Answers): Layout {
     const middle = height + bandHeight / 2
     for (const pile of sides)
       for (const [place, arrow] of pile.entries())
-        arrow.wordsY = middle - heightOf(pile) / 2 + heightOf(pile.slice(0, place)) + heightOf([arrow]) / 2
+        arrow.labelY = middle - heightOf(pile) / 2 + heightOf(pile.slice(0, place)) + heightOf([arrow]) / 2
     middles.push(middle)
     height += bandHeight
   }

@@ -1,6 +1,6 @@
-import type { DetectorWords } from '#shared/lesson/sheets/detector/en.ts'
+import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
 import type { Answers } from '#shared/lesson/sheets/detector/shape.ts'
-import { HALF_WIDTH, LINE_HEIGHT, STATE_HEIGHT, STATE_WIDTH, WORDS_X, layOut } from './layout.ts'
+import { HALF_WIDTH, LINE_HEIGHT, STATE_HEIGHT, STATE_WIDTH, LABEL_X, layOut } from './layout.ts'
 import type { PlacedArrow } from './layout.ts'
 
 const EDGE_X = STATE_WIDTH / 2
@@ -9,11 +9,11 @@ const CORNER = 8
 /** Longer names are compressed horizontally to fit their box. */
 const NAME_CHARS_WIDE = 17
 
-function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, wordsY } }: { arrow: PlacedArrow }) {
+function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, labelY } }: { arrow: PlacedArrow }) {
   const [edgeX, tipX, x, cornerX] = [EDGE_X, EDGE_X + TIP_LENGTH, laneX, laneX - CORNER].map(far => side * far)
   const cornerY = Math.sign(toY - fromY) * CORNER
   // With several loops on one state, a label can lie beyond its arrow's ends.
-  const knotY = Math.max(Math.min(fromY, toY) + CORNER, Math.min(Math.max(fromY, toY) - CORNER, wordsY))
+  const knotY = Math.max(Math.min(fromY, toY) + CORNER, Math.min(Math.max(fromY, toY) - CORNER, labelY))
   return (
     <g>
       <path
@@ -23,15 +23,15 @@ function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, wordsY } }: { arr
       <path d={`M${edgeX} ${toY}L${tipX} ${toY - 5}v10z`} />
       {lines.length > 0 && (
         <>
-          <path class="detector-way is-tie" d={`M${x} ${knotY}L${side * (WORDS_X - 3)} ${wordsY}`} />
+          <path class="detector-way is-tie" d={`M${x} ${knotY}L${side * (LABEL_X - 3)} ${labelY}`} />
           <circle cx={x} cy={knotY} r="4" />
         </>
       )}
       {lines.map((line, at) => (
         <text
           key={at}
-          x={side * WORDS_X}
-          y={wordsY + (at - (lines.length - 1) / 2) * LINE_HEIGHT + 4}
+          x={side * LABEL_X}
+          y={labelY + (at - (lines.length - 1) / 2) * LINE_HEIGHT + 4}
           text-anchor={side < 0 ? 'end' : 'start'}
         >
           {line}
@@ -42,12 +42,12 @@ function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, wordsY } }: { arr
 }
 
 /** Draws the student's state machine. Shows `hint` in an empty box while there are no states. */
-export function MachineDrawing({ machine, words, hint }: { machine: Answers; words: DetectorWords; hint: string }) {
+export function MachineDrawing({ machine, text, hint }: { machine: Answers; text: DetectorText; hint: string }) {
   const { height, states, arrows } = layOut(machine)
   const nameOf = (state: number): string => machine.states[state]?.trim() ?? ''
   const told = [
     states.map(({ state }) => nameOf(state)).join(', '),
-    ...arrows.map(({ from, to, when }) => words.arrow(nameOf(from), nameOf(to), when)),
+    ...arrows.map(({ from, to, when }) => text.arrow(nameOf(from), nameOf(to), when)),
   ]
   if (states.length === 0) return <p class="detector-empty quiet">{hint}</p>
   return (

@@ -1,5 +1,5 @@
 import './detector.css'
-import type { DetectorWords } from '#shared/lesson/sheets/detector/en.ts'
+import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
 import { isWhole, namedIn } from '#shared/lesson/sheets/detector/machine.ts'
 import { ARROWS_MAX, EMPTY_ARROW, STATE_CHARS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/shape.ts'
 import type { Answers, Arrow, Given } from '#shared/lesson/sheets/detector/shape.ts'
@@ -13,7 +13,7 @@ import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { BeliefLines } from './belief-lines.tsx'
 import { MachineDrawing } from './machine-drawing.tsx'
 
-function Form({ given, answers, words, onChange }: FormProps<Given, Answers, DetectorWords>) {
+function Form({ given, answers, text, onChange }: FormProps<Given, Answers, DetectorText>) {
   const { states, arrows } = answers
   const options = namedIn(answers).map(state => [state, states[state] ?? ''] as const)
   const arrowFields = (arrow: Arrow, place: number) => {
@@ -23,17 +23,17 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Det
         {(['from', 'to'] as const).map(end => (
           <ChoiceField
             key={end}
-            label={words.ofArrow(words[end], place + 1)}
-            hint={words[end]}
+            label={text.ofArrow(text[end], place + 1)}
+            hint={text[end]}
             options={options}
             value={arrow[end]}
             onInput={state => change({ [end]: state })}
           />
         ))}
         <TextField
-          label={words.ofArrow(words.when, place + 1)}
+          label={text.ofArrow(text.when, place + 1)}
           isLabelHidden
-          hint={words.whenHint}
+          hint={text.whenHint}
           value={arrow.when}
           charsMax={WHEN_CHARS_MAX}
           onInput={when => change({ when })}
@@ -41,7 +41,7 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Det
         <Button
           kind="quiet"
           icon="cross"
-          label={words.ofArrow(words.removeArrow, place + 1)}
+          label={text.ofArrow(text.removeArrow, place + 1)}
           onClick={() => onChange({ states, arrows: arrows.toSpliced(place, 1) })}
         >
           {null}
@@ -51,48 +51,46 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Det
   }
   return (
     <>
-      <BeliefLines given={given} words={words} />
+      <BeliefLines given={given} text={text} />
       <div class="detector-work">
         <div class="detector-fields">
-          <b>{words.states}</b>
+          <b>{text.states}</b>
           <div class="detector-states">
             {states.map((name, place) => (
               <TextField
                 key={place}
-                label={words.state(place + 1)}
+                label={text.state(place + 1)}
                 isLabelHidden
-                hint={words.stateHints[place] ?? words.state(place + 1)}
+                hint={text.stateHints[place] ?? text.state(place + 1)}
                 value={name}
                 charsMax={STATE_CHARS_MAX}
                 onInput={text => onChange({ states: states.with(place, text), arrows })}
               />
             ))}
           </div>
-          <b>{words.arrows}</b>
+          <b>{text.arrows}</b>
           {arrows.map(arrowFields)}
           <Button
             icon="plus"
-            refusal={arrows.length < ARROWS_MAX ? null : words.arrowsFull(ARROWS_MAX)}
+            refusal={arrows.length < ARROWS_MAX ? null : text.arrowsFull(ARROWS_MAX)}
             onClick={() => onChange({ states, arrows: [...arrows, EMPTY_ARROW] })}
           >
-            {words.addArrow}
+            {text.addArrow}
           </Button>
         </div>
-        <MachineDrawing machine={answers} words={words} hint={words.drawnHere} />
+        <MachineDrawing machine={answers} text={text} hint={text.drawnHere} />
       </div>
     </>
   )
 }
 
-function Paper({ given, answers, words }: PaperProps<Given, Answers, DetectorWords>) {
+function Paper({ given, answers, text }: PaperProps<Given, Answers, DetectorText>) {
   const unfinished = answers.arrows.filter(arrow => !isWhole(answers, arrow) && isWritten(arrow.when))
   return (
     <>
-      <BeliefLines given={given} words={words} />
-      <MachineDrawing machine={answers} words={words} hint={words.drawHere} />
-      {unfinished.length > 0 && (
-        <Lines label={words.unfinished} text={unfinished.map(({ when }) => when).join(' / ')} />
-      )}
+      <BeliefLines given={given} text={text} />
+      <MachineDrawing machine={answers} text={text} hint={text.drawHere} />
+      {unfinished.length > 0 && <Lines label={text.unfinished} text={unfinished.map(({ when }) => when).join(' / ')} />}
     </>
   )
 }

@@ -1,5 +1,5 @@
 import { clockText } from '#shared/i18n/format.ts'
-import type { LeaderMapWords } from '#shared/lesson/sheets/leader-map/en.ts'
+import type { LeaderMapText } from '#shared/lesson/sheets/leader-map/en.ts'
 import type { Moment, Reign } from '#shared/lesson/sheets/leader-map/shape.ts'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import { LampGlyph } from '../../../panels.tsx'
@@ -12,15 +12,15 @@ function Leader({ reign: { node, term }, state = 'ok' }: { reign: Reign; state?:
   return <NodeGlyph letter={node} own={node === own} fill="full" pennant state={state} tab={`T${term}`} sizePx={76} />
 }
 
-function shown(moment: Moment, words: LeaderMapWords) {
+function shown(moment: Moment, t: LeaderMapText) {
   switch (moment.kind) {
     case 'two-leaders':
       return {
-        sentence: words.twoLeaders(moment.old, moment.next),
+        sentence: t.twoLeaders(moment.old, moment.next),
         picture: (
           <>
             <Leader reign={moment.old} />
-            {moment.isCut && <Rift heightPx={54} label={words.cut} />}
+            {moment.isCut && <Rift heightPx={54} label={t.cut} />}
             <Leader reign={moment.next} />
           </>
         ),
@@ -28,25 +28,25 @@ function shown(moment: Moment, words: LeaderMapWords) {
     case 'paused':
     case 'crashed':
       return {
-        sentence: words[moment.kind](moment.leader),
+        sentence: t[moment.kind](moment.leader),
         picture: <Leader reign={moment.leader} state={moment.kind} />,
       }
     case 'expired':
       return {
-        sentence: words.expired(moment.times),
+        sentence: t.expired(moment.times),
         picture: <PacketGlyph family="customer" letter="P" sizePx={34} />,
       }
     case 'breached':
-      return { sentence: words.violated(moment.invariant), picture: <LampGlyph state="broken" sizePx={40} /> }
+      return { sentence: t.violated(moment.invariant), picture: <LampGlyph state="broken" sizePx={40} /> }
     default:
       return unreachable(moment)
   }
 }
 
 /** The left half of a row: what happened, as glyphs and one sentence. Shows instructions if there is no moment. */
-export function MomentShown({ moment, words }: { moment: Moment | undefined; words: LeaderMapWords }) {
-  if (moment === undefined) return <p class="leaders-moment quiet">{words.noMoment}</p>
-  const { picture, sentence } = shown(moment, words)
+export function MomentShown({ moment, t }: { moment: Moment | undefined; t: LeaderMapText }) {
+  if (moment === undefined) return <p class="leaders-moment quiet">{t.noMoment}</p>
+  const { picture, sentence } = shown(moment, t)
   return (
     <div class="leaders-moment">
       <div class="leaders-picture">{picture}</div>

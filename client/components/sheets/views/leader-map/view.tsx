@@ -1,6 +1,6 @@
 import './leader-map.css'
 import type { ComponentChildren } from 'preact'
-import type { LeaderMapWords } from '#shared/lesson/sheets/leader-map/en.ts'
+import type { LeaderMapText } from '#shared/lesson/sheets/leader-map/en.ts'
 import { OTHER_CHARS_MAX, SIGN_CHARS_MAX, WATCHERS, WAYS } from '#shared/lesson/sheets/leader-map/shape.ts'
 import type { Answers, Given, Row } from '#shared/lesson/sheets/leader-map/shape.ts'
 import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
@@ -10,15 +10,15 @@ import { viewOf } from '../../parts/view.ts'
 import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { MomentShown } from './moment.tsx'
 
-type Props = PaperProps<Given, Answers, LeaderMapWords>
+type Props = PaperProps<Given, Answers, LeaderMapText>
 
-function Rows({ given, answers, words, work }: Props & { work: (row: Row, place: number) => ComponentChildren }) {
+function Rows({ given, answers, text, work }: Props & { work: (row: Row, place: number) => ComponentChildren }) {
   return (
     <>
       {answers.rows.map((row, place) => (
         <div key={place} class="leaders-row">
           <b class="leaders-number">{place + 1}</b>
-          <MomentShown moment={given.moments[place]} words={words} />
+          <MomentShown moment={given.moments[place]} t={text} />
           <div class="leaders-work">{work(row, place)}</div>
         </div>
       ))}
@@ -26,25 +26,25 @@ function Rows({ given, answers, words, work }: Props & { work: (row: Row, place:
   )
 }
 
-function Form(props: FormProps<Given, Answers, LeaderMapWords>) {
-  const { answers, words, onChange } = props
+function Form(props: FormProps<Given, Answers, LeaderMapText>) {
+  const { answers, text, onChange } = props
   const fields = (row: Row, place: number) => {
     const change = (part: Partial<Row>) => onChange({ rows: answers.rows.with(place, { ...row, ...part }) })
     return (
       <>
         <div class="leaders-what">
           <ChoiceField
-            label={words.ofRow(words.what, place + 1)}
-            hint={words.what}
-            options={WAYS.map(way => [way, words.ways[way]] as const)}
+            label={text.ofRow(text.what, place + 1)}
+            hint={text.what}
+            options={WAYS.map(way => [way, text.ways[way]] as const)}
             value={row.what}
             onInput={what => change({ what })}
           />
           {row.what === 'other' && (
             <TextField
-              label={words.ofRow(words.other, place + 1)}
+              label={text.ofRow(text.other, place + 1)}
               isLabelHidden
-              hint={words.other}
+              hint={text.other}
               value={row.other}
               charsMax={OTHER_CHARS_MAX}
               onInput={other => change({ other })}
@@ -52,18 +52,18 @@ function Form(props: FormProps<Given, Answers, LeaderMapWords>) {
           )}
         </div>
         <TextField
-          label={words.ofRow(words.sign, place + 1)}
+          label={text.ofRow(text.sign, place + 1)}
           isLabelHidden
-          hint={words.signHint}
+          hint={text.signHint}
           value={row.sign}
           charsMax={SIGN_CHARS_MAX}
           rows={3}
           onInput={sign => change({ sign })}
         />
         <ChoiceField
-          label={words.ofRow(words.seenBy, place + 1)}
-          hint={words.seenBy}
-          options={WATCHERS.map(watcher => [watcher, words.watchers[watcher]] as const)}
+          label={text.ofRow(text.seenBy, place + 1)}
+          hint={text.seenBy}
+          options={WATCHERS.map(watcher => [watcher, text.watchers[watcher]] as const)}
           value={row.seenBy}
           onInput={seenBy => change({ seenBy })}
         />
@@ -74,13 +74,13 @@ function Form(props: FormProps<Given, Answers, LeaderMapWords>) {
 }
 
 function Paper(props: Props) {
-  const { words } = props
+  const { text } = props
   const written = ({ what, other, sign, seenBy }: Row) => (
     <>
       <div class="leaders-ticks">
         {WAYS.map(way => (
           <Tick key={way} isTicked={way === what}>
-            {words.ways[way]}
+            {text.ways[way]}
             {way === 'other' && (
               <>
                 : <bdi class="leaders-other">{what === 'other' && other}</bdi>
@@ -89,12 +89,12 @@ function Paper(props: Props) {
           </Tick>
         ))}
       </div>
-      <Lines label={`${words.sign}:`} text={sign} lines={2} />
+      <Lines label={`${text.sign}:`} text={sign} lines={2} />
       <div class="leaders-ticks">
-        <small>{words.seenBy}</small>
+        <small>{text.seenBy}</small>
         {WATCHERS.map(watcher => (
           <Tick key={watcher} isTicked={watcher === seenBy}>
-            {words.watchers[watcher]}
+            {text.watchers[watcher]}
           </Tick>
         ))}
       </div>

@@ -1,5 +1,5 @@
 import { useId } from 'preact/hooks'
-import type { StampsWords } from '#shared/lesson/sheets/stamps/en.ts'
+import type { TimestampsText } from '#shared/lesson/sheets/stamps/en.ts'
 import { stampedAt } from '#shared/lesson/sheets/stamps/history.ts'
 import type { Given } from '#shared/lesson/sheets/stamps/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
@@ -16,10 +16,10 @@ const STAMP_WIDTH = 72
 const APPLY_WIDTH = 38
 
 /** Names the four requests by their verbs, and numbers repeated verbs. */
-export const namesOf = ({ verbs }: Given, words: StampsWords): string[] =>
+export const namesOf = ({ verbs }: Given, t: TimestampsText): string[] =>
   verbs.map((verb, request) => {
     const nth = verbs.slice(0, request + 1).filter(one => one === verb).length
-    return nth === 1 ? words.verbs[verb] : words.again(words.verbs[verb], nth)
+    return nth === 1 ? t.verbs[verb] : t.again(t.verbs[verb], nth)
   })
 
 interface Spot {
@@ -54,20 +54,20 @@ function wayOf(from: Spot, to: Spot, spots: readonly Spot[]): string {
 const Stamped = () => <PacketGlyph family="order" letter="P" sizePx={20} />
 
 /** Draws the four requests as a space-time diagram without clock values, with a legend. */
-export function Diagram({ given, words }: { given: Given; words: StampsWords }) {
+export function Diagram({ given, t }: { given: Given; t: TimestampsText }) {
   const own = useOwnNode()
   const tip = useId()
-  const names = namesOf(given, words)
+  const names = namesOf(given, t)
   const spots = spotsOf(given)
   const stamps = spots.filter(({ isStamp }) => isStamp)
   const width = (spots.at(-1)?.right ?? 0) + 12
   const told = spots.map(({ lane, request, isStamp }) =>
-    words[isStamp ? 'stamped' : 'applied'](given.nodes[lane] ?? '', names[request] ?? ''),
+    t[isStamp ? 'stamped' : 'applied'](given.nodes[lane] ?? '', names[request] ?? ''),
   )
   return (
     <>
       <p>
-        <b>{words.about(given.order)}</b> <SeeIt atMs={given.stampedAtMs.at(-1) ?? 0} />
+        <b>{t.about(given.order)}</b> <SeeIt atMs={given.stampedAtMs.at(-1) ?? 0} />
       </p>
       <svg
         class="stamps-diagram"
@@ -109,9 +109,9 @@ export function Diagram({ given, words }: { given: Given; words: StampsWords }) 
         ))}
       </svg>
       <p class="stamps-legend">
-        <Stamped /> {words.stampsIt} <i /> {words.appliesIt}
+        <Stamped /> {t.stampsIt} <i /> {t.appliesIt}
       </p>
-      <small>{words.rule}</small>
+      <small>{t.rule}</small>
     </>
   )
 }

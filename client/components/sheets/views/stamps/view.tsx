@@ -1,6 +1,6 @@
 import './stamps.css'
 import type { ComponentChildren } from 'preact'
-import type { StampsWords } from '#shared/lesson/sheets/stamps/en.ts'
+import type { TimestampsText } from '#shared/lesson/sheets/stamps/en.ts'
 import { PAIRS, concurrencyOf, hasVector, stampsOf, withZeros } from '#shared/lesson/sheets/stamps/history.ts'
 import type { WrittenStamp } from '#shared/lesson/sheets/stamps/history.ts'
 import { judge, pointsOf } from '#shared/lesson/sheets/stamps/judge.ts'
@@ -14,21 +14,21 @@ import { viewOf } from '../../parts/view.ts'
 import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { Diagram, namesOf } from './diagram.tsx'
 
-type Props = PaperProps<Given, Answers, StampsWords>
+type Props = PaperProps<Given, Answers, TimestampsText>
 /** Renders the four cells of a request's timestamp. */
 type Cells = (stamp: WrittenStamp, request: number, name: string) => ComponentChildren
 
-function Table({ given, answers, words, cells }: Props & { cells: Cells }) {
-  const names = namesOf(given, words)
+function Table({ given, answers, text, cells }: Props & { cells: Cells }) {
+  const names = namesOf(given, text)
   return (
     <table class="ws-table stamps-table">
       <thead>
         <tr>
-          <th class="is-words">{words.request}</th>
-          <th>{words.clock}</th>
+          <th class="is-words">{text.request}</th>
+          <th>{text.clock}</th>
           {given.nodes.map((node, lane) => (
             <th key={lane}>
-              {words.vector}: <b>{node}</b>
+              {text.vector}: <b>{node}</b>
             </th>
           ))}
         </tr>
@@ -47,18 +47,18 @@ function Table({ given, answers, words, cells }: Props & { cells: Cells }) {
   )
 }
 
-function Pairs({ given, words, box }: Props & { box: (pair: number, name: string) => ComponentChildren }) {
-  const names = namesOf(given, words)
+function Pairs({ given, text, box }: Props & { box: (pair: number, name: string) => ComponentChildren }) {
+  const names = namesOf(given, text)
   return (
     <fieldset class="stamps-pairs">
-      <legend>{words.concurrent}</legend>
-      <div>{PAIRS.map(([first, second], pair) => box(pair, words.pair(names[first] ?? '', names[second] ?? '')))}</div>
+      <legend>{text.concurrent}</legend>
+      <div>{PAIRS.map(([first, second], pair) => box(pair, text.pair(names[first] ?? '', names[second] ?? '')))}</div>
     </fieldset>
   )
 }
 
-function Form(props: FormProps<Given, Answers, StampsWords>) {
-  const { given, answers, words, onChange } = props
+function Form(props: FormProps<Given, Answers, TimestampsText>) {
+  const { given, answers, text, onChange } = props
   const cells: Cells = (stamp, request, name) => {
     const change = (part: Partial<WrittenStamp>) =>
       onChange({ ...answers, stamps: answers.stamps.with(request, { ...stamp, ...part }) })
@@ -66,7 +66,7 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
       <>
         <td>
           <NumberField
-            label={words.clockOf(name)}
+            label={text.clockOf(name)}
             value={stamp.clock}
             max={COUNTER_MAX}
             onInput={clock => change({ clock })}
@@ -75,7 +75,7 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
         {stamp.vector.map((count, lane) => (
           <td key={lane}>
             <NumberField
-              label={words.vectorOf(name, given.nodes[lane] ?? '')}
+              label={text.vectorOf(name, given.nodes[lane] ?? '')}
               hint={hasVector(stamp) ? '0' : ''}
               value={count}
               max={COUNTER_MAX}
@@ -101,12 +101,12 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
   )
   return (
     <div class="stamps">
-      <Halves given={<Diagram given={given} words={words} />}>
+      <Halves given={<Diagram given={given} t={text} />}>
         <Table {...props} cells={cells} />
         <Pairs {...props} box={box} />
         <TextField
-          label={words.note}
-          hint={words.noteHint}
+          label={text.note}
+          hint={text.noteHint}
           value={answers.note}
           charsMax={NOTE_CHARS_MAX}
           rows={2}
@@ -118,18 +118,18 @@ function Form(props: FormProps<Given, Answers, StampsWords>) {
 }
 
 /** Shows the correct value beside a wrong answer, and whether the answer still gets its point. */
-function Correction({ hasPoint, right, words }: { hasPoint: boolean; right: string | number; words: StampsWords }) {
+function Correction({ hasPoint, right, t }: { hasPoint: boolean; right: string | number; t: TimestampsText }) {
   return (
     <small class={hasPoint ? 'stamps-correction' : 'stamps-correction is-wrong'}>
       <Icon name={hasPoint ? 'right' : 'cross'} />
-      <span class="sr-only">{hasPoint ? words.carried : words.wrong} </span>
+      <span class="sr-only">{hasPoint ? t.carried : t.wrong} </span>
       {right}
     </small>
   )
 }
 
 function Paper(props: Props & { isMarking: boolean }) {
-  const { given, answers, words, isMarking } = props
+  const { given, answers, text, isMarking } = props
   const right = stampsOf(given)
   const truly = concurrencyOf(right)
   const judged = judge(given, answers.stamps, answers.concurrent)
@@ -137,9 +137,7 @@ function Paper(props: Props & { isMarking: boolean }) {
   const cell = (written: number | null, expected: number | undefined, hasPoint: boolean | undefined) => (
     <td>
       <span class="mono">{written}</span>
-      {isMarking && written !== expected && (
-        <Correction hasPoint={hasPoint === true} right={expected ?? 0} words={words} />
-      )}
+      {isMarking && written !== expected && <Correction hasPoint={hasPoint === true} right={expected ?? 0} t={text} />}
     </td>
   )
   const cells: Cells = (stamp, request) => (
@@ -154,28 +152,28 @@ function Paper(props: Props & { isMarking: boolean }) {
       {isMarking && answers.concurrent[pair] !== truly[pair] && (
         <Correction
           hasPoint={judged.pairs[pair] === true}
-          right={words.relations[truly[pair] === true ? 'concurrent' : 'ordered']}
-          words={words}
+          right={text.relations[truly[pair] === true ? 'concurrent' : 'ordered']}
+          t={text}
         />
       )}
     </Tick>
   )
   return (
     <div class="stamps">
-      <Halves given={<Diagram given={given} words={words} />}>
+      <Halves given={<Diagram given={given} t={text} />}>
         <Table {...props} cells={cells} />
         <Pairs {...props} box={box} />
         {isMarking && earned < of && (
           <p>
             <small class="stamps-correction is-wrong">
-              <Icon name="cross" /> {words.wrong} ...
+              <Icon name="cross" /> {text.wrong} ...
             </small>{' '}
             <small class="stamps-correction">
-              <Icon name="right" /> {words.carried} ...
+              <Icon name="right" /> {text.carried} ...
             </small>
           </p>
         )}
-        <Lines label={words.noteHint} text={answers.note} lines={3} />
+        <Lines label={text.noteHint} text={answers.note} lines={3} />
       </Halves>
     </div>
   )

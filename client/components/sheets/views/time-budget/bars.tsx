@@ -1,5 +1,5 @@
 import { isBegun } from '#shared/lesson/sheets/time-budget/budget.ts'
-import type { TimeBudgetWords } from '#shared/lesson/sheets/time-budget/en.ts'
+import type { TimeBudgetText } from '#shared/lesson/sheets/time-budget/en.ts'
 import type { Answers, Given } from '#shared/lesson/sheets/time-budget/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
@@ -8,7 +8,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 const percent = (part: number, all: number): string => `${(100 * part) / Math.max(1, all)}%`
 
 /** Draws a request as a trace: one bar for the total time, and below it a span for each step. */
-export function RequestBar({ given: { node, atMs, steps }, words }: { given: Given; words: TimeBudgetWords }) {
+export function RequestBar({ given: { node, atMs, steps }, t }: { given: Given; t: TimeBudgetText }) {
   const own = useOwnNode()
   const times = steps.map(({ ms }) => ms)
   const allMs = sum(times)
@@ -22,7 +22,7 @@ export function RequestBar({ given: { node, atMs, steps }, words }: { given: Giv
   return (
     <>
       <p>
-        <b>{words.slowest(node, allMs)}</b> <SeeIt atMs={atMs} />
+        <b>{t.slowest(node, allMs)}</b> <SeeIt atMs={atMs} />
       </p>
       <ol class="budget-trace">
         <li class="is-whole" aria-hidden="true">
@@ -35,19 +35,19 @@ export function RequestBar({ given: { node, atMs, steps }, words }: { given: Giv
             ) : (
               <PacketGlyph {...step.packet} sizePx={15} />
             )}
-            <span>{words.stepKinds[step.kind](step.node)}</span>
+            <span>{t.stepKinds[step.kind](step.node)}</span>
             <span class="budget-track">{piece(step, place)}</span>
-            <span class="mono">{words.seconds(step.ms)}</span>
+            <span class="mono">{t.seconds(step.ms)}</span>
           </li>
         ))}
       </ol>
-      <small>{words.gameTime}</small>
+      <small>{t.gameTime}</small>
     </>
   )
 }
 
 /** Draws the student's timeouts end to end against the objective. The part that exceeds the objective is hatched. */
-export function BudgetBar({ answers: { objectiveMs, steps }, words }: { answers: Answers; words: TimeBudgetWords }) {
+export function BudgetBar({ answers: { objectiveMs, steps }, t }: { answers: Answers; t: TimeBudgetText }) {
   const limits = steps.map(step => (isBegun(step) ? (step.limitMs ?? 0) : 0))
   const sumMs = sum(limits)
   const allMs = Math.max(sumMs, objectiveMs ?? 0)
@@ -68,7 +68,7 @@ export function BudgetBar({ answers: { objectiveMs, steps }, words }: { answers:
         )}
         {objectiveMs !== null && <i class="budget-beyond" style={{ left: percent(objectiveMs, allMs) }} />}
       </div>
-      <small>{objectiveMs !== null && words.budget(sumMs, objectiveMs)}</small>
+      <small>{objectiveMs !== null && t.budget(sumMs, objectiveMs)}</small>
     </div>
   )
 }

@@ -2,7 +2,7 @@ import './time-budget.css'
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
 import { isBegun, oneInThatFits } from '#shared/lesson/sheets/time-budget/budget.ts'
-import type { TimeBudgetWords } from '#shared/lesson/sheets/time-budget/en.ts'
+import type { TimeBudgetText } from '#shared/lesson/sheets/time-budget/en.ts'
 import {
   CALLS_MAX,
   CHANGE_CHARS_MAX,
@@ -24,7 +24,7 @@ const NUMBERS = ['limitMs', 'lateOneIn', 'calls'] as const
 /** Rows in a blank table that is filled in by hand. */
 const BLANK_ROWS = 5
 
-function Steps({ words: { columns }, children }: { words: TimeBudgetWords; children: ComponentChildren }) {
+function Steps({ t: { columns }, children }: { t: TimeBudgetText; children: ComponentChildren }) {
   return (
     <table class="ws-table budget-steps">
       <thead>
@@ -42,14 +42,14 @@ function Steps({ words: { columns }, children }: { words: TimeBudgetWords; child
   )
 }
 
-function Form({ given, answers, words, onChange }: FormProps<Given, Answers, TimeBudgetWords>) {
+function Form({ given, answers, text, onChange }: FormProps<Given, Answers, TimeBudgetText>) {
   const group = useId()
   const { steps } = answers
   const oneIn = oneInThatFits(steps)
   const row = (step: BudgetStep, place: number) => {
     const change = (part: Partial<BudgetStep>) =>
       onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) })
-    const labelOf = (column: keyof typeof words.columns) => words.ofStep(words.columns[column], place + 1)
+    const labelOf = (column: keyof typeof text.columns) => text.ofStep(text.columns[column], place + 1)
     return (
       <tr key={place}>
         <th scope="row">{place + 1}</th>
@@ -57,7 +57,7 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
           <TextField
             label={labelOf('name')}
             isLabelHidden
-            hint={place === 0 ? words.nameHint : ''}
+            hint={place === 0 ? text.nameHint : ''}
             value={step.name}
             charsMax={NAME_CHARS_MAX}
             onInput={name => change({ name })}
@@ -67,7 +67,7 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
           <td key={column}>
             <NumberField
               label={labelOf(column)}
-              hint={column === 'calls' ? '1' : place === 0 ? words.numberHints[column] : ''}
+              hint={column === 'calls' ? '1' : place === 0 ? text.numberHints[column] : ''}
               value={step[column]}
               min={1}
               max={column === 'calls' ? CALLS_MAX : NUMBER_MAX}
@@ -92,38 +92,38 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
     <Halves
       given={
         <>
-          <RequestBar given={given} words={words} />
-          <p class="budget-why">{words.why}</p>
+          <RequestBar given={given} t={text} />
+          <p class="budget-why">{text.why}</p>
         </>
       }
     >
       <div class="budget-objective">
-        <b>{words.objective}</b>
+        <b>{text.objective}</b>
         <NumberField
-          label={`${words.objective} (ms)`}
+          label={`${text.objective} (ms)`}
           value={answers.objectiveMs}
           min={1}
           max={NUMBER_MAX}
           onInput={objectiveMs => onChange({ ...answers, objectiveMs })}
         />
         <b>ms</b>
-        <small>{words.guess}</small>
+        <small>{text.guess}</small>
       </div>
-      <Steps words={words}>{steps.map(row)}</Steps>
+      <Steps t={text}>{steps.map(row)}</Steps>
       <div class="budget-sum">
-        <BudgetBar answers={answers} words={words} />
+        <BudgetBar answers={answers} t={text} />
         <Button
           icon="plus"
-          refusal={steps.length < STEPS.max ? null : words.stepsFull(STEPS.max)}
+          refusal={steps.length < STEPS.max ? null : text.stepsFull(STEPS.max)}
           onClick={() => onChange({ ...answers, steps: [...steps, EMPTY_STEP] })}
         >
-          {words.addStep}
+          {text.addStep}
         </Button>
       </div>
-      <p role="status">{oneIn !== null && words.tooOftenLate(oneIn)}</p>
+      <p role="status">{oneIn !== null && text.tooOftenLate(oneIn)}</p>
       <TextField
-        label={words.change}
-        hint={words.changeHint}
+        label={text.change}
+        hint={text.changeHint}
         value={answers.change}
         charsMax={CHANGE_CHARS_MAX}
         rows={2}
@@ -133,14 +133,14 @@ function Form({ given, answers, words, onChange }: FormProps<Given, Answers, Tim
   )
 }
 
-function Paper({ given, answers, words }: PaperProps<Given, Answers, TimeBudgetWords>) {
+function Paper({ given, answers, text }: PaperProps<Given, Answers, TimeBudgetText>) {
   const steps = answers.steps.some(isBegun) ? answers.steps : Array.from({ length: BLANK_ROWS }, () => EMPTY_STEP)
   return (
-    <Halves given={<RequestBar given={given} words={words} />}>
+    <Halves given={<RequestBar given={given} t={text} />}>
       <p>
-        {words.objective} <b class="budget-blank mono">{answers.objectiveMs}</b> ms
+        {text.objective} <b class="budget-blank mono">{answers.objectiveMs}</b> ms
       </p>
-      <Steps words={words}>
+      <Steps t={text}>
         {steps.map((step, place) => (
           <tr key={place}>
             <th scope="row">{place + 1}</th>
@@ -158,9 +158,9 @@ function Paper({ given, answers, words }: PaperProps<Given, Answers, TimeBudgetW
           </tr>
         ))}
       </Steps>
-      <small>{words.why}</small>
-      <BudgetBar answers={answers} words={words} />
-      <Lines label={`${words.change}:`} text={answers.change} lines={2} />
+      <small>{text.why}</small>
+      <BudgetBar answers={answers} t={text} />
+      <Lines label={`${text.change}:`} text={answers.change} lines={2} />
     </Halves>
   )
 }

@@ -34,7 +34,7 @@ export function needsNow({ session, lobby }: InRound): Need[] {
 }
 
 /** Describes what is waiting at an idle student's node, and for how long. */
-export const idleWords = ({ forMs, letters: messages, requests }: IdleSeat): string =>
+export const describeIdleSeat = ({ forMs, letters: messages, requests }: IdleSeat): string =>
   texts.idleFor(Math.round(forMs / 1_000), messages, requests)
 
 /** Shows which clusters need the instructor's attention, why, and what to say to them. */

@@ -59,7 +59,7 @@ export function Tiles({
               <small>{texts.tiles.earned(cluster.earned(atMs).total)}</small>
             </span>
             <MiniTopology nodes={nodes} cutAfter={cutAfter(cluster, atMs)} />
-            <small class={state.bad ? 'is-bad' : ''}>{state.words}</small>
+            <small class={state.bad ? 'is-bad' : ''}>{state.text}</small>
           </button>
         )
       })}
@@ -78,20 +78,20 @@ function Missed({ metrics }: { metrics: readonly MetricReading[] }) {
 }
 
 /** Returns the most important one-line status of a cluster. */
-function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { words: string; bad: boolean } {
+function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { text: string; bad: boolean } {
   const { violations } = cluster.score()
-  if (violations > 0) return { words: texts.tiles.violations(violations), bad: true }
-  if (idle > 0 && cluster.leaders().length < 2) return { words: texts.tiles.idle(idle), bad: false }
+  if (violations > 0) return { text: texts.tiles.violations(violations), bad: true }
+  if (idle > 0 && cluster.leaders().length < 2) return { text: texts.tiles.idle(idle), bad: false }
   // The leader of a start position was elected before the first fact.
   const isUntold = cluster.leadersSinceMs === 0 && cluster.leaders().length === 0
   const leads = (isUntold ? cluster.nodes.filter((_, seat) => cluster.badges[seat]?.pennant) : cluster.leaders()).map(
     node => texts.tiles.leads(node, cluster.badges[cluster.nodes.indexOf(node)]?.tab ?? ''),
   )
   const active = cluster.above.faultsAt(nowMs).length
-  if (!cluster.led) return { words: active === 0 ? texts.tiles.calm : texts.tiles.faults(active), bad: false }
+  if (!cluster.led) return { text: active === 0 ? texts.tiles.calm : texts.tiles.faults(active), bad: false }
   const calm = active === 0 ? '' : `, ${texts.tiles.faults(active)}`
   return {
-    words: `${leads.length === 0 ? texts.tiles.nobody : leads.length === 1 ? (leads[0] ?? '') : texts.tiles.lead(leads.length)}${calm}`,
+    text: `${leads.length === 0 ? texts.tiles.nobody : leads.length === 1 ? (leads[0] ?? '') : texts.tiles.lead(leads.length)}${calm}`,
     bad: false,
   }
 }

@@ -10,7 +10,7 @@ import { missionAnswers } from './mission-answers.ts'
 import { RightField } from './right-field.tsx'
 import type { Marked } from './right-field.tsx'
 
-const words = texts.ask
+const t = texts.ask
 type Sort = 'nodes' | 'yes-no' | 'free'
 
 const unmarked: Marked = { option: null, why: '' }
@@ -28,14 +28,13 @@ export function AskForm({ session, ready, inRound }: { session: Session; ready: 
   const [free, setFree] = useState(named(text)?.options ?? ['', ''])
   const [marked, setMarked] = useState<Marked>(named(text)?.right ?? unmarked)
   const nodes = selectedCluster(session)?.nodes ?? []
-  const typed = (sort === 'nodes' ? nodes : sort === 'yes-no' ? [words.yes, words.no, words.cannotKnow] : free).map(
-    one => one.trim(),
+  const typed = (sort === 'nodes' ? nodes : sort === 'yes-no' ? [t.yes, t.no, t.cannotKnow] : free).map(one =>
+    one.trim(),
   )
   const options = typed.filter(one => one !== '')
   // Empty options are dropped, which can shift the index of the correct one.
   const option = options.indexOf(typed[marked.option ?? -1] ?? '')
-  const refusal =
-    text.trim() === '' || options.length < 2 || new Set(options).size < options.length ? words.needs : null
+  const refusal = text.trim() === '' || options.length < 2 || new Set(options).size < options.length ? t.needs : null
   return (
     <form
       class="ask-sheet"
@@ -50,10 +49,10 @@ export function AskForm({ session, ready, inRound }: { session: Session; ready: 
           })
       }}
     >
-      <p class="quiet">{inRound ? words.words : words.wordsAfter}</p>
+      <p class="quiet">{inRound ? t.description : t.descriptionOutsideRound}</p>
       {atHand.length > 0 && (
         <label>
-          <span>{words.ready}</span>
+          <span>{t.ready}</span>
           <select
             class="field"
             value={named(text)?.text ?? ''}
@@ -65,7 +64,7 @@ export function AskForm({ session, ready, inRound }: { session: Session; ready: 
               setSort('free')
             }}
           >
-            <option value="">{words.own}</option>
+            <option value="">{t.own}</option>
             {atHand.map(one => (
               <option key={one.text} value={one.text}>
                 {one.text}
@@ -75,7 +74,7 @@ export function AskForm({ session, ready, inRound }: { session: Session; ready: 
         </label>
       )}
       <label>
-        <span>{words.question}</span>
+        <span>{t.question}</span>
         <textarea
           class="field"
           rows={2}
@@ -85,29 +84,27 @@ export function AskForm({ session, ready, inRound }: { session: Session; ready: 
         />
       </label>
       <Segmented
-        label={words.answers}
+        label={t.answers}
         value={sort}
         onChange={next => {
           setSort(next)
           setMarked(unmarked)
         }}
         options={[
-          { value: 'free', label: words.free },
-          { value: 'yes-no', label: words.yesNo },
-          ...(nodes.length >= 2 && nodes.length <= OPTIONS_MAX
-            ? [{ value: 'nodes' as const, label: words.nodes }]
-            : []),
+          { value: 'free', label: t.free },
+          { value: 'yes-no', label: t.yesNo },
+          ...(nodes.length >= 2 && nodes.length <= OPTIONS_MAX ? [{ value: 'nodes' as const, label: t.nodes }] : []),
         ]}
       />
       {sort === 'free' ? (
         <div class="ask-options-free">
           {free.map((one, at) => (
             <label key={at}>
-              <span class="sr-only">{words.option(at + 1)}</span>
+              <span class="sr-only">{t.option(at + 1)}</span>
               <input
                 class="field"
                 value={one}
-                placeholder={words.option(at + 1)}
+                placeholder={t.option(at + 1)}
                 maxLength={OPTION_LENGTH_MAX}
                 onInput={event => setFree(free.map((old, index) => (index === at ? event.currentTarget.value : old)))}
               />
@@ -115,7 +112,7 @@ export function AskForm({ session, ready, inRound }: { session: Session; ready: 
           ))}
           {free.length < OPTIONS_MAX && (
             <Button kind="quiet" onClick={() => setFree([...free, ''])}>
-              {words.more}
+              {t.more}
             </Button>
           )}
         </div>
@@ -130,7 +127,7 @@ export function AskForm({ session, ready, inRound }: { session: Session; ready: 
       )}
       <RightField options={typed} marked={option < 0 ? { ...marked, option: null } : marked} onChange={setMarked} />
       <Button kind="primary" type="submit" icon={inRound ? 'pause' : 'people'} refusal={refusal}>
-        {inRound ? words.send : words.sendAfter}
+        {inRound ? t.send : t.sendAfter}
       </Button>
     </form>
   )

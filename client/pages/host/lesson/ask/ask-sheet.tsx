@@ -8,7 +8,7 @@ import { AskForm } from './ask-form.tsx'
 import { VotePanel } from './vote-panel.tsx'
 import './ask.css'
 
-const words = texts.ask
+const t = texts.ask
 const { kinds } = voteTexts
 
 /**
@@ -23,10 +23,8 @@ export function AskSheet({ session, ready, inRound }: { session: Session; ready:
   return (
     <div class="ask">
       <Sheet
-        title={
-          question === null ? (inRound ? words.title : words.sendAfter) : question.open ? words.open : words.closed
-        }
-        closeWords={texts.close}
+        title={question === null ? (inRound ? t.title : t.sendAfter) : question.open ? t.open : t.closed}
+        closeLabel={texts.close}
         onClose={() => {
           session.sheet.value = null
         }}

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { SURVEY_TIMES } from '#shared/classroom/asking/sittings.ts'
 import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
 import { Button } from '../../../../components/index.ts'
-import { sittingWords } from '../../../../localized/sitting-words.ts'
+import { describeSurveyStatus } from '../../../../localized/sitting-words.ts'
 import { pathTo } from '../../../../link/page/paths.ts'
 import { texts as all } from '../../../../texts/survey.ts'
 import type { Session } from '../../state/session.ts'
@@ -13,7 +13,7 @@ const texts = all.instructor
 export function SurveyPanel({ session }: { session: Session }) {
   return (
     <div class="ask-sheet">
-      <p class="quiet">{texts.words}</p>
+      <p class="quiet">{texts.description}</p>
       {SURVEY_TIMES.map(time => (
         <Sitting key={time} session={session} time={time} />
       ))}
@@ -44,7 +44,7 @@ function Sitting({ session, time }: { session: Session; time: SurveyTime }) {
     <section class="ask-sitting" aria-label={all.times[time]}>
       <div>
         <h3>{all.times[time]}</h3>
-        <p role="status">{asksFirst ? texts.sure[time] : sittingWords(sitting)}</p>
+        <p role="status">{asksFirst ? texts.sure[time] : describeSurveyStatus(sitting)}</p>
       </div>
       {asksFirst && (
         <Button kind="primary" onClick={() => setOpen(false)}>

@@ -9,7 +9,7 @@ import { RightField } from './right-field.tsx'
 import type { Marked } from './right-field.tsx'
 import { adviceNow, VoteState } from './vote-state.tsx'
 
-const words = direct.ask
+const t = direct.ask
 
 interface VotePanelProps {
   session: Session
@@ -46,7 +46,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
         )}
         {shows === 'nothing' && (
           <Button kind={kind(right === null)} onClick={send({ kind: 'close-question' })}>
-            {words.show}
+            {t.show}
           </Button>
         )}
         {shows !== 'answer' && (
@@ -60,11 +60,11 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
         )}
         {inRound && (
           <Button kind={kind(isOver)} icon="play" onClick={leave({ kind: 'resume' })}>
-            {words.goOn}
+            {t.goOn}
           </Button>
         )}
         <Button kind={isOver && !inRound ? 'primary' : 'quiet'} onClick={leave({ kind: 'dismiss' })}>
-          {inRound ? words.keepStill : words.takeOff}
+          {inRound ? t.keepStill : t.takeOff}
         </Button>
       </div>
     </div>

@@ -16,11 +16,11 @@ import { texts as common } from '../../../../texts/common.ts'
 import { texts } from '../../../../texts/session.ts'
 import { missionName, planName, stepName } from '../names.ts'
 import { begunAt, newCue, replaced } from './edits.ts'
-import { sessionErrorWords } from './error-words.ts'
+import { formatSessionError } from './error-words.ts'
 import { Line, Order, Pick } from './fields.tsx'
 import { StepFields } from './step-fields.tsx'
 
-const words = texts.edit
+const t = texts.edit
 
 interface PlanEditorProps {
   first: SessionPlan
@@ -46,7 +46,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
   const { steps } = plan
   const step = steps[index]
   const read = readSession(JSON.stringify(plan))
-  const refusal = read.ok ? null : sessionErrorWords(read.error)
+  const refusal = read.ok ? null : formatSessionError(read.error)
   useLayoutEffect(() => {
     if (told !== null) toldBox.current?.scrollIntoView({ block: 'nearest' })
   }, [told])
@@ -66,15 +66,15 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
   const save = (valid: SessionPlan): void => {
     const isKept = keepPlan(valid)
     if (isKept) unfinished = null
-    setTold({ text: isKept ? words.saved : words.notSaved })
+    setTold({ text: isKept ? t.saved : t.notSaved })
   }
   const share = async (valid: SessionPlan): Promise<void> => {
     const fragment = await sessionFragment(valid)
-    setTold(fragment === null ? { text: words.tooLong } : { link: `${ownAddress()}/host${fragment}` })
+    setTold(fragment === null ? { text: t.tooLong } : { link: `${ownAddress()}/host${fragment}` })
   }
   return (
     <div class="plan-editor">
-      <Line label={words.name} value={plan.title ?? ''} max={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
+      <Line label={t.name} value={plan.title ?? ''} max={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
       <MissionFields
         mission={plan.mission}
         onChange={mission =>
@@ -88,7 +88,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
           })
         }
       />
-      <div class="plan-steps" role="group" aria-label={words.total(minutesOf(plan))}>
+      <div class="plan-steps" role="group" aria-label={t.total(minutesOf(plan))}>
         {steps.map(({ minutes }, at) => (
           <Button key={at} pressed={at === index} onClick={() => setIndex(at)}>
             {texts.step(stepName(plan, at), minutes)}
@@ -100,19 +100,19 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
             icon="plus"
             onClick={() => reorder([...steps, { kind: 'concepts', minutes: 5, cues: [newCue('card')] }], steps.length)}
           >
-            {words.addStep}
+            {t.addStep}
           </Button>
         )}
       </div>
       <div class="plan-row">
-        <h3>{words.step(index + 1)}</h3>
-        <span class="quiet">{words.total(minutesOf(plan))}</span>
+        <h3>{t.step(index + 1)}</h3>
+        <span class="quiet">{t.total(minutesOf(plan))}</span>
         {removedFrom !== null && (
           <Button icon="undo" onClick={() => reorder(removedFrom.plan.steps, removedFrom.index)}>
-            {words.undo}
+            {t.undo}
           </Button>
         )}
-        <Order name={words.step(index + 1)} list={steps} index={index} onChange={reorder} />
+        <Order name={t.step(index + 1)} list={steps} index={index} onChange={reorder} />
       </div>
       {step !== undefined && (
         <StepFields plan={plan} step={step} onChange={next => change({ steps: replaced(steps, index, next) })} />
@@ -123,7 +123,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
           {texts.choose.begin}
         </Button>
         <Button refusal={refusal} onClick={withPlan(save)}>
-          {words.save}
+          {t.save}
         </Button>
         <Button
           icon="save"
@@ -132,18 +132,18 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
             saveFile(fileName(planName(valid), 'session'), [encodeSession(valid)], 'application/json'),
           )}
         >
-          {words.file}
+          {t.file}
         </Button>
         <Button icon="share" refusal={refusal} onClick={withPlan(share)}>
-          {words.link}
+          {t.link}
         </Button>
         <Button kind="quiet" icon="left" onClick={onBack}>
-          {words.back}
+          {t.back}
         </Button>
       </div>
       <div ref={toldBox}>
         <p role="status">{told !== null && 'text' in told && told.text}</p>
-        {told !== null && 'link' in told && <CopyLink label={words.linkLabel} url={told.link} />}
+        {told !== null && 'link' in told && <CopyLink label={t.linkLabel} url={told.link} />}
       </div>
     </div>
   )
@@ -154,21 +154,21 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
   return (
     <div class="plan-row">
       <Pick
-        label={words.mission}
+        label={t.mission}
         value={mission.scenario}
         options={stops.map(({ id }) => id)}
         nameOf={missionName}
         onChange={missionId => change({ scenario: missionId, faults: 'mission' })}
       />
       <Pick
-        label={words.level}
+        label={t.level}
         value={mission.level}
         options={LEVELS}
         nameOf={level => common.levels[level]}
         onChange={level => change({ level })}
       />
       <Pick
-        label={words.faults}
+        label={t.faults}
         value={mission.faults}
         options={SESSION_FAULTS}
         nameOf={faults => texts.faults[faults]}
@@ -180,7 +180,7 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
           checked={mission.sameLuck}
           onChange={event => change({ sameLuck: event.currentTarget.checked })}
         />
-        {words.sameLuck}
+        {t.sameLuck}
       </label>
     </div>
   )

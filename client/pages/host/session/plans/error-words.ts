@@ -2,36 +2,36 @@ import { SESSION_BYTES_MAX, SESSION_FORMAT } from '#shared/classroom/session/pla
 import type { Expected, SessionError } from '#shared/lesson/sessions/read-plan.ts'
 import { texts } from '../../../../texts/session.ts'
 
-const words = texts.wrong
+const t = texts.wrong
 
-function expectedWords(expected: Expected): string {
+function formatExpectation(expected: Expected): string {
   switch (expected.is) {
     case 'type':
-      return Object.entries(words.type).find(([type]) => type === expected.type)?.[1] ?? words.type.number
+      return Object.entries(t.type).find(([type]) => type === expected.type)?.[1] ?? t.type.number
     case 'most':
     case 'least':
-      return words[expected.is][expected.of](expected.bound)
+      return t[expected.is][expected.of](expected.bound)
     case 'one-of':
-      return words.oneOf(expected.values.join(', '))
+      return t.oneOf(expected.values.join(', '))
     case 'absent':
-      return words.absent(expected.name)
+      return t.absent(expected.name)
   }
 }
 
 /** Describes a session plan's validation error: where it is and what was expected. */
-export function sessionErrorWords(error: SessionError): string {
+export function formatSessionError(error: SessionError): string {
   switch (error.code) {
     case 'not-json':
-      return words['not-json']
+      return t['not-json']
     case 'not-a-plan':
-      return words['not-a-plan'](SESSION_FORMAT)
+      return t['not-a-plan'](SESSION_FORMAT)
     case 'too-large':
-      return words['too-large'](SESSION_BYTES_MAX)
+      return t['too-large'](SESSION_BYTES_MAX)
     case 'unknown':
-      return words.unknown(words.what[error.what], error.found, error.known.join(', '))
+      return t.unknown(t.what[error.what], error.found, error.known.join(', '))
     case 'field': {
-      const where = error.step === null ? words.inPlan : words.inStep(error.step)
-      return `${where}${error.field === '' ? '' : `: "${error.field}"`} ${expectedWords(error.expected)}.`
+      const where = error.step === null ? t.inPlan : t.inStep(error.step)
+      return `${where}${error.field === '' ? '' : `: "${error.field}"`} ${formatExpectation(error.expected)}.`
     }
   }
 }

@@ -13,11 +13,11 @@ import type { InRound } from '../../state/session.ts'
 import { forgetSessionLink, linkedSession } from '../from-link.ts'
 import { cardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
 import { PlanEditor } from './editor.tsx'
-import { sessionErrorWords } from './error-words.ts'
+import { formatSessionError } from './error-words.ts'
 import { SHEET_MINUTES_DEFAULT } from './edits.ts'
 import './plans.css'
 
-const words = texts.choose
+const t = texts.choose
 
 /** Modal sheet for choosing, importing and editing session plans. It can also project any card or worksheet. */
 export function PlansSheet({ session, lobby }: InRound) {
@@ -37,12 +37,12 @@ export function PlansSheet({ session, lobby }: InRound) {
   const start = (plan: SessionPlan | null): void => void command({ kind: 'session', plan })
   const take = (read: ReadSession | null, source: string, unreadable: string): void => {
     setBrought(read?.ok === true ? read.plan : null)
-    setError(read?.ok === true ? null : `${source}: ${read === null ? unreadable : sessionErrorWords(read.error)}`)
+    setError(read?.ok === true ? null : `${source}: ${read === null ? unreadable : formatSessionError(read.error)}`)
   }
   useEffect(() => {
     const hash = linkedSession.peek()
     forgetSessionLink()
-    if (hash !== null) void sessionInFragment(hash).then(read => take(read, words.fromLink, texts.wrong.brokenLink))
+    if (hash !== null) void sessionInFragment(hash).then(read => take(read, t.fromLink, texts.wrong.brokenLink))
   }, [])
   const row = (plan: SessionPlan, onRemove?: () => void) => (
     <PlanRow key={planName(plan)} plan={plan} onStart={start} onChange={setEdited} onRemove={onRemove} />
@@ -55,7 +55,7 @@ export function PlansSheet({ session, lobby }: InRound) {
     <Sheet
       key={edited === null}
       title={edited === null ? texts.label : texts.edit.title}
-      closeWords={directTexts.close}
+      closeLabel={directTexts.close}
       onClose={close}
     >
       {edited !== null ? (
@@ -65,25 +65,25 @@ export function PlansSheet({ session, lobby }: InRound) {
           {error !== null && <Notice kind="error">{error}</Notice>}
           {brought !== null && (
             <>
-              <h3>{words.brought}</h3>
+              <h3>{t.brought}</h3>
               <ul>{row(brought)}</ul>
             </>
           )}
           {running !== null && (
             <div class="host-row">
-              <b>{words.running(planNameAndLength(running.plan))}</b>
-              <Button onClick={() => setEdited(running.plan)}>{words.change}</Button>
+              <b>{t.running(planNameAndLength(running.plan))}</b>
+              <Button onClick={() => setEdited(running.plan)}>{t.change}</Button>
               <Button icon="again" onClick={() => start(running.plan)}>
-                {words.restart}
+                {t.restart}
               </Button>
               <Button icon="cross" onClick={() => start(null)}>
-                {words.stop}
+                {t.stop}
               </Button>
             </div>
           )}
           <ul>{Object.values(readyPlans).map(plan => row(plan))}</ul>
           {lobby.phase !== 'round' && <AnySlide onShow={slide => void command({ kind: 'show', slide })} />}
-          <h3>{words.own}</h3>
+          <h3>{t.own}</h3>
           <ul>
             {own.map(plan =>
               row(plan, () => {
@@ -93,13 +93,13 @@ export function PlansSheet({ session, lobby }: InRound) {
             )}
           </ul>
           <FilePick
-            words={words.open}
+            label={t.open}
             kind="button button-plain"
             icon="open"
             accept=".json,application/json"
             onFile={file => void sessionInFile(file).then(read => take(read, file.name, texts.wrong.unreadable))}
           />
-          <h3>{words.course}</h3>
+          <h3>{t.course}</h3>
           <ul>{coursePlans.map(plan => row(plan))}</ul>
         </div>
       )}
@@ -124,15 +124,15 @@ function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
         <p class="quiet">{[...new Set(shown.map(cue => cueName(plan, cue)))].join(' · ')}</p>
       </div>
       {onRemove !== undefined && (
-        <Button kind="quiet" label={words.removeOne(name)} onClick={onRemove}>
-          {words.remove}
+        <Button kind="quiet" label={t.removeOne(name)} onClick={onRemove}>
+          {t.remove}
         </Button>
       )}
-      <Button kind="quiet" label={words.changeOne(name)} onClick={() => onChange(plan)}>
-        {words.change}
+      <Button kind="quiet" label={t.changeOne(name)} onClick={() => onChange(plan)}>
+        {t.change}
       </Button>
-      <Button icon="play" label={words.start(name)} onClick={() => onStart(plan)}>
-        {words.begin}
+      <Button icon="play" label={t.start(name)} onClick={() => onStart(plan)}>
+        {t.begin}
       </Button>
     </li>
   )
@@ -159,7 +159,7 @@ function AnySlide({ onShow }: { onShow(slide: Slide): void }) {
           </option>
         ))}
       </select>
-      <Button onClick={() => onShow({ kind: 'card', card })}>{words.card}</Button>
+      <Button onClick={() => onShow({ kind: 'card', card })}>{t.card}</Button>
       <select
         class="field"
         aria-label={texts.edit.sheet}
@@ -172,7 +172,7 @@ function AnySlide({ onShow }: { onShow(slide: Slide): void }) {
           </option>
         ))}
       </select>
-      <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_DEFAULT })}>{words.sheet}</Button>
+      <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_DEFAULT })}>{t.sheet}</Button>
     </div>
   )
 }

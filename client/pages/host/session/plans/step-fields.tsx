@@ -4,7 +4,7 @@ import {
   CUES_MAX,
   STEP_KINDS,
   STEP_MINUTES_MAX,
-  STEP_WORDS_LENGTH_MAX,
+  STEP_TEXT_LENGTH_MAX,
 } from '#shared/classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/shown.ts'
@@ -17,11 +17,11 @@ import { deck } from '../../../../localized/cards.ts'
 import { missionNow } from '../../../../localized/missions.ts'
 import { texts as instructorTexts } from '../../../../texts/host.ts'
 import { texts } from '../../../../texts/session.ts'
-import { cardName, cueName, sheetName, wordsOfStep } from '../names.ts'
+import { cardName, cueName, sheetName, stepGuidance } from '../names.ts'
 import { begunAt, newCue, replaced } from './edits.ts'
 import { Line, Minutes, Order, Pick } from './fields.tsx'
 
-const words = texts.edit
+const t = texts.edit
 
 interface StepProps {
   plan: SessionPlan
@@ -32,13 +32,13 @@ interface StepProps {
 /** Edits one step of a session plan: its kind, duration, guidance text and cues. */
 export function StepFields({ plan, step, onChange }: StepProps) {
   const { cues } = step
-  const said = wordsOfStep(step)
+  const said = stepGuidance(step)
   const change = (part: Partial<SessionStep>): void => onChange({ ...step, ...part })
   return (
     <div class="plan-step">
       <div class="plan-row">
         <Pick
-          label={words.kind}
+          label={t.kind}
           value={step.kind}
           options={STEP_KINDS}
           nameOf={kind => texts.steps[kind]}
@@ -49,10 +49,10 @@ export function StepFields({ plan, step, onChange }: StepProps) {
       <Line
         label={texts.guide.students}
         value={said.students}
-        max={STEP_WORDS_LENGTH_MAX}
+        max={STEP_TEXT_LENGTH_MAX}
         onChange={students => change({ students })}
       />
-      <Line label={texts.guide.say} value={said.say} max={STEP_WORDS_LENGTH_MAX} onChange={say => change({ say })} />
+      <Line label={texts.guide.say} value={said.say} max={STEP_TEXT_LENGTH_MAX} onChange={say => change({ say })} />
       <ol>
         {cues.map((cue, index) => (
           <li key={index} class="plan-row">
@@ -61,7 +61,7 @@ export function StepFields({ plan, step, onChange }: StepProps) {
               <PositionField
                 mission={missionNow(plan.mission.scenario) ?? {}}
                 value={cue.position}
-                words={instructorTexts.setup.position}
+                labels={instructorTexts.setup.position}
                 onChange={id => change({ cues: replaced(cues, index, begunAt(cue, id)) })}
               />
             )}
@@ -71,7 +71,7 @@ export function StepFields({ plan, step, onChange }: StepProps) {
       </ol>
       {cues.length < CUES_MAX && (
         <Button kind="quiet" icon="plus" onClick={() => change({ cues: [...cues, newCue('card')] })}>
-          {words.addCue}
+          {t.addCue}
         </Button>
       )}
     </div>
@@ -83,7 +83,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
   return (
     <>
       <Pick
-        label={words.shows}
+        label={t.shows}
         value={cue.kind}
         options={CUE_KINDS}
         nameOf={kind => texts.cues[kind]}
@@ -91,7 +91,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
       />
       {cue.kind === 'card' && (
         <Pick
-          label={words.card}
+          label={t.card}
           value={cue.card}
           options={CARD_IDS}
           nameOf={cardName}
@@ -105,12 +105,12 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
             checked={cue.isVoted === true}
             onChange={event => onChange({ ...cue, isVoted: event.currentTarget.checked })}
           />
-          {words.voted}
+          {t.voted}
         </label>
       )}
       {cue.kind === 'sheet' && (
         <Pick
-          label={words.sheet}
+          label={t.sheet}
           value={cue.sheet}
           options={SHEET_IDS}
           nameOf={sheetName}
@@ -122,7 +122,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
       )}
       {cue.kind === 'result' && (
         <Pick
-          label={words.part}
+          label={t.part}
           value={cue.part}
           options={RESULT_PARTS}
           nameOf={part => texts.results[part]}
@@ -136,7 +136,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
         label={texts.late.when}
         value={late}
         options={hasShortForm(cue) ? (['keep', 'skip', 'short'] as const) : (['keep', 'skip'] as const)}
-        nameOf={how => words.late[how]}
+        nameOf={how => t.late[how]}
         onChange={how => onChange(how === 'keep' ? always : { ...always, late: how })}
       />
       {cue.kind === 'home' && <HomeSheets sheets={cue.sheets} onChange={sheets => onChange({ ...cue, sheets })} />}

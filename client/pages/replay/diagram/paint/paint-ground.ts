@@ -136,7 +136,7 @@ export function paintLanes(
 /** Paints partitions between the lanes, and labelled downtimes on them. */
 export function paintBroken(
   context: CanvasRenderingContext2D,
-  { chart, words }: Picture,
+  { chart, labels }: Picture,
   geometry: Geometry,
   palette: Palette,
 ): void {
@@ -177,7 +177,7 @@ export function paintBroken(
     context.strokeRect(from, upper, width, downPx)
     context.font = `640 12px ${palette.font}`
     context.textAlign = 'left'
-    const word = words[down.kind]
+    const word = labels[down.kind]
     const wide = context.measureText(word).width + 12
     if (wide + 12 > width) continue
     context.fillStyle = palette.ground

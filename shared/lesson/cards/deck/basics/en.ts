@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   definition: {
@@ -51,4 +51,4 @@ export const english = {
       'Left: one machine holds node A and the value x. Right: A is alone in its machine, and asks through fog for x, which is on the machine of B.',
     labels: { one: 'One machine', two: 'Two machines', network: 'network' },
   },
-} satisfies PartWords
+} satisfies DeckPartText

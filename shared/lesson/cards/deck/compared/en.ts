@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 import type { CardTable } from '../../table.ts'
 
 const missions = {
@@ -126,4 +126,4 @@ export const english = {
     },
     table,
   },
-} satisfies PartWords
+} satisfies DeckPartText

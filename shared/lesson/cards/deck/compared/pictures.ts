@@ -18,7 +18,7 @@ const head = (column: number, name: string, known: string): CardMark[] => [
  * Draws an arrow between two headers, running along `y`. Its ends are moved inwards from the headers' centres by
  * `inset`.
  */
-function hop(from: number, to: number, words: string, y = 42, inset = 24): CardMark[] {
+function hop(from: number, to: number, caption: string, y = 42, inset = 24): CardMark[] {
   const side = Math.sign(to - from)
   const [fromX, toX] = [columnX(from) + side * inset, columnX(to) - side * inset]
   return [
@@ -32,7 +32,7 @@ function hop(from: number, to: number, words: string, y = 42, inset = 24): CardM
       { ink: 'strong' },
     ),
     ...arrow([toX, y], [toX, HEAD_TOP - 2]),
-    note([(fromX + toX) / 2, y - 11], words, { sizePx: 15, ink: 'strong' }),
+    note([(fromX + toX) / 2, y - 11], caption, { sizePx: 15, ink: 'strong' }),
   ]
 }
 

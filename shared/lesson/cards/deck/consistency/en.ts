@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   cap: {
@@ -54,4 +54,4 @@ export const english = {
       repair: 'repair later',
     },
   },
-} satisfies PartWords
+} satisfies DeckPartText

@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   ladder: {
@@ -151,4 +151,4 @@ export const english = {
       one: 'one call, as a test',
     },
   },
-} satisfies PartWords
+} satisfies DeckPartText

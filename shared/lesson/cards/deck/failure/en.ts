@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   silence: {
@@ -75,4 +75,4 @@ export const english = {
       toC: '9 to C',
     },
   },
-} satisfies PartWords
+} satisfies DeckPartText

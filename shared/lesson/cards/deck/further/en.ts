@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   truetime: {
@@ -93,4 +93,4 @@ export const english = {
       'A customer asks for a cart and gets two answers. From A: book and lamp, with the vector 2 1. From B: lamp and pen, with the vector 1 2.',
     labels: { cart: 'my cart?', first: 'book, lamp', second: 'lamp, pen', vector: 'vector' },
   },
-} satisfies PartWords
+} satisfies DeckPartText

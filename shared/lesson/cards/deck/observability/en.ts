@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   tail: {
@@ -65,4 +65,4 @@ export const english = {
       'Three lines of time, not to scale. A leads and crashes. After a silence B asks C for its vote, and gets it. B leads and tells C. A comes back, and B tells it too. Below are four brackets without names or times.',
     labels: { leads: 'leads', crashed: 'crashed', scale: 'not to scale' },
   },
-} satisfies PartWords
+} satisfies DeckPartText

@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   'replication-sharding': {
@@ -46,4 +46,4 @@ export const english = {
       'Left: A, B and C are each full with the keys 1 to 3, and key 4 fits nowhere. Right: A, B and C hold 1 and 2; D, E and F hold 3 and 4; each has a place left.',
     labels: { copies: 'Copies', both: 'Two shards, each with copies', full: 'no room' },
   },
-} satisfies PartWords
+} satisfies DeckPartText

@@ -1,4 +1,4 @@
-import type { PartWords } from '../../card.ts'
+import type { DeckPartText } from '../../card.ts'
 
 export const english = {
   clocks: {
@@ -89,4 +89,4 @@ export const english = {
     summary: 'Two stamps, each with a count for A, B and C. An event at A has 2 1 0. An event at C has 1 1 3.',
     labels: { atA: 'An event at A', atC: 'An event at C', ofA: 'events of A', ofB: 'events of B', ofC: 'events of C' },
   },
-} satisfies PartWords
+} satisfies DeckPartText
