@@ -115,8 +115,8 @@ const notRunning = {
  * Inserts the fallback texts into every page. The app replaces them when it starts, and `client/style/base.css` shows
  * them only after a delay.
  */
-function sayWhatIsMissing(): Plugin {
-  const said = (which: 0 | 1): string =>
+function injectFallbackTexts(): Plugin {
+  const renderParagraphs = (which: 0 | 1): string =>
     Object.entries(notRunning)
       .map(([lang, sentences]) => `<p lang="${lang}">${sentences[which]}</p>`)
       .join('')
@@ -125,7 +125,7 @@ function sayWhatIsMissing(): Plugin {
     transformIndexHtml: html =>
       html.replace(
         '<div id="app"></div>',
-        `<noscript><div class="not-running">${said(0)}</div></noscript><div id="app"><div class="not-running is-late">${said(1)}</div></div>`,
+        `<noscript><div class="not-running">${renderParagraphs(0)}</div></noscript><div id="app"><div class="not-running is-late">${renderParagraphs(1)}</div></div>`,
       ),
   }
 }
@@ -228,7 +228,14 @@ export default defineConfig(({ command }) => ({
   // (`server/http/site/pages.ts`).
   base: './',
   appType: 'mpa',
-  plugins: [choosePhaserParts(), withoutSdkStorage(), prettyPaths(), compressAssets(), sayWhatIsMissing(), bootFirst()],
+  plugins: [
+    choosePhaserParts(),
+    withoutSdkStorage(),
+    prettyPaths(),
+    compressAssets(),
+    injectFallbackTexts(),
+    bootFirst(),
+  ],
   css: { postcss },
   resolve: {
     preserveSymlinks,

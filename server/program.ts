@@ -81,7 +81,7 @@ function sentenceOf(error: unknown, port: number, host: string): string | null {
   }
 }
 
-function say(running: Running, addresses: readonly string[], path = ''): void {
+function printStartupMessage(running: Running, addresses: readonly string[], path = ''): void {
   const lines = [`Netsplit is ready on this machine:   http://localhost:${running.port}${path}/`]
   for (const reachable of addresses)
     lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
@@ -113,7 +113,7 @@ try {
     keepDays,
     basePath,
   })
-  say(running, await reachableAddresses(host), basePath)
+  printStartupMessage(running, await reachableAddresses(host), basePath)
   let stopping = false
   const stop = (): void => {
     // A second signal exits immediately.

@@ -11,16 +11,16 @@ import { OLDEST } from './oldest.ts'
 
 const DETAIL_LENGTH_MAX = 200
 /** Errors already reported. An error can recur on every frame, and must not reappear once dismissed. */
-const said = new Set<string>()
+const reportedDetails = new Set<string>()
 
 function add(parent: Element, tag: string, text: string, className = ''): HTMLElement {
   return parent.appendChild(Object.assign(document.createElement(tag), { textContent: text, className }))
 }
 
 /** Shows an error banner, unless one is already visible: later errors usually follow from the first. */
-function say(sentence: string, detail: string, doesReloadHelp = true): void {
-  if (said.has(detail) || document.querySelector('.trouble') !== null) return
-  said.add(detail)
+function showError(sentence: string, detail: string, doesReloadHelp = true): void {
+  if (reportedDetails.has(detail) || document.querySelector('.trouble') !== null) return
+  reportedDetails.add(detail)
   document.querySelector('#app > .not-running')?.remove()
   const box = add(document.body, 'div', '', 'trouble')
   box.setAttribute('role', 'alert')
@@ -31,7 +31,7 @@ function say(sentence: string, detail: string, doesReloadHelp = true): void {
 
 const lacks = lacking()
 if (lacks.length > 0)
-  say(texts.lacks(lacks.join(', ')), texts.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari), false)
+  showError(texts.lacks(lacks.join(', ')), texts.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari), false)
 
 /** Tests whether a URL or stack trace refers to this origin. Extensions and translators inject their own scripts. */
 const isOurs = (place: unknown): boolean => String(place).includes(location.origin)
@@ -39,15 +39,16 @@ const isOurs = (place: unknown): boolean => String(place).includes(location.orig
 addEventListener(
   'error',
   ({ target, error, filename, message }) => {
-    if (target instanceof HTMLScriptElement && isOurs(target.src)) say(texts.missing, '')
+    if (target instanceof HTMLScriptElement && isOurs(target.src)) showError(texts.missing, '')
     // Browsers report a resize that is deferred to the next frame as an error. It is harmless.
-    else if (isOurs(filename) && !message.includes('ResizeObserver loop')) say(texts.failed, String(error ?? message))
+    else if (isOurs(filename) && !message.includes('ResizeObserver loop'))
+      showError(texts.failed, String(error ?? message))
   },
   true,
 )
 addEventListener('unhandledrejection', ({ reason }: { reason?: Partial<Error> }) => {
   const isForeign = reason?.stack?.includes('://') === true && !isOurs(reason.stack)
-  if (reason instanceof Error && reason.name !== 'AbortError' && !isForeign) say(texts.failed, String(reason))
+  if (reason instanceof Error && reason.name !== 'AbortError' && !isForeign) showError(texts.failed, String(reason))
 })
 
 if (lacks.length === 0 && !CSS.supports('selector(:has(a))')) addEventListener('load', emulateHas)

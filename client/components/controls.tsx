@@ -262,7 +262,7 @@ export function OpenSlider({
       />
       <OpenValue text={text} becomes={becomes} giveBack={refused ? null : giveBack} />
       <span class="sr-only" id={noteId}>
-        {[note, becomes].filter(said => said !== null).join(', ')}
+        {[note, becomes].filter(part => part !== null).join(', ')}
       </span>
     </label>
   )

@@ -15,12 +15,12 @@ export interface VerdictProps {
 /** Shows whether a metric meets its objective. Renders nothing if there is no objective or no value yet. */
 export function Verdict({ objective, value, showText = false, missedOnly = false }: VerdictProps) {
   const met = meets({ objective }, value)
-  const said = met === true ? texts.met : texts.missed
+  const label = met === true ? texts.met : texts.missed
   if (met === null || (met && missedOnly)) return null
   return (
     <span class={met ? 'verdict' : 'verdict is-missed'}>
-      <Icon name={met ? 'check' : 'cross'} sizePx={14} {...(showText ? {} : { label: said })} />
-      {showText && said}
+      <Icon name={met ? 'check' : 'cross'} sizePx={14} {...(showText ? {} : { label: label })} />
+      {showText && label}
     </span>
   )
 }

@@ -12,28 +12,27 @@ import { isClosed } from '#shared/reveal/truth.ts'
 
 /** Returns the headline's lines, which contrast what the node believed with what was true. */
 export function headlineOf({ error, peers }: Sight): readonly string[] {
-  const say = texts.headline
-  if (error === null)
-    return [peers.length === 0 ? say.stopped : peers.some(({ differs }) => differs) ? say.nearly : say.none]
+  const t = texts.headline
+  if (error === null) return [peers.length === 0 ? t.stopped : peers.some(({ differs }) => differs) ? t.nearly : t.none]
   switch (error.kind) {
     case 'mission':
       return error.headline
     case 'alone':
     case 'unheard':
-      return say[error.kind]
+      return t[error.kind]
     case 'hidden':
-      return [say.hidden(error.nodes), say.behindCut]
+      return [t.hidden(error.nodes), t.behindCut]
     case 'dead':
-      return [say.trusted(error.nodes), say.dead(error.nodes)]
+      return [t.trusted(error.nodes), t.dead(error.nodes)]
   }
 }
 
 /** Returns the snapshot's time and one fact about the round. */
 export function captionOf({ atMs, cut, error }: Sight, { endMs, post }: Debrief): string {
-  const say = texts.sight
+  const t = texts.sight
   if (error?.kind === 'mission' && error.scene !== undefined)
-    return say.scene(clockText(atMs, 'm:ss'), error.scene.caption)
-  return `${atMs === endMs ? say.atEnd : say.at(clockText(atMs, 'm:ss'))} ${cut === null ? say.post(post.sent, post.lost) : say.cut(clockText(cut.sinceMs, 'm:ss'), cut.lost)}`
+    return t.scene(clockText(atMs, 'm:ss'), error.scene.caption)
+  return `${atMs === endMs ? t.atEnd : t.at(clockText(atMs, 'm:ss'))} ${cut === null ? t.post(post.sent, post.lost) : t.cut(clockText(cut.sinceMs, 'm:ss'), cut.lost)}`
 }
 
 /** Describes what `ownNode` believed about a peer, and the peer's true state. */
@@ -42,7 +41,7 @@ export function describePeerBelief(
   own: NodeId,
   { id, believed, silentMs, held }: PeerSight,
 ): [believed: string, was: string] {
-  const say = texts.sight
+  const t = texts.sight
   const state = sight.nodes.find(node => node.id === id)?.state ?? 'ok'
   const how =
     state !== 'ok' || sight.error?.kind === 'alone'
@@ -54,9 +53,9 @@ export function describePeerBelief(
           : 'ok'
   return [
     silentMs === null
-      ? say.never(id)
-      : say[believed.belief === 'suspected' ? 'suspected' : 'heard'](id, secondsText(silentMs, 'whole')),
-    `${say[how](id)} ${held ?? ''}`.trim(),
+      ? t.never(id)
+      : t[believed.belief === 'suspected' ? 'suspected' : 'heard'](id, secondsText(silentMs, 'whole')),
+    `${t[how](id)} ${held ?? ''}`.trim(),
   ]
 }
 
@@ -65,20 +64,20 @@ const verdictOf = ({ verdict, isByRule }: Extract<Moment, { kind: 'decision' }>)
 
 /** Describes what happened at a key moment and why it mattered. */
 export function describeMoment(moment: Moment, mission: Mission): [what: string, why: string] {
-  const say = texts.moment
-  const broke = moment.cost > 0 ? `${say.broke} ${say.cost(moment.cost)}` : say.broke
+  const t = texts.moment
+  const broke = moment.cost > 0 ? `${t.broke} ${t.cost(moment.cost)}` : t.broke
   switch (moment.kind) {
     case 'decision':
       return [moment.review.did, `${moment.review.was} ${moment.broke === null ? verdictOf(moment) : broke}`.trim()]
     case 'passed':
-      return [say.passed(moment.what), say.key(moment.key)]
+      return [t.passed(moment.what), t.key(moment.key)]
     case 'left':
       return [
-        moment.price > 0 ? `${say.left(moment.command)} ${say.cost(moment.price)}` : say.left(moment.command),
-        `${moment.hold === null ? say.paused : say[moment.isByRule ? 'noted' : 'knew'](moment.hold)} ${moment.key === null ? '' : say.key(moment.key)}`.trim(),
+        moment.price > 0 ? `${t.left(moment.command)} ${t.cost(moment.price)}` : t.left(moment.command),
+        `${moment.hold === null ? t.paused : t[moment.isByRule ? 'noted' : 'knew'](moment.hold)} ${moment.key === null ? '' : t.key(moment.key)}`.trim(),
       ]
     case 'slump':
-      return [say.slump(clockText(moment.untilMs, 'm:ss'), moment.points), say.unserved(moment.unserved, moment.here)]
+      return [t.slump(clockText(moment.untilMs, 'm:ss'), moment.points), t.unserved(moment.unserved, moment.here)]
     case 'breach':
       return [describeViolation(moment.violation, mission), broke]
   }

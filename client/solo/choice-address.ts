@@ -22,7 +22,7 @@ export function choiceIn(search: string, missions: { readonly [id: string]: Miss
   const position = asked.get('position') ?? ''
   const start = positionOf(mission, position)
   const level = LEVELS.find(one => one === asked.get('level'))
-  const said = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
+  const parseFlag = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
     asked.has(name) ? { [name]: asked.get(name) === 'yes' } : {}
   return {
     ...(mission === undefined ? {} : { mission }),
@@ -33,8 +33,8 @@ export function choiceIn(search: string, missions: { readonly [id: string]: Miss
       ? { nodes }
       : {}),
     ...(LENGTHS.includes(minutes) ? { minutes } : start === undefined ? {} : { minutes: start.minutes }),
-    ...said('chaos'),
-    ...said('hidden'),
+    ...parseFlag('chaos'),
+    ...parseFlag('hidden'),
     ...(start === undefined ? {} : { position, nodes: start.nodes, hidden: false }),
   }
 }

@@ -35,7 +35,7 @@ export type HelloSelf = AnySelf<Hello>
 /** Time without a reply after which a peer may be suspected. */
 export const PATIENCE_MS = 8_000
 
-const say = texts.tutorial.mission
+const t = texts.tutorial.mission
 const known = (self: HelloSelf, id: NodeId): Known =>
   self.memory.of[id] ?? { belief: 'alive', heardAtMs: null, askedAtMs: null, greeted: false }
 /** Returns a peer that is believed alive although its reply is overdue, or null. */
@@ -63,7 +63,7 @@ function peerView(self: HelloSelf, id: NodeId): PeerView {
 function describeNextStep(self: HelloSelf): string | null {
   const owes = overdue(self)
   const left = self.peers.filter(id => !known(self, id).greeted)
-  return owes !== null ? say.owes(owes) : left.length > 0 ? say.notGreeted(left.join(' ')) : null
+  return owes !== null ? t.owes(owes) : left.length > 0 ? t.notGreeted(left.join(' ')) : null
 }
 
 function view(self: HelloSelf): StudentView {
@@ -79,17 +79,16 @@ function view(self: HelloSelf): StudentView {
     now: describeNextStep(self),
     nowAbout: overdue(self) === null ? 'hello' : 'doubt',
     plate: [
-      { label: say.heard, value: heard.join(' ') || say.nobody, where: 'memory' },
-      { label: say.doubted, value: doubted.join(' ') || say.nobody, where: 'memory' },
+      { label: t.heard, value: heard.join(' ') || t.nobody, where: 'memory' },
+      { label: t.doubted, value: doubted.join(' ') || t.nobody, where: 'memory' },
     ],
     peers: Object.fromEntries(self.peers.map(id => [id, peerView(self, id)])),
-    ring:
-      waits === undefined || fromMs === null ? null : { label: say.wait(waits), fromMs, dueMs: fromMs + PATIENCE_MS },
+    ring: waits === undefined || fromMs === null ? null : { label: t.wait(waits), fromMs, dueMs: fromMs + PATIENCE_MS },
     panels: [
       {
         kind: 'table',
-        title: say.panel,
-        head: [say.peer, say.state],
+        title: t.panel,
+        head: [t.peer, t.state],
         empty: '',
         rows: self.peers.map(id => {
           const { belief, heardAtMs, askedAtMs } = known(self, id)
@@ -98,12 +97,12 @@ function view(self: HelloSelf): StudentView {
             cells: [
               id,
               belief === 'suspected'
-                ? say.isDoubted
+                ? t.isDoubted
                 : askedAtMs !== null
-                  ? say.isAsked
+                  ? t.isAsked
                   : heardAtMs === null
-                    ? say.isUnknown
-                    : say.isHeard,
+                    ? t.isUnknown
+                    : t.isHeard,
             ],
             ...(overdue(self) === id ? { mark: true as const } : {}),
           }
@@ -116,8 +115,8 @@ function view(self: HelloSelf): StudentView {
 export const tutorialMission: Mission<Hello> = {
   id: 'tutorial',
   version: 1,
-  title: say.title,
-  lesson: { brief: '', ruleCard: { title: say.title, rules: say.rules }, runbook: [], questions: [], glossary: {} },
+  title: t.title,
+  lesson: { brief: '', ruleCard: { title: t.title, rules: t.rules }, runbook: [], questions: [], glossary: {} },
   nodes: { min: 3, defaultCount: 3, max: 3 },
   timings: () => ({ patienceMs: PATIENCE_MS }),
   speed: () => 1,
@@ -146,7 +145,7 @@ export const tutorialMission: Mission<Hello> = {
     answer: {
       key: 4,
       fields: { letter: messageField('hello') },
-      label: () => say.answer,
+      label: () => t.answer,
       consequence: (_self, on) => (on !== null && 'from' in on ? texts.tutorial.to(on.from) : ''),
       offered: (_self, on) => on !== null && 'body' in on && on.body.kind === 'hello' && !on.handled,
       perform(self, action, out) {
@@ -156,8 +155,8 @@ export const tutorialMission: Mission<Hello> = {
     trust: {
       key: 3,
       fields: { letter: messageField('reply') },
-      label: () => say.trust,
-      consequence: (_self, on) => (on !== null && 'from' in on ? say.again(on.from) : ''),
+      label: () => t.trust,
+      consequence: (_self, on) => (on !== null && 'from' in on ? t.again(on.from) : ''),
       // A reply that arrived before the suspicion does not refute it.
       offered(self, on) {
         if (on === null || !('body' in on)) return false
@@ -172,7 +171,7 @@ export const tutorialMission: Mission<Hello> = {
     hello: {
       key: 1,
       fields: { peer: peer() },
-      label: () => say.hello,
+      label: () => t.hello,
       offered: self => next(self) !== null,
       perform(self, action, out) {
         const one = self.memory.of[action.peer]
@@ -186,8 +185,8 @@ export const tutorialMission: Mission<Hello> = {
     doubt: {
       key: 2,
       fields: { peer: peer() },
-      label: () => say.doubt,
-      consequence: (_self, _on, to) => (to === null || to === undefined ? '' : say.tooLong(to)),
+      label: () => t.doubt,
+      consequence: (_self, _on, to) => (to === null || to === undefined ? '' : t.tooLong(to)),
       offered: self => overdue(self) !== null,
       perform(self, action) {
         const one = self.memory.of[action.peer]
@@ -200,7 +199,7 @@ export const tutorialMission: Mission<Hello> = {
     answer: {
       on: ['message hello'],
       sort: 'handler',
-      sentence: say.answerRule,
+      sentence: t.answerRule,
       when: () => true,
       act: (_self, event) => (event.on === 'message' ? [{ kind: 'answer', letter: event.letter.n }] : []),
     },
@@ -221,7 +220,7 @@ export const tutorialMission: Mission<Hello> = {
   },
   view,
   describeMessage: (_self, { from, body: message }) => ({
-    text: message.kind === 'hello' ? say.greets(from) : say.answers(from),
+    text: message.kind === 'hello' ? t.greets(from) : t.answers(from),
     why: null,
     stale: false,
   }),

@@ -12,11 +12,11 @@ export const english = {
   minutes: (minutes: number) => `${minutes} min`,
   notes: {
     title: 'Notes for the lecturer',
-    say: 'Say',
+    talkingPoint: 'Say',
     ask: 'Ask, then count to ten',
     answer: 'Answer',
     heard: 'If you hear',
-    quoted: (said: string) => `“${said}”`,
+    quoted: (remark: string) => `“${remark}”`,
     sources: 'Sources',
   },
   themes: { light: 'Light', dark: 'Dark' },

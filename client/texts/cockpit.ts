@@ -98,7 +98,7 @@ export const english = {
       'a-has-promised': 'Until A gives a promise.',
       'e-has-proposed': 'Until E has the promises of A and B, and proposes.',
     } as { readonly [milestone: string]: string },
-    say: (text: string): string => `Say: \u201c${text}\u201d`,
+    suggestion: (text: string): string => `Say: \u201c${text}\u201d`,
     lookLeft: (cluster: string, count: number): string =>
       `${cluster}, look left. ${count === 1 ? 'A message waits' : `${count} messages wait`} for you.`,
     lookRight: (cluster: string, count: number): string =>

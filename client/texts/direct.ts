@@ -9,7 +9,7 @@ export const english = {
   nextAt: (clock: string): string => `next at ${clock}`,
   waiting: 'the next one waits',
   nothingMore: 'nothing more',
-  next: (say: string): string => `Next: ${say}`,
+  next: (instruction: string): string => `Next: ${instruction}`,
   /** The state of a runbook step that the fault plan performs. */
   already: {
     itself: 'The plan does this.',

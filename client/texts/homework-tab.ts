@@ -43,7 +43,8 @@ export const english = {
     putIn: (when: string) => `By code, put in ${when}`,
     inTime: 'In time',
     late: (hours: number) => (hours > 48 ? `${Math.ceil(hours / 24)} days late` : `${hours} h late`),
-    saidInTime: (when: string) => `Made ${when}, says the student's clock. Only your mailbox knows if it came in time.`,
+    reportedTime: (when: string) =>
+      `Made ${when}, says the student's clock. Only your mailbox knows if it came in time.`,
     lateSheets: (count: number) => `${count} late`,
     sameAs: (names: string) => `The same round as ${names}`,
     playing: 'Playing it …',

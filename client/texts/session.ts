@@ -85,11 +85,11 @@ export const english = {
     sheet: ['Fill in the sheet, and hand it in.', 'Begin with what happened to you.'],
     loop: ['Answer the question of the card.', 'Detect, decide, converge, recover: which took longest?'],
     home: ['Ask what is still open.', 'What will you do differently in your own programs?'],
-  } satisfies { [Id in ScriptId]: readonly [students: string, say: string] },
+  } satisfies { [Id in ScriptId]: readonly [students: string, talkingPoint: string] },
   guide: {
     projector: 'On the wall',
     students: 'Students',
-    say: 'Say',
+    talkingPoint: 'Say',
     afterCard: 'After the card',
     afterRound: (what: string): string => `The round ends by itself. Then: ${what}.`,
   },

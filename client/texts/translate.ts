@@ -1,5 +1,5 @@
 /** Translations keyed by the server's English sentence. `{0}` and `{1}` are placeholders. */
-export type Sayings = { readonly [said: string]: string }
+export type Sayings = { readonly [text: string]: string }
 
 /** Converts a template to a regular expression that captures the values of its placeholders. */
 function pattern(known: string): RegExp {
@@ -16,17 +16,17 @@ function pattern(known: string): RegExp {
  * Returns a function that translates the server's sentences. An exact match wins, then the first matching template.
  * Unknown text is returned unchanged.
  */
-export function createTranslator(sentences: Sayings): (said: string) => string {
+export function createTranslator(sentences: Sayings): (text: string) => string {
   const patterns = Object.entries(sentences)
     .filter(([known]) => known.includes('{'))
     .map(([known, own]) => ({ known: pattern(known), own }))
-  return said => {
-    const own = Object.hasOwn(sentences, said) ? sentences[said] : undefined
+  return text => {
+    const own = Object.hasOwn(sentences, text) ? sentences[text] : undefined
     if (own !== undefined) return own
     for (const one of patterns) {
-      const found = one.known.exec(said)
+      const found = one.known.exec(text)
       if (found !== null) return one.own.replace(/\{(\d)\}/g, (_all, at: string) => found[Number(at) + 1] ?? '')
     }
-    return said
+    return text
   }
 }

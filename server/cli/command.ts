@@ -23,12 +23,12 @@ type Status = SwarmStatus | 2 | 3
  * A command's result. `lines` are sanitised before printing. `parts` are chunks of a file and are printed as they are,
  * so they must contain no control characters other than line breaks. `notes` go to stderr.
  */
-type Said = ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: Status }
+type CommandResult = ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: Status }
 /**
  * Commands are imported on demand. Loading all 240 modules takes half a second, and checking a history needs no
  * missions.
  */
-const commands: { readonly [name: string]: (args: readonly string[]) => Promise<Said | null> } = {
+const commands: { readonly [name: string]: (args: readonly string[]) => Promise<CommandResult | null> } = {
   serve: async args => (await import('./commands/serve.ts')).runServe(args),
   sim: async args => (await import('./commands/sim.ts')).runSim(args),
   plan: async args => (await import('./commands/plan.ts')).runPlan(args),
@@ -47,7 +47,7 @@ export interface Outcome {
   status: Status
 }
 
-async function run(args: readonly string[]): Promise<Said | null> {
+async function run(args: readonly string[]): Promise<CommandResult | null> {
   const [name = 'serve', ...rest] = args
   if (name === 'help' || name === '--help' || name === '-h') return { lines: [help], status: 0 }
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined

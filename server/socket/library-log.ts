@@ -17,7 +17,7 @@ export interface Logger {
 export function quietLogger(write: (sentence: string) => void, now: () => number): Logger {
   let fromMs = -Infinity
   let lines = 0
-  const say = (...parts: unknown[]): void => {
+  const log = (...parts: unknown[]): void => {
     if (now() - fromMs >= 60_000) {
       if (lines > LINES_PER_MINUTE) write(`... and ${lines - LINES_PER_MINUTE} more like it.`)
       fromMs = now()
@@ -29,5 +29,5 @@ export function quietLogger(write: (sentence: string) => void, now: () => number
     write(first.slice(0, LINE_LENGTH_MAX))
   }
   const nothing = (): void => {}
-  return { debug: nothing, trace: nothing, info: nothing, warn: say, error: say }
+  return { debug: nothing, trace: nothing, info: nothing, warn: log, error: log }
 }

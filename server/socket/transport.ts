@@ -61,8 +61,8 @@ export class PulsedTransport extends WebSocketTransport {
     }
     lines.inc()
     line.on('ping', count)
-    line.on('pong', (said: Buffer) => {
-      const answered = unanswered.indexOf(said.toString('latin1'))
+    line.on('pong', (payload: Buffer) => {
+      const answered = unanswered.indexOf(payload.toString('latin1'))
       if (answered < 0) count()
       else unanswered = unanswered.slice(answered + 1)
     })

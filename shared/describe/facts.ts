@@ -206,8 +206,8 @@ export function tellingIn(t: FactCatalogue, registry: FaultRegistry, refusing: R
     faultTitle,
     describeViolation,
     describeFact(fact, mission, violation) {
-      const said = mission.tellFact?.(fact, violation) ?? general(fact, mission)
-      return fact.kind === 'delivered' && fact.copy > 0 ? `${said} ${t.secondCopy}` : said
+      const sentence = mission.tellFact?.(fact, violation) ?? general(fact, mission)
+      return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
     },
   }
 }

@@ -163,7 +163,7 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
   const decided = new Map<FactNo, Decided>()
   /** The time of each of the node's facts, and the prompts of those that called for an action. */
   const timesMs = new Map<FactNo, SimMs>()
-  const said = new Map<FactNo, { what: string; key: string }>()
+  const prompts = new Map<FactNo, { what: string; key: string }>()
   const doubtful = (): Decision[] =>
     quality
       .result()
@@ -208,7 +208,7 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
         })
     }
     const asked = askedBy(mission, level, self, fact)
-    if (asked !== null) said.set(fact.n, asked)
+    if (asked !== null) prompts.set(fact.n, asked)
   }
   return {
     look: left.look,
@@ -228,7 +228,7 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
     result() {
       for (const { fact, atMs, choice } of doubtful()) {
         const moment = decided.get(fact)
-        const asked = said.get(fact)
+        const asked = prompts.get(fact)
         if (moment !== undefined) moment.verdict = moment.broke === null ? verdictOf(false, moment.review) : 'mistake'
         else if (choice === 'nothing' && asked !== undefined && !isTold(others, asked.what, atMs))
           others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...asked })

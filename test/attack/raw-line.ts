@@ -130,7 +130,7 @@ export class RawLine {
     if (!this.ended) this.socket.write(bytes)
   }
 
-  say(type: string, body?: unknown): void {
+  send(type: string, body?: unknown): void {
     this.write(frameOf(OPCODE.bytes, messageOf(type, body)))
   }
 

@@ -1,7 +1,7 @@
 import { match } from './delay/match.ts'
 import { INSTRUCTOR_PAGE, School } from './delay/school.ts'
 import { typeOf } from './delay/bare-page.ts'
-import { BARE, bareCpuMs, sayBarely } from './room/bare.ts'
+import { BARE, bareCpuMs, runBareServer } from './room/bare.ts'
 import type { Frames } from './room/bare.ts'
 import { hold } from './room/hold.ts'
 import { otherSide, pause, percentile, serve, SERVE, told, usage, watchLoop } from './served.ts'
@@ -25,7 +25,7 @@ const FRAME_BYTES = 4
 const ANSWERS: ReadonlySet<string> = new Set(['ack', 'nack', 'pong'])
 
 if (process.argv.includes(SERVE)) await serve()
-else if (process.argv.includes(BARE)) sayBarely()
+else if (process.argv.includes(BARE)) runBareServer()
 else await measure(process.argv.slice(2))
 
 function usageError(): never {
@@ -184,7 +184,7 @@ function trafficOf(
       if (page !== INSTRUCTOR_PAGE) studentBytes += bytes + FRAME_BYTES
       down.push([line(page), atMs - beganMs, bytes])
     }
-    for (const { page, atMs, bytes } of school.said)
+    for (const { page, atMs, bytes } of school.sentFrames)
       if (atMs >= beganMs && atMs <= endMs) up.push([line(page), atMs - beganMs, bytes])
   }
   const inOrder = (frames: [number, number, number][]): Frames => {

@@ -241,10 +241,10 @@ describe('language selection', () => {
 
 describe('server messages in Spanish', () => {
   test('has a translation for every server sentence', () => {
-    const said = speakers.flatMap(sentencesIn)
-    expect(said.length).toBeGreaterThan(50)
+    const serverSentences = speakers.flatMap(sentencesIn)
+    expect(serverSentences.length).toBeGreaterThan(50)
     // Names and titles share the same error sentence.
-    const whole = [...new Set(said)].flatMap(one =>
+    const whole = [...new Set(serverSentences)].flatMap(one =>
       /^\{0\} (?:has at most|needs at least)/.test(one)
         ? ['A name', 'A title'].map(what => one.replace('{0}', what).replace('{1}', '{0}'))
         : [one],

@@ -35,7 +35,7 @@ const pretend = (
 const post = (url: string, body: string): Promise<Response> => fetch(url, { method: 'POST', body })
 
 test('serves the page, program and jobs to a browser and returns its result', async () => {
-  const said: Answer = { agent: 'Pretend/1', tables: { hashes: '00000000' }, rounds: [{ seed: 3, stopped: 'no' }] }
+  const result: Answer = { agent: 'Pretend/1', tables: { hashes: '00000000' }, rounds: [{ seed: 3, stopped: 'no' }] }
   const browser = pretend(async url => {
     expect(await (await fetch(url)).text()).toContain('<script type="module" src="/page.mjs">')
     const program = await fetch(`${url}page.mjs`)
@@ -45,9 +45,9 @@ test('serves the page, program and jobs to a browser and returns its result', as
     ])
     expect(await (await fetch(`${url}work`)).json()).toEqual([{ seed: 3, text: 'a' }])
     expect((await fetch(`${url}else`)).status).toBe(404)
-    await post(`${url}answer`, JSON.stringify(said))
+    await post(`${url}answer`, JSON.stringify(result))
   })
-  expect(await askBrowser(bundle, [{ seed: 3, text: 'a' }], browser.open)).toEqual(said)
+  expect(await askBrowser(bundle, [{ seed: 3, text: 'a' }], browser.open)).toEqual(result)
   expect(browser.closed()).toBe(1)
 })
 

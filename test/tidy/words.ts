@@ -80,8 +80,9 @@ export function findUntranslatedText({ path, text }: SourceFile): string[] {
       return
     }
     if (!isNode(value)) return
-    for (const { at, text: said } of spoken(value))
-      if (needsTranslation(said)) found.push(`${path}:${text.slice(0, at).split('\n').length} says "${said.trim()}"`)
+    for (const { at, text: literal } of spoken(value))
+      if (needsTranslation(literal))
+        found.push(`${path}:${text.slice(0, at).split('\n').length} says "${literal.trim()}"`)
     for (const part of Object.values(value)) visit(part)
   }
   visit(parseSync(path, text).program)

@@ -8,12 +8,12 @@ import './card-notes.css'
 
 /** The instructor's notes for a card: talking point, question, answer, replies to common remarks, and sources. */
 export function CardNotes({ id }: { id: CardId }) {
-  const { say, ask, answer, heard, sources } = cardOf(id)
+  const { speakerNotes, ask, answer, heard, sources } = cardOf(id)
   return (
     <div class="card-notes" key={id}>
       <section>
-        <h3>{texts.notes.say}</h3>
-        <p class="card-notes-aloud">{say}</p>
+        <h3>{texts.notes.talkingPoint}</h3>
+        <p class="card-notes-aloud">{speakerNotes}</p>
       </section>
       <section>
         <h3>{texts.notes.ask}</h3>
@@ -26,9 +26,9 @@ export function CardNotes({ id }: { id: CardId }) {
       <section>
         <h3>{texts.notes.heard}</h3>
         <dl>
-          {heard.map(({ said, reply }) => (
+          {heard.map(({ response, reply }) => (
             <div>
-              <dt>{texts.notes.quoted(said)}</dt>
+              <dt>{texts.notes.quoted(response)}</dt>
               <dd>{reply}</dd>
             </div>
           ))}

@@ -29,7 +29,7 @@ async function copyOf(field: HTMLInputElement | HTMLTextAreaElement | null): Pro
 /** A URL with a copy button. */
 export function CopyLink({ label, url, children }: CopyLinkProps) {
   const field = useRef<HTMLInputElement>(null)
-  const [said, setSaid] = useState('')
+  const [statusText, setStatusText] = useState('')
   return (
     <div class="copy-link">
       <label>
@@ -38,13 +38,13 @@ export function CopyLink({ label, url, children }: CopyLinkProps) {
       </label>
       <Button
         onClick={() => {
-          void copyOf(field.current).then(setSaid)
+          void copyOf(field.current).then(setStatusText)
         }}
       >
         {texts.copyLink.copy}
       </Button>
       {children}
-      <span role="status">{said}</span>
+      <span role="status">{statusText}</span>
     </div>
   )
 }
@@ -62,7 +62,7 @@ export interface CopyTextProps {
 /** Multi-line text with a copy button. */
 export function CopyText({ label, text, copy, rows = text.split('\n').length, children }: CopyTextProps) {
   const field = useRef<HTMLTextAreaElement>(null)
-  const [said, setSaid] = useState('')
+  const [statusText, setStatusText] = useState('')
   return (
     <div class="copy-text">
       <label>
@@ -72,13 +72,13 @@ export function CopyText({ label, text, copy, rows = text.split('\n').length, ch
       <div>
         <Button
           onClick={() => {
-            void copyOf(field.current).then(setSaid)
+            void copyOf(field.current).then(setStatusText)
           }}
         >
           {copy}
         </Button>
         {children}
-        <span role="status">{said}</span>
+        <span role="status">{statusText}</span>
       </div>
     </div>
   )

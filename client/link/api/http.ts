@@ -35,12 +35,12 @@ export async function askServer<T>(
     if (fault !== null) return { ok: false, reason: fault, gone: false, passing: true }
     const text = await answer.text()
     // The response comes from our own server, so its type is trusted.
-    const said = text === '' ? null : (JSON.parse(text) as T & { error?: string })
+    const payload = text === '' ? null : (JSON.parse(text) as T & { error?: string })
     return answer.ok
-      ? { ok: true, value: said as T }
+      ? { ok: true, value: payload as T }
       : {
           ok: false,
-          reason: translateServerText(said?.error ?? texts.link.noAnswerTry),
+          reason: translateServerText(payload?.error ?? texts.link.noAnswerTry),
           gone: answer.status === REFUSED.noClass,
           ...(answer.status >= 500 || answer.status === REFUSED.tooMany ? { passing: true } : {}),
         }

@@ -8,11 +8,11 @@ import { texts } from '../../texts/common.ts'
 async function looksOurs(answer: Response): Promise<boolean> {
   if (answer.headers.get('content-type')?.includes('json') !== true) return false
   if (answer.ok || answer.status >= 500) return true
-  const said = (await answer
+  const body = (await answer
     .clone()
     .json()
     .catch(() => null)) as { code?: unknown; error?: unknown } | null
-  return said?.code === answer.status && typeof said.error === 'string'
+  return body?.code === answer.status && typeof body.error === 'string'
 }
 
 /**

@@ -12,14 +12,17 @@ export interface ClassNews {
 }
 
 /** `ask` announces a new subscriber. Null means that the class's tab has closed. */
-type Said = ClassNews | null | 'ask'
+type ChannelMessage = ClassNews | null | 'ask'
 
 /** Returns null if the browser lacks or forbids `BroadcastChannel`. */
-function channelOf(code: string, hear: (said: Said) => void): { say(said: Said): void; close(): void } | null {
+function channelOf(
+  code: string,
+  hear: (message: ChannelMessage) => void,
+): { post(message: ChannelMessage): void; close(): void } | null {
   try {
     const channel = new BroadcastChannel(`netsplit-class-${code}`)
-    channel.addEventListener('message', ({ data }: MessageEvent<Said>) => hear(data))
-    return { say: channel.postMessage.bind(channel), close: () => channel.close() }
+    channel.addEventListener('message', ({ data }: MessageEvent<ChannelMessage>) => hear(data))
+    return { post: channel.postMessage.bind(channel), close: () => channel.close() }
   } catch {
     return null
   }
@@ -28,12 +31,12 @@ function channelOf(code: string, hear: (said: Said) => void): { say(said: Said):
 /** Creates the publisher for the class's tab. It resends the latest status to each new subscriber. */
 export function classTeller(code: string): { tell(news: ClassNews | null): void; close(): void } {
   let latest: ClassNews | null = null
-  const channel = channelOf(code, said => {
-    if (said === 'ask' && latest !== null) channel?.say(latest)
+  const channel = channelOf(code, message => {
+    if (message === 'ask' && latest !== null) channel?.post(latest)
   })
   return {
     tell(news) {
-      if (JSON.stringify(news) !== JSON.stringify(latest)) channel?.say(news)
+      if (JSON.stringify(news) !== JSON.stringify(latest)) channel?.post(news)
       latest = news
     },
     close: () => channel?.close(),
@@ -45,9 +48,9 @@ export function classTeller(code: string): { tell(news: ClassNews | null): void;
  * tab closes, and is never called if there is no such tab.
  */
 export function hearClass(code: string, hear: (news: ClassNews | null) => void): () => void {
-  const channel = channelOf(code, said => {
-    if (said !== 'ask') hear(said)
+  const channel = channelOf(code, message => {
+    if (message !== 'ask') hear(message)
   })
-  channel?.say('ask')
+  channel?.post('ask')
   return () => channel?.close()
 }

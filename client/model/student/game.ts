@@ -88,15 +88,15 @@ export function makeGame({
   )
   const link = connectIt(student.hear)
   const live = (): boolean => link.state.value === 'live'
-  const say = (text: string): void => student.say(text, 'warning')
+  const warn = (text: string): void => student.notify(text, 'warning')
   const hands: Hands = makeHands({
     now,
     live,
     frozen: () => student.frozen.value,
-    say,
+    warn,
     act: action => link.request('act', { action }),
   })
-  const dials = makeDials({ hands, live, say, metrics: () => student.recentMetrics.value })
+  const dials = makeDials({ hands, live, warn, metrics: () => student.recentMetrics.value })
   const theme = signal(keptTheme())
   const place = computed<OwnPlace | null>(() => {
     const id = student.studentId.value
@@ -211,7 +211,7 @@ export function startGame(code: string, kept: KeptSeat): Game {
   effect(() => {
     const state = link.state.value
     // If the node has crashed, that notice takes priority.
-    if (state === 'live' && wasLost && student.crash.peek() === null) student.say(texts.backAgain, 'info')
+    if (state === 'live' && wasLost && student.crash.peek() === null) student.notify(texts.backAgain, 'info')
     wasLost = state === 'lost' || (wasLost && state !== 'live')
   })
   return game

@@ -22,7 +22,7 @@ export interface Outcome {
   text: string
   clockMs: ClockMs
 }
-export interface Said {
+export interface StudentNotice {
   key: number
   text: string
   kind: 'info' | 'warning'
@@ -51,7 +51,7 @@ export interface Student {
   readonly crash: ReadonlySignal<Crash | null>
   readonly recording: ReadonlySignal<{ round: number; mission: string; name: string; id: string } | null>
   /** The latest transient notice. */
-  readonly said: ReadonlySignal<Said | null>
+  readonly notice: ReadonlySignal<StudentNotice | null>
   /** The instructor's announcement, until it is dismissed. */
   readonly told: Signal<{ key: number; text: string } | null>
   readonly question: ReadonlySignal<AskedQuestion | null>
@@ -90,7 +90,7 @@ export interface Student {
   replayed(moment: Moment): void
   /** Sets the simulation speed; 0 while the round is paused. */
   pace(speed: number): void
-  say(text: string, kind: Said['kind']): void
+  notify(text: string, kind: StudentNotice['kind']): void
   /** Returns the page time, frozen while the node is paused. */
   shownMs(): number
   clockMs(): ClockMs

@@ -22,7 +22,7 @@ export interface Tools {
   live(): boolean
   frozen(): boolean
   act(action: Action): Promise<Answer>
-  say(text: string): void
+  warn(text: string): void
 }
 
 /** Returns a button's action without the automatically filled fields. */
@@ -36,7 +36,7 @@ const meaningOf = (choice: Choice): string => JSON.stringify([choice.id, sentOf(
 const covers = (action: Action, part: Action): boolean =>
   Object.entries(part).every(([name, value]) => JSON.stringify(action[name]) === JSON.stringify(value))
 
-export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
+export function makeHands({ now, live, frozen, act, warn }: Tools): Hands {
   const picked = signal<Picked>({ letter: null, request: null, taken: null, last: null })
   const target = signal<NodeId | null>(null)
   const warned = signal<string | null>(null)
@@ -53,7 +53,7 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
 
   const isSteady = (number: number): boolean => {
     if (now() - (numbers.get(number)?.otherUntilMs ?? -Infinity) >= STEADY_MS) return true
-    say(texts.changed(number))
+    warn(texts.changed(number))
     return false
   }
 
@@ -72,7 +72,7 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
       sending.value = new Set([...sending.value].filter(one => one !== id))
       if (answer.ok) return
       setAsked(asked.filter(each => each !== one))
-      say(describeRefusal(answer.reason, null))
+      warn(describeRefusal(answer.reason, null))
     })
   }
 
@@ -81,8 +81,8 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
   const press = (choice: Choice, isDoubleClick = false): void => {
     if (isDoubleClick && now() - performedAtMs < STEADY_MS) return
     if (sending.value.has(choice.id) || isDown(choice)) return
-    if (!live()) return say(texts.goneShort)
-    if (choice.refusal !== null) return say(choice.refusal)
+    if (!live()) return warn(texts.goneShort)
+    if (choice.refusal !== null) return warn(choice.refusal)
     if (choice.asks.length > 0) {
       editing.value = editing.value === choice.id ? null : choice.id
       return
@@ -127,11 +127,11 @@ export function makeHands({ now, live, frozen, act, say }: Tools): Hands {
       if (choice !== null && !isDown(choice) && isSteady(number)) press(choice)
     },
     fill(choice, values) {
-      if (!live()) return say(texts.goneShort)
+      if (!live()) return warn(texts.goneShort)
       perform(choice.id, { ...sentOf(choice), ...values })
     },
     set(id, action) {
-      if (!live()) return say(texts.goneShort)
+      if (!live()) return warn(texts.goneShort)
       perform(id, action)
     },
     cancel() {

@@ -100,12 +100,12 @@ export interface Dials {
 export interface DialTools {
   hands: Pick<Hands, 'set' | 'sending' | 'underWay' | 'waiting'>
   live(): boolean
-  say(text: string): void
+  warn(text: string): void
   metrics(): MetricsUpdate['values'] | null
 }
 
 /** Creates the controller. Values are debounced, and those of one action are sent together. */
-export function makeDials({ hands, live, say, metrics }: DialTools): Dials {
+export function makeDials({ hands, live, warn, metrics }: DialTools): Dials {
   const held = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
   const before = signal<MetricsUpdate['values'] | null>(null)
   const resting = new Map<string, ReturnType<typeof setTimeout>>()
@@ -141,7 +141,7 @@ export function makeDials({ hands, live, say, metrics }: DialTools): Dials {
       return resting.has(group) ? 'moving' : hands.sending.value.has(group) ? 'sending' : 'under way'
     },
     move({ group, name, action }, value) {
-      if (!live()) return say(texts.goneShort)
+      if (!live()) return warn(texts.goneShort)
       const values = { ...heldOf(group), [name]: value }
       clearTimeout(resting.get(group))
       resting.set(

@@ -13,7 +13,7 @@ import type { SurveyTold } from '#shared/wire/survey.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { texts } from '../../texts/play.ts'
 import { makeFlights } from './flights.ts'
-import type { Crash, Did, Outcome, Said, Seat, Student } from './known.ts'
+import type { Crash, Did, Outcome, StudentNotice, Seat, Student } from './known.ts'
 import { nodeClock } from './node-clock.ts'
 import { translateServerText } from '../../texts/said.ts'
 
@@ -38,7 +38,7 @@ export function makeStudent(
   const frozen = signal(false)
   const crash = signal<Crash | null>(null)
   const recording = signal<{ round: number; mission: string; name: string; id: string } | null>(null)
-  const said = signal<Said | null>(null)
+  const notice = signal<StudentNotice | null>(null)
   const studentId = signal<string | null>(null)
   const told = signal<{ key: number; text: string } | null>(null)
   const question = signal<AskedQuestion | null>(null)
@@ -60,8 +60,8 @@ export function makeStudent(
   let speed = 0
 
   const shownMs = (): number => (frozen.value ? frozenAtMs : now())
-  const say = (text: string, kind: Said['kind']): void => {
-    said.value = { key: ++count, text, kind }
+  const notify = (text: string, kind: StudentNotice['kind']): void => {
+    notice.value = { key: ++count, text, kind }
   }
 
   const setPace = (): void => {
@@ -116,13 +116,13 @@ export function makeStudent(
       case 'refused':
         if (!live) return
         onDid('refused')
-        return say(describeRefusal(one.reason, here.mission), 'warning')
+        return notify(describeRefusal(one.reason, here.mission), 'warning')
       case 'resumed':
         if (!live) return
         woke.value = { atMs: now(), pausedMs: one.pausedMs }
-        return say(texts.asleep.woke(here.self.id, one.pausedMs), 'info')
+        return notify(texts.asleep.woke(here.self.id, one.pausedMs), 'info')
       case 'restarted':
-        return live ? say(texts.restarted, 'info') : undefined
+        return live ? notify(texts.restarted, 'info') : undefined
       case 'stored':
       case 'timer':
       case 'crashed':
@@ -132,7 +132,7 @@ export function makeStudent(
 
   function anew(snapshot: SelfSnapshot, selfAt: Moment['selfAt'] = new Map()): void {
     const mission = missionOf(snapshot.mission)
-    if (mission === null) return say(texts.unknownMission, 'warning')
+    if (mission === null) return notify(texts.unknownMission, 'warning')
     const known = seat.value
     if (known === null || known.round !== snapshot.round || known.self.id !== snapshot.self.id) {
       clock.reset(0)
@@ -150,7 +150,7 @@ export function makeStudent(
     for (const one of snapshot.self.requests)
       if (!operations.has(one.n)) operations.set(one.n, mission.tellRequest(snapshot.self, one).command)
     if (crash.value !== null && snapshot.crashed === null && known?.round === snapshot.round)
-      say(texts.restarted, 'info')
+      notify(texts.restarted, 'info')
     crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.backInMs, toldAtMs: now() }
     frozen.value = false
     woke.value = null
@@ -204,7 +204,7 @@ export function makeStudent(
     },
     notice(message) {
       if (message.from === 'instructor') told.value = { key: ++count, text: translateServerText(message.text) }
-      else say(translateServerText(message.text), message.kind)
+      else notify(translateServerText(message.text), message.kind)
     },
     question: message => {
       question.value = message.question
@@ -235,7 +235,7 @@ export function makeStudent(
     woke,
     crash,
     recording,
-    said,
+    notice,
     told,
     question,
     survey,
@@ -246,7 +246,7 @@ export function makeStudent(
     quality,
     studentId,
     hear,
-    say,
+    notify,
     shownMs,
     replayed({ snapshot, selfAt, clockMinMs }) {
       clock.reset(clockMinMs)

@@ -6,7 +6,7 @@ import { idOf } from '#shared/sim/engine/inbox.ts'
 import type { ActionSpec } from '#shared/sim/model/scenario.ts'
 import type { InboxMessage, NodeId, OpenRequest, Self, Shape, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../texts/replay.ts'
-import { openAction, sameAction, saidOf } from './open-action.ts'
+import { openAction, sameAction, describeAction } from './open-action.ts'
 import type { OpenAction, Values } from './open-action.ts'
 import { bandWord } from '../replay/replay-words.ts'
 import { targetOf } from '../replay/replay.ts'
@@ -131,7 +131,7 @@ export function decisionsFrom(
     const self = selfAt(Math.max(0, input.atMs - 1), input.seat)
     const node = recording.header.nodes[input.seat] ?? ''
     const own = self === null ? null : sameAction(round.mission, self, withFills(round, self, input.action))
-    const did = own === null ? input.action.kind : saidOf(own, own.values)
+    const did = own === null ? input.action.kind : describeAction(own, own.values)
     const others = self === null ? [] : othersOf(round, self, input.action)
     return {
       input: no,
@@ -155,10 +155,10 @@ export function decidedAs(
   open: OpenAction,
   values: Values,
 ): Alternative {
-  const said = Object.keys(values).length === 0 ? '' : ` ${JSON.stringify(values)}`
+  const valuesKey = Object.keys(values).length === 0 ? '' : ` ${JSON.stringify(values)}`
   return {
-    key: `decide ${input} ${open.action.kind}${said}`,
-    label: texts.does(node, saidOf(open, values), did),
+    key: `decide ${input} ${open.action.kind}${valuesKey}`,
+    label: texts.does(node, describeAction(open, values), did),
     changes: [{ kind: 'decide', input, action: { ...open.action, ...values } }],
   }
 }

@@ -75,9 +75,11 @@ function defaultFieldValue(field: Asked['field'], self: Self): Json {
 }
 
 /** Describes an action with its values, e.g. `All timeouts (18 s)`. */
-export function saidOf({ label, asks }: OpenAction, values: Values): string {
-  const said = asks.flatMap(({ name, field }) => (values[name] === undefined ? [] : [valueOf(field, values[name])]))
-  return said.length === 0 ? label : `${label} (${said.join(', ')})`
+export function describeAction({ label, asks }: OpenAction, values: Values): string {
+  const valueTexts = asks.flatMap(({ name, field }) =>
+    values[name] === undefined ? [] : [valueOf(field, values[name])],
+  )
+  return valueTexts.length === 0 ? label : `${label} (${valueTexts.join(', ')})`
 }
 
 function valueOf(field: Asked['field'], value: Json): string {

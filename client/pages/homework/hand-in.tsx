@@ -65,7 +65,7 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
   }
   const result = handed && resultOf(task.exercise, handed)
   const blank = answers.filter(one => one === '').length
-  const said = [
+  const statusSentences = [
     handed === null || result === null
       ? sent === null
         ? texts.notHandedIn
@@ -78,7 +78,7 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
   ]
   return (
     <footer class="homework-foot">
-      <p role="status">{isSending ? texts.sending : said.filter(one => one !== false).join(' ')}</p>
+      <p role="status">{isSending ? texts.sending : statusSentences.filter(one => one !== false).join(' ')}</p>
       <Button refusal={refusal} onClick={() => makeCode(null)}>
         {texts.getCode}
       </Button>

@@ -113,7 +113,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
         {lobby.phase === 'round' && lobby.readback !== '' && (
           <Notice kind="info">{common.readback[lobby.readback]}</Notice>
         )}
-        {session.said.value !== null && <Notice kind="info">{session.said.value}</Notice>}
+        {session.notice.value !== null && <Notice kind="info">{session.notice.value}</Notice>}
       </div>
     </div>
   )

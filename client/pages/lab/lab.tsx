@@ -21,9 +21,9 @@ export function LabPage() {
   const { curve, here, expected, strips, runs } = lab
   const change = (next: Partial<LabSettings>): void => setSettings({ ...settings, ...next })
   const [minExtraS, maxExtraS] = settings.extraS
-  const spoken = (say: typeof texts.shareSpoken, value: (point: LabPoint) => string): string => {
+  const spoken = (template: typeof texts.shareSpoken, value: (point: LabPoint) => string): string => {
     const [first, last] = [curve[0] ?? here, curve.at(-1) ?? here]
-    return say(
+    return template(
       secondsLabel(first.timeoutS),
       value(first),
       secondsLabel(last.timeoutS),

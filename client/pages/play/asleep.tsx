@@ -33,7 +33,7 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
   const [guess, setGuess] = useState(keptGuess)
   const { student, hands } = game
   const { id } = seat.self
-  const say = texts.asleep
+  const t = texts.asleep
   useEffect(() => {
     const before = student.woke.peek()
     return () => {
@@ -42,9 +42,9 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
       keepInTab('guess', null)
       // A pause can also end with a crash or with the end of the round.
       if (woke === null || woke === before || guessed === undefined) return
-      const said = student.said.peek()
-      student.say(
-        `${say.woke(id, woke.pausedMs)} ${say.verdicts[guessed]} ${said?.kind === 'warning' ? said.text : ''}`.trim(),
+      const notice = student.notice.peek()
+      student.notify(
+        `${t.woke(id, woke.pausedMs)} ${t.verdicts[guessed]} ${notice?.kind === 'warning' ? notice.text : ''}`.trim(),
         'info',
       )
     }
@@ -59,21 +59,21 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
           ))}
         </div>
         <p>
-          <b>{secondsText(forMs, 'whole')}</b> {say.soFar}
-          {say.atMost(secondsText(PAUSE_MS_MAX, 'whole'))}
+          <b>{secondsText(forMs, 'whole')}</b> {t.soFar}
+          {t.atMost(secondsText(PAUSE_MS_MAX, 'whole'))}
         </p>
       </div>
       <div role="alert">
-        <h2 id="asleep-title">{say.title(id)}</h2>
-        <p>{pressed.size === 0 ? say.fine(id) : say.pressed(id, [...pressed].join(', '))}</p>
+        <h2 id="asleep-title">{t.title(id)}</h2>
+        <p>{pressed.size === 0 ? t.fine(id) : t.pressed(id, [...pressed].join(', '))}</p>
       </div>
       <fieldset class="asleep-question">
-        <legend>{say.question(id)}</legend>
+        <legend>{t.question(id)}</legend>
         {GUESSES.map((one, at) => (
           <KeyButton
             key={one}
             number={GUESS_SHORTCUTS.charAt(at)}
-            label={say.answers[one]}
+            label={t.answers[one]}
             consequence={one === guess ? texts.yourAnswer : null}
             state={guess === undefined ? 'hot' : one === guess ? 'pressed' : 'rest'}
             onPress={() => {

@@ -50,7 +50,7 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
     const given = await game.link.request('bet', { bet: asked.bet, values: asked.values, answer, agoMs })
     if (given.ok) return
     setPlaced(null)
-    student.say(describeRefusal(given.reason, null), 'warning')
+    student.notify(describeRefusal(given.reason, null), 'warning')
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>

@@ -102,7 +102,7 @@ function InPhase({ game }: { game: Game }) {
   const plays = lobby?.phase === 'round' && seat?.round === lobby.round
   if (lobby?.phase === 'briefing') briefed.current = true
   useEffect(() => {
-    if (plays && !briefed.current) game.student.say(texts.cameLate, 'info')
+    if (plays && !briefed.current) game.student.notify(texts.cameLate, 'info')
   }, [plays])
   usePreloadDebrief(plays ? seat.mission : null)
   if (game.link.state.value === 'refused') return <Refused game={game} />

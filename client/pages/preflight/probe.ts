@@ -29,11 +29,11 @@ export async function serverClock(): Promise<{ atMs: number; aheadMs: number | n
   const askedMs = Date.now()
   try {
     const answer = await fetch(anyAnswer, { cache: 'no-store', signal: AbortSignal.timeout(answerMsMax) })
-    const said = Date.parse(answer.headers.get('date') ?? '')
+    const serverMs = Date.parse(answer.headers.get('date') ?? '')
     // Reject anything that answers in the server's place, such as a captive portal.
     if (!answer.ok || answer.headers.get('content-type')?.includes('json') !== true) return null
     const atMs = (askedMs + Date.now()) / 2
-    return { atMs, aheadMs: Number.isNaN(said) ? null : atMs - said - 500 }
+    return { atMs, aheadMs: Number.isNaN(serverMs) ? null : atMs - serverMs - 500 }
   } catch {
     return null
   }

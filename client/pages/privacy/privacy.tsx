@@ -100,16 +100,16 @@ export function PrivacyPage() {
 function Classes() {
   const [classes, setClasses] = useState(heldClasses)
   const [open, setOpen] = useState(() => (isCode(location.hash.slice(1)) ? location.hash.slice(1) : ''))
-  const [said, setSaid] = useState('')
+  const [statusText, setStatusText] = useState('')
   // Scroll to the class in the fragment. The browser cannot, because the element has only just been rendered.
   useEffect(() => {
     if (open !== '') document.getElementById(open)?.scrollIntoView()
   }, [])
-  if (classes.length === 0 && said === '') return null
+  if (classes.length === 0 && statusText === '') return null
   return (
     <section class="privacy-classes">
       <h2>{texts.classes.title}</h2>
-      <p role="status">{said}</p>
+      <p role="status">{statusText}</p>
       {classes.length > 0 && <p>{texts.classes.description}</p>}
       {classes.map(({ code, secret, title }) => (
         <details
@@ -131,7 +131,7 @@ function Classes() {
               onDeleted={() => {
                 dropClass(code)
                 setClasses(heldClasses())
-                setSaid(texts.classes.gone(title))
+                setStatusText(texts.classes.gone(title))
               }}
             >
               <p role="status">{common.rounds.deleted}</p>

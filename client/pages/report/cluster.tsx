@@ -99,14 +99,14 @@ export function Heading({
 
 /** Warns about a damaged, unverified or unfinished recording. */
 export function Warnings({ report }: { report: Report }) {
-  const said = [
+  const warnings = [
     report.damage !== null ? texts.damaged(report.damage) : !report.trusted ? texts.untrusted : null,
     report.factsOnly ? texts.factsOnly(...describeVersions(report.versions)) : null,
     report.closed ? null : texts.unfinished,
   ].filter(one => one !== null)
-  return said.length === 0 ? null : (
+  return warnings.length === 0 ? null : (
     <div class="report-warnings" role="note">
-      {said.map(one => (
+      {warnings.map(one => (
         <p key={one}>{one}</p>
       ))}
     </div>

@@ -22,7 +22,7 @@ import { texts } from '../../texts/sheet.ts'
 import { Frame } from './frame.tsx'
 import type { Sitter } from './open.ts'
 
-const say = texts.list
+const t = texts.list
 
 /** Homework sheets are edited on the homework page. */
 const pathOf = (code: string, sheet: SheetId, occasion: Occasion): string =>
@@ -32,10 +32,10 @@ const pathOf = (code: string, sheet: SheetId, occasion: Occasion): string =>
 function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
   if (sitter.is === 'alone') {
     const draft = draftIn(draftSlot('', sheet).read(), sheet)
-    return <p class="quiet">{draft === null || isBlank(draft.work) ? say.notBegun : say.begun}</p>
+    return <p class="quiet">{draft === null || isBlank(draft.work) ? t.notBegun : t.begun}</p>
   }
   const pieces = piecesOf(sitter.own, sheet)
-  if (pieces.length === 0) return <p class="quiet">{say.notBegun}</p>
+  if (pieces.length === 0) return <p class="quiet">{t.notBegun}</p>
   return (
     <>
       {pieces.map(head => {
@@ -44,9 +44,9 @@ function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
           occasion !== null && (
             <div key={head.item.occasion}>
               <a href={pathOf(sitter.access.code, sheet, occasion) + location.hash}>
-                {'round' in occasion ? say.afterRound(occasion.round) : say.homework}
+                {'round' in occasion ? t.afterRound(occasion.round) : t.homework}
               </a>{' '}
-              {head.handed === null ? say.begun : describeSubmission(head)}
+              {head.handed === null ? t.begun : describeSubmission(head)}
               <OwnMark head={head} />
             </div>
           )
@@ -58,7 +58,7 @@ function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
 
 function filledBy(sheet: SheetId): string {
   const missions = missionsOfSheet(sheet)
-  return missions === 'any' ? say.anyRound : say.filledBy(missions.map(missionName).join(` ${say.or} `))
+  return missions === 'any' ? t.anyRound : t.filledBy(missions.map(missionName).join(` ${t.or} `))
 }
 
 /** Lists all worksheets with the user's progress. Printing it produces the blank sheets. */
@@ -82,13 +82,13 @@ export function SheetList({
         right={
           <>
             {sitter.is === 'student' && <bdi class="sheet-aside">{sitter.own.student.name}</bdi>}
-            <Button onClick={() => setPrinting({ sheets: SHEET_IDS })}>{say.printAll}</Button>
+            <Button onClick={() => setPrinting({ sheets: SHEET_IDS })}>{t.printAll}</Button>
           </>
         }
       >
         <div class="sheet-list">
           <h1>{texts.sheets}</h1>
-          <p class="quiet">{say.lead}</p>
+          <p class="quiet">{t.lead}</p>
           {children}
           <ul>
             {SHEET_IDS.map(sheet => (
@@ -104,10 +104,10 @@ export function SheetList({
                   <Progress sheet={sheet} sitter={sitter} />
                 </div>
                 <Button
-                  label={say.printBlankOf(sheetTitle(sheet, language))}
+                  label={t.printBlankOf(sheetTitle(sheet, language))}
                   onClick={() => setPrinting({ sheets: [sheet] })}
                 >
-                  {say.printBlank}
+                  {t.printBlank}
                 </Button>
               </li>
             ))}

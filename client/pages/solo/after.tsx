@@ -49,10 +49,10 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
   // Computed on the main thread, because a worker's script would need the network.
   const par = useSteps(() => (debrief === null ? null : parStepsOf(mission, recording)), [debrief])
   const [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
-  const [said, setSaid] = useState<string | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
   const watch = async (hash: string): Promise<void> => {
     const failed = await openReplay(text(), hash)
-    if (failed !== null) setSaid(texts[failed])
+    if (failed !== null) setErrorText(texts[failed])
   }
   const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text()], 'application/jsonl')
   const broke = worstFirst(solo.violations)
@@ -139,7 +139,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
           </>
         )}
       </main>
-      {said !== null && <Notice kind="error">{said}</Notice>}
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
     </div>
   )
 }

@@ -19,27 +19,27 @@ export function describeHighlight(
   highlight: Highlight,
   mission: Mission,
 ): { title: string; promise?: string; question: string; answer: string } {
-  const say = texts.projector
+  const t = texts.projector
   switch (highlight.why) {
     case 'breach': {
       const { violation } = highlight
       return {
-        title: say.broke,
+        title: t.broke,
         promise: mission.invariants[violation.claim]?.statement ?? violation.claim,
-        question: say.violationQuestion,
+        question: t.violationQuestion,
         answer: describeViolation(violation, mission),
       }
     }
     case 'leaderless': {
       const { fromMs, forMs, unserved, sent } = highlight
       return {
-        title: say.leaderless(secondsText(forMs, 'whole')),
-        question: say.askLeaderless,
-        answer: say.waited(clockText(fromMs, 'm:ss'), unserved, sent),
+        title: t.leaderless(secondsText(forMs, 'whole')),
+        question: t.askLeaderless,
+        answer: t.waited(clockText(fromMs, 'm:ss'), unserved, sent),
       }
     }
     case 'blind':
-      return { title: say.blind, question: say.askBlind(highlight.node), answer: headlineOf(highlight.sight).join(' ') }
+      return { title: t.blind, question: t.askBlind(highlight.node), answer: headlineOf(highlight.sight).join(' ') }
   }
 }
 

@@ -26,7 +26,7 @@ export function Ticket({ outcome }: { outcome: Outcome }) {
   )
 }
 
-interface Said {
+interface Problem {
   kind: 'is-breach' | 'is-missed'
   text: string
 }
@@ -38,13 +38,13 @@ interface Said {
 export function wrongIn(
   { broken, metrics }: Pick<ProjectorCluster, 'broken' | 'metrics'>,
   mission: Mission | undefined,
-): Said[] {
+): Problem[] {
   const violations = broken.map((violation, at) => ({
     kind: 'is-breach' as const,
     text: mission === undefined ? violation.claim : describeViolation(violation, mission),
     again: broken.findIndex(({ claim: invariant }) => invariant === violation.claim) < at,
   }))
-  const missed = Object.entries(mission?.metrics ?? {}).flatMap(([id, metric]): Said[] => {
+  const missed = Object.entries(mission?.metrics ?? {}).flatMap(([id, metric]): Problem[] => {
     const value = metrics?.[id] ?? null
     return meets(metric, value) === false
       ? [
@@ -68,20 +68,20 @@ export function Wrong({
   place: Place
   mission: Mission | undefined
 }) {
-  const said = wrongIn(cluster, mission)
+  const problems = wrongIn(cluster, mission)
   const told = howManyFit(
-    said.map(({ text }) => text),
+    problems.map(({ text }) => text),
     place,
   )
   return (
     <div class="island-broken">
       {cluster.broken.length === 0 && <p>{cluster.score?.safety === null ? texts.untried : texts.nothingBroke}</p>}
-      {said.slice(0, told).map(({ kind, text }) => (
+      {problems.slice(0, told).map(({ kind, text }) => (
         <p class={kind}>
           {kind === 'is-missed' && <Icon name="cross" sizePx={16} label={common.missed} />} {text}
         </p>
       ))}
-      {said.length > told && <p>{texts.more(said.length - told)}</p>}
+      {problems.length > told && <p>{texts.more(problems.length - told)}</p>}
     </div>
   )
 }

@@ -11,11 +11,11 @@ export const texts: Translation<typeof english> = {
   minutes: minutes => `${minutes} min`,
   notes: {
     title: 'Notas para quien enseña',
-    say: 'Di',
+    talkingPoint: 'Di',
     ask: 'Pregunta, y cuenta hasta diez',
     answer: 'Respuesta',
     heard: 'Si oyes',
-    quoted: said => `«${said}»`,
+    quoted: remark => `«${remark}»`,
     sources: 'Fuentes',
   },
   themes: { light: 'Claro', dark: 'Oscuro' },

@@ -91,7 +91,7 @@ export const texts: Translation<typeof english> = {
       'a-has-promised': 'Hasta que A dé una promesa.',
       'e-has-proposed': 'Hasta que E tenga las promesas de A y B, y proponga.',
     },
-    say: text => `Di: «${text}»`,
+    suggestion: text => `Di: «${text}»`,
     lookLeft: (cluster, count) =>
       `${cluster}, mirad a la izquierda. ${count === 1 ? 'Os espera un mensaje' : `Os esperan ${count} mensajes`}.`,
     lookRight: (cluster, count) =>

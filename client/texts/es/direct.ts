@@ -8,7 +8,7 @@ export const texts: Translation<typeof english> = {
   nextAt: clock => `sigue en ${clock}`,
   waiting: 'lo siguiente espera',
   nothingMore: 'nada más',
-  next: say => `Después: ${say}`,
+  next: instruction => `Después: ${instruction}`,
   already: {
     itself: 'Lo hace el plan.',
     comes: clock => `El plan lo hace en ${clock}.`,

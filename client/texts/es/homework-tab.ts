@@ -43,7 +43,7 @@ export const texts: Translation<typeof english> = {
     putIn: when => `Por código, añadido el ${when}`,
     inTime: 'A tiempo',
     late: hours => (hours > 48 ? `${Math.ceil(hours / 24)} días tarde` : `${hours} h tarde`),
-    saidInTime: when => `Hecho el ${when}, según su reloj. Solo tu correo sabe si llegó a tiempo.`,
+    reportedTime: when => `Hecho el ${when}, según su reloj. Solo tu correo sabe si llegó a tiempo.`,
     lateSheets: count => `${count} tarde`,
     sameAs: names => `La misma ronda que ${names}`,
     playing: 'Jugándola …',

@@ -87,7 +87,7 @@ export const texts: Translation<typeof english> = {
   guide: {
     projector: 'En el muro',
     students: 'Estudiantes',
-    say: 'Di',
+    talkingPoint: 'Di',
     afterCard: 'Tras la tarjeta',
     afterRound: what => `La ronda acaba sola. Después: ${what}.`,
   },

@@ -29,11 +29,11 @@ export class Crew {
         worker.off('error', died)
         worker.off('exit', ended)
       }
-      const answered = (said: FromCrew): void => {
+      const answered = (reply: FromCrew): void => {
         leave()
         this.#idle.push(worker)
-        if (said.ok) settle(said.answer as Answers[J['kind']]) // a reply always matches its job's kind
-        else fail(new JobFailed(said.error))
+        if (reply.ok) settle(reply.answer as Answers[J['kind']]) // a reply always matches its job's kind
+        else fail(new JobFailed(reply.error))
       }
       const died = (error: unknown): void => {
         leave()

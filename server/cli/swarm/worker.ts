@@ -23,11 +23,11 @@ function answerTo(job: Job): Answers[Job['kind']] {
 }
 
 parentPort?.on('message', (job: Job) => {
-  let said: FromCrew
+  let reply: FromCrew
   try {
-    said = { ok: true, answer: answerTo(job) }
+    reply = { ok: true, answer: answerTo(job) }
   } catch (error) {
-    said = { ok: false, error: error instanceof Error ? error.message : String(error) }
+    reply = { ok: false, error: error instanceof Error ? error.message : String(error) }
   }
-  parentPort?.postMessage(said)
+  parentPort?.postMessage(reply)
 })

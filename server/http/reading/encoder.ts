@@ -29,8 +29,8 @@ export async function encodeOffThread(
   worker ??= startWorker()
   worker.postMessage({ ...job, port } satisfies EncodingJob, [port])
   try {
-    for await (const [said] of on(own, 'message', { close: ['close'] }) as AsyncIterable<['more' | Encoded]>) {
-      if (said !== 'more') return said
+    for await (const [reply] of on(own, 'message', { close: ['close'] }) as AsyncIterable<['more' | Encoded]>) {
+      if (reply !== 'more') return reply
       const part = await parts.next()
       own.postMessage(part.done === true ? null : part.value.map(({ body }) => body))
     }

@@ -76,15 +76,15 @@ export function layoutOf(witness: Witness, history: History, model: Model, fromX
   const retOf = (operation: Operation): number | null => (originals.get(operation.id) ?? operation).ret
   const numbered = foremost(witness.operations, WITNESS_BARS_MAX)
   const shown = numbered.map(({ operation }) => operation)
-  const said = (operation: Operation): Pick<Bar, 'key' | 'label'> => ({
-    key: keyToSay(operation, witness, model),
+  const labelsOf = (operation: Operation): Pick<Bar, 'key' | 'label'> => ({
+    key: keyLabel(operation, witness, model),
     label: `${operation.status === 'fail' ? 'failed: ' : ''}${model.describe(operation)}`,
   })
   const place = { fromX: 0, toX: 0, lane: 0 }
   const own = numbered.map(({ operation, number }): Bar => ({
     operation,
     number,
-    ...said(operation),
+    ...labelsOf(operation),
     ret: retOf(operation),
     relaxed: operation.ret === null && retOf(operation) !== null,
     ...place,
@@ -95,7 +95,7 @@ export function layoutOf(witness: Witness, history: History, model: Model, fromX
     ...chosen.map((operation): Bar => ({
       operation,
       number: null,
-      ...said(operation),
+      ...labelsOf(operation),
       ret: operation.ret,
       relaxed: false,
       ...place,
@@ -112,7 +112,7 @@ export function layoutOf(witness: Witness, history: History, model: Model, fromX
 }
 
 /** Returns the key to show above a label, or null if the witness has only one key or the label already names it. */
-function keyToSay(operation: Operation, { partition }: Pick<Witness, 'partition'>, model: Model): string | null {
+function keyLabel(operation: Operation, { partition }: Pick<Witness, 'partition'>, model: Model): string | null {
   return partition !== null || model.describe(operation) !== model.describe({ ...operation, key: null })
     ? null
     : operation.key

@@ -39,13 +39,14 @@ export interface Parsed {
 }
 
 /** Formats a value for an error message or a note. */
-export const said = (value: Json | undefined): string => (value === undefined ? 'nothing' : quoted(valueText(value)))
+export const quoteValue = (value: Json | undefined): string =>
+  value === undefined ? 'nothing' : quoted(valueText(value))
 
 /** Returns the model with this name. Throws `HistoryParseError` if there is none. */
 export function modelNamed(type: string, at: number | null): ModelKind {
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined)
-    throw new Unreadable(`expected a model, one of ${Object.keys(models).join(', ')}; found ${said(type)}`, at)
+    throw new Unreadable(`expected a model, one of ${Object.keys(models).join(', ')}; found ${quoteValue(type)}`, at)
   return kind
 }
 
@@ -54,7 +55,7 @@ export function modelNamed(type: string, at: number | null): ModelKind {
  * verdict may depend on that state.
  */
 export const startNote = ({ model: { init } }: History): Note => ({
-  text: `Taken to begin as ${said(init)}; --init says otherwise.`,
+  text: `Taken to begin as ${quoteValue(init)}; --init says otherwise.`,
 })
 
 /** Returns a note if a read of a set lists an element twice. The set model ignores duplicates. */
@@ -80,7 +81,7 @@ export function fit(type: string, init: Json | undefined, placed: readonly Place
   const wrongInit = kind.refuseInit(start)
   if (wrongInit !== null)
     throw new Unreadable(
-      `the state at the start does not fit the model ${type}: ${wrongInit}; found ${said(start)}`,
+      `the state at the start does not fit the model ${type}: ${wrongInit}; found ${quoteValue(start)}`,
       modelAt,
     )
   const operations = placed.map(({ operation: given, at }) => {
@@ -89,7 +90,7 @@ export function fit(type: string, init: Json | undefined, placed: readonly Place
     const wrong = kind.refuse(operation)
     if (wrong !== null)
       throw new Unreadable(
-        `operation ${operation.id} does not fit the model ${type}: ${wrong}; found f ${said(operation.f)}, key ${said(operation.key)}, arg ${said(operation.arg)}, result ${said(operation.result)}`,
+        `operation ${operation.id} does not fit the model ${type}: ${wrong}; found f ${quoteValue(operation.f)}, key ${quoteValue(operation.key)}, arg ${quoteValue(operation.arg)}, result ${quoteValue(operation.result)}`,
         at,
       )
     return operation

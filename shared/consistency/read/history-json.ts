@@ -2,7 +2,7 @@ import type { Json } from '../../sim/model/json.ts'
 import type { Status } from '../history.ts'
 import { isObject } from '../json.ts'
 import { answersOld, mayAnswerOld } from '../models/replaced.ts'
-import { fit, modelNamed, said, startNote } from './fit.ts'
+import { fit, modelNamed, quoteValue, startNote } from './fit.ts'
 import type { Note, Parsed, Placed, ReadOptions } from './fit.ts'
 import { initOf } from './init.ts'
 import { positioned } from './intervals.ts'
@@ -37,16 +37,16 @@ const isStatus = (value: Json | undefined): value is Status => value === 'ok' ||
 export function historyOfJson({ value: file, placeOf }: JsonText, options: ReadOptions): Parsed {
   if (!isObject(file))
     throw new Unreadable(
-      `expected an object of format ${HISTORY_FORMAT}, or Jepsen's operations, each with its "type"; found ${said(file)}`,
+      `expected an object of format ${HISTORY_FORMAT}, or Jepsen's operations, each with its "type"; found ${quoteValue(file)}`,
       placeOf(file) ?? 0,
     )
   if (file['format'] !== HISTORY_FORMAT)
-    throw new Unreadable(`expected "format": "${HISTORY_FORMAT}", found ${said(file['format'])}`, placeOf(file))
+    throw new Unreadable(`expected "format": "${HISTORY_FORMAT}", found ${quoteValue(file['format'])}`, placeOf(file))
   const { model, ops } = file
   if (!isObject(model) || typeof model['type'] !== 'string')
-    throw new Unreadable(`expected "model" with its "type", a text; found ${said(model)}`, placeOf(file))
+    throw new Unreadable(`expected "model" with its "type", a text; found ${quoteValue(model)}`, placeOf(file))
   if (!Array.isArray(ops))
-    throw new Unreadable(`expected "ops", an array of operations; found ${said(ops)}`, placeOf(file))
+    throw new Unreadable(`expected "ops", an array of operations; found ${quoteValue(ops)}`, placeOf(file))
   for (const one of ops as readonly Json[]) if (isObject(one)) refuseTransaction(one['f'], one['arg'], placeOf(one))
   const type = options.model ?? model['type']
   modelNamed(type, placeOf(model))
@@ -101,17 +101,17 @@ function timeOf(value: Json | undefined): bigint | null {
 
 function operationOf(one: Json, n: number, at: number): Timed {
   if (!isObject(one))
-    throw new Unreadable(`expected an operation, an object; found ${said(one)} as number ${n + 1} of "ops"`, at)
+    throw new Unreadable(`expected an operation, an object; found ${quoteValue(one)} as number ${n + 1} of "ops"`, at)
   const wrong = (name: string, expected: string): never => {
     const whose = isWhole(one['id']) && name !== 'id' ? `operation ${one['id']}` : `number ${n + 1} of "ops"`
-    throw new Unreadable(`${whose}: expected "${name}" to be ${expected}, found ${said(one[name])}`, at)
+    throw new Unreadable(`${whose}: expected "${name}" to be ${expected}, found ${quoteValue(one[name])}`, at)
   }
   const { id, client, f, key = null, arg = null, status, result, callTime, retTime = null } = one
   if (!isWhole(id)) return wrong('id', 'a whole number from 0')
   // Reject unknown members: a misspelt `result` would count as absent, and an absent result matches anything.
   for (const name of Object.keys(one))
     if (!MEMBERS.has(name))
-      throw new Unreadable(`operation ${id}: expected only ${[...MEMBERS].join(', ')}; found ${said(name)}`, at)
+      throw new Unreadable(`operation ${id}: expected only ${[...MEMBERS].join(', ')}; found ${quoteValue(name)}`, at)
   if (!isWhole(client)) return wrong('client', 'a whole number from 0')
   if (typeof f !== 'string') return wrong('f', 'the name of what is done')
   if (key !== null && typeof key !== 'string') return wrong('key', 'a text, null or absent')

@@ -74,7 +74,7 @@ function lawOfThree(merge: Merge, left: Json, right: Json, third: Json): Broken 
   return null
 }
 
-const said = (value: Json | undefined): string => (value === undefined ? '' : (briefly(value) ?? 'a long state'))
+const formatState = (value: Json | undefined): string => (value === undefined ? '' : (briefly(value) ?? 'a long state'))
 
 /**
  * Checks that a merge function is commutative, idempotent, inflationary and associative. These laws make it the join of
@@ -106,11 +106,11 @@ export const mergeLaws = (
         by,
         law,
         node,
-        a: said(states[0]),
-        b: said(states[1]),
-        c: said(states[2]),
-        one: said(gave[0]),
-        other: said(gave[1]),
+        a: formatState(states[0]),
+        b: formatState(states[1]),
+        c: formatState(states[2]),
+        one: formatState(gave[0]),
+        other: formatState(gave[1]),
       })
     for (const one of lawsOfTwo(merge, left, right)) violation(one, [fact.n])
     const sample = entryAt(state.merges, by, () => ({ count: 0, kept: [] }))

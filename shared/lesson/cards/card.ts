@@ -18,13 +18,13 @@ interface Vote {
 /** The text of a concept card in one language. Only `idea`, `question`, `labels` and `table` are projected. */
 export interface CardText {
   idea: readonly [first: string, second: string]
-  say: string
+  speakerNotes: string
   ask: string
   answer: string
   /** Null for an open-ended question. */
   vote: Vote | null
   /** Typical student responses, each with a suggested reply. */
-  heard: readonly { said: string; reply: string }[]
+  heard: readonly { response: string; reply: string }[]
   /** The location cited in each source, or what it is cited for. '' cites the whole work. */
   sources: { readonly [Id in SourceId]?: string }
   /** Alternative text for the picture. Like the picture, it does not give away the answer. */
@@ -40,5 +40,7 @@ export type DeckPartText = { readonly [Id in CardId]?: CardText }
 
 /** For each card in a catalogue, a function that draws its picture with the labels of any language. */
 export type Pictures<Catalogue extends DeckPartText> = {
-  readonly [Id in keyof Catalogue]: (say: Catalogue[Id] extends { labels: infer Labels } ? Labels : never) => CardMark[]
+  readonly [Id in keyof Catalogue]: (
+    labels: Catalogue[Id] extends { labels: infer Labels } ? Labels : never,
+  ) => CardMark[]
 }

@@ -31,10 +31,10 @@ export function glossaryOf(
   return [...new Set(all.map(({ term }) => term))]
     .toSorted((one, other) => one.localeCompare(other, language))
     .map(term => {
-      const said = all.filter(one => one.term === term)
-      const meanings = [...new Set(said.map(({ text }) => text))].map(text => ({
+      const termDefinitions = all.filter(one => one.term === term)
+      const meanings = [...new Set(termDefinitions.map(({ text }) => text))].map(text => ({
         text,
-        missions: said.flatMap(one => (one.text === text ? one.missions : [])),
+        missions: termDefinitions.flatMap(one => (one.text === text ? one.missions : [])),
       }))
       return { term, meanings, cards: cardsOfTerm(term, language) }
     })

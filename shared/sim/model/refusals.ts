@@ -53,8 +53,8 @@ export type FaultRefusal =
   | Forbidden
 
 /** Declared as a method to make the parameter bivariant, so that any mission is assignable to the general type. */
-type Saying<R> = { say(refusal: R): string }['say']
+type RefusalFormatter<R> = { format(refusal: R): string }['format']
 /** For each code of a union, a function that formats the refusal as text. */
 export type Sentences<R extends { readonly code: string }> = {
-  readonly [C in R['code']]: Saying<Extract<R, { code: C }>>
+  readonly [C in R['code']]: RefusalFormatter<Extract<R, { code: C }>>
 }

@@ -45,7 +45,7 @@ export async function startReference(url: string): Promise<{ stop(): Delivery[] 
   const child: ChildProcess = otherSide(url, REFERENCE)
   const port = await told<number>(child)
   const socket = connect(port, '127.0.0.1')
-  const said = new Map<number, { atMs: number; doubt: number }>()
+  const firstArrivals = new Map<number, { atMs: number; doubt: number }>()
   const deliveries: Delivery[] = []
   let rest = Buffer.alloc(0)
   socket.on('data', chunk => {
@@ -54,8 +54,8 @@ export async function startReference(url: string): Promise<{ stop(): Delivery[] 
     rest = Buffer.concat([rest, chunk])
     for (; rest.length >= WORD_BYTES; rest = rest.subarray(WORD_BYTES)) {
       const n = rest.readUInt32BE(0)
-      const first = said.get(n)
-      if (first === undefined) said.set(n, { atMs, doubt })
+      const first = firstArrivals.get(n)
+      if (first === undefined) firstArrivals.set(n, { atMs, doubt })
       else
         deliveries.push({
           requestedMs: rest.readUInt32BE(4),

@@ -41,7 +41,7 @@ const ASK_AGAIN_MS = 200
 const PING_EVERY_MS = 2_000
 
 /** Time and size of one frame to or from a page. */
-export interface Said {
+export interface FrameSize {
   page: number
   atMs: number
   bytes: number
@@ -80,7 +80,7 @@ export class School {
   acts = 0
   /** Latency from each student action to its acknowledgement. */
   readonly ackMs: number[] = []
-  readonly said: Said[] = []
+  readonly sentFrames: FrameSize[] = []
   readonly #actedMs = new Map<string, number>()
 
   constructor(plan: Plan) {
@@ -168,7 +168,7 @@ export class School {
   }
 
   /** Returns the room-state patches, which `traffic` does not include. */
-  patches(): Said[] {
+  patches(): FrameSize[] {
     return [this.#instructor, ...this.#students.map(({ page }) => page)].flatMap((line, page) =>
       (line?.patches ?? []).map(one => ({ page, ...one })),
     )
@@ -201,11 +201,11 @@ export class School {
     for (const frame of waiting) this.#studentHears(student, player, frame, number)
     if (this.plan.pings !== true) return
     let pings = 0
-    this.#pinging.push(setInterval(() => this.#say(number, page.send('ping', { n: ++pings })), PING_EVERY_MS))
+    this.#pinging.push(setInterval(() => this.#recordSent(number, page.send('ping', { n: ++pings })), PING_EVERY_MS))
   }
 
-  #say(page: number, bytes: number): void {
-    this.said.push({ page, atMs: performance.now(), bytes })
+  #recordSent(page: number, bytes: number): void {
+    this.sentFrames.push({ page, atMs: performance.now(), bytes })
   }
 
   #studentHears(student: Student, player: Player, frame: Frame, number: number): void {
@@ -223,7 +223,7 @@ export class School {
         this.acts++
         const seq = student.page.nextSeq()
         this.#actedMs.set(`${number} ${seq}`, performance.now())
-        this.#say(number, student.page.send('act', { seq, action }))
+        this.#recordSent(number, student.page.send('act', { seq, action }))
       }, afterMs)
       this.#timers.add(timer)
     }

@@ -29,7 +29,7 @@ export interface Frames {
  * Runs the bare server. It reports its port to the parent, answers usage requests, and replays any frames that it is
  * sent.
  */
-export function sayBarely(): void {
+export function runBareServer(): void {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1', perMessageDeflate: false })
   const lines: WebSocket[] = []
   const answer = Buffer.alloc(ANSWER_BYTES)
@@ -55,11 +55,12 @@ export function sayBarely(): void {
 }
 
 /** Calls `sendFrame` for each frame at its scheduled time. */
-function replay({ atMs }: Frames, say: (at: number) => void): void {
+function replay({ atMs }: Frames, sendFrame: (at: number) => void): void {
   const beganMs = performance.now()
   let next = 0
   const go = (): void => {
-    for (const nowMs = performance.now() - beganMs; next < atMs.length && (atMs[next] ?? 0) <= nowMs; next++) say(next)
+    for (const nowMs = performance.now() - beganMs; next < atMs.length && (atMs[next] ?? 0) <= nowMs; next++)
+      sendFrame(next)
     if (next < atMs.length) setTimeout(go, Math.max(0, (atMs[next] ?? 0) - (performance.now() - beganMs)))
   }
   go()

@@ -133,7 +133,7 @@ describe('HTTP API', () => {
     expect(await glance('ABC234')).toEqual(found)
     answers(404, { code: 404, error: 'no' })
     expect(await glance('ABC234')).toBeNull()
-    for (const [status, body, said] of [
+    for (const [status, body, expectedError] of [
       [500, found, 'does not answer'],
       [200, '<html>', 'A proxy'],
       [404, '<html>', 'A proxy'],
@@ -145,7 +145,7 @@ describe('HTTP API', () => {
       [429, { code: 429, error: 'Wait.' }, 'Wait.'],
     ] as const) {
       answers(status, body)
-      await expect(glance('ABC234')).rejects.toThrow(said)
+      await expect(glance('ABC234')).rejects.toThrow(expectedError)
     }
   })
 

@@ -10,23 +10,23 @@ const place = { x: 300, y: 200, width: 600, height: 400 }
 const seats = [{ node: 'A', here: true, bot: false }]
 const told = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
 /** Renders a cluster's card after the round, as JSON. */
-const said = (its: Partial<ProjectorCluster>): string => {
+const rendered = (its: Partial<ProjectorCluster>): string => {
   const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, metrics: null, broken: [], ...its }
   const given = { cluster, place, mission: undefined }
   return JSON.stringify([Island({ ...given, open: true, over: true }), Wrong(given)])
 }
 
 test('says when no invariant was exercised, on the projector and on student pages', () => {
-  expect(said({ score: told(false) })).toContain('No guarantee broke.')
-  expect(said({ score: told(false, null) })).toContain('Nothing tried a guarantee.')
-  expect(said({ score: told(false, null) })).not.toContain('No guarantee broke.')
+  expect(rendered({ score: told(false) })).toContain('No guarantee broke.')
+  expect(rendered({ score: told(false, null) })).toContain('Nothing tried a guarantee.')
+  expect(rendered({ score: told(false, null) })).not.toContain('No guarantee broke.')
   expect(JSON.stringify(Scores({ score: told(false, null), asked: true }))).toContain('not tried')
 })
 
 test('shows the p99 with enough responses, and the slowest response otherwise', () => {
-  expect(said({ score: told(false) })).toContain('99 of 100 answers came within 2.5 s')
-  expect(said({ score: told(true) })).toContain('The slowest answer took 2.5 s')
-  expect(said({ score: told(true) })).not.toContain('99 of 100')
+  expect(rendered({ score: told(false) })).toContain('99 of 100 answers came within 2.5 s')
+  expect(rendered({ score: told(true) })).toContain('The slowest answer took 2.5 s')
+  expect(rendered({ score: told(true) })).not.toContain('99 of 100')
   const meters = (few: boolean): string => JSON.stringify(Scores({ score: told(few), asked: true }))
   expect(
     [meters(false), meters(true)].map(text => [text.includes('"99% within"'), text.includes('"Slowest"')]),
@@ -37,7 +37,7 @@ test('shows the p99 with enough responses, and the slowest response otherwise', 
 })
 
 test('says that no client was answered when all requests timed out', () => {
-  expect(said({ play: { inTime: null, last: ['ran-out'] } })).toContain('No customer has been answered.')
+  expect(rendered({ play: { inTime: null, last: ['ran-out'] } })).toContain('No customer has been answered.')
 })
 
 test('lists each violated invariant and missed objective before repeated violations', () => {
@@ -46,15 +46,15 @@ test('lists each violated invariant and missed objective before repeated violati
     atMs,
     values: { node: 'B', term: 1, nodes: ['A', 'C'] },
   })
-  const said = wrongIn(
+  const rendered = wrongIn(
     {
       broken: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
       metrics: { leaderless: 85, 'split-votes': 9 },
     },
     scenarios['election']!,
   )
-  expect(said.map(({ kind }) => kind)).toEqual(['is-breach', 'is-breach', 'is-missed', 'is-breach'])
-  expect(said[2]?.text).toBe('Without a leader: 85%, at most 80%')
+  expect(rendered.map(({ kind }) => kind)).toEqual(['is-breach', 'is-breach', 'is-missed', 'is-breach'])
+  expect(rendered[2]?.text).toBe('Without a leader: 85%, at most 80%')
 })
 
 test("opens the report at the student's own seat only for the own-seat link", () => {

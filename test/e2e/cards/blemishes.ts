@@ -20,15 +20,15 @@ export function blemishes(page: Page): Promise<string[]> {
       const tell = (what: string): number => found.push(`${card.dataset['card']}: ${what}`)
       const all = [...card.querySelectorAll('.concept-idea span, .concept-ask, text, tbody :is(th, td)')]
         .filter(element => element.textContent !== '')
-        .map(element => ({ element, said: `"${element.textContent}"`, ink: inkOf(element) }))
-      for (const [index, { element, said, ink }] of all.entries()) {
+        .map(element => ({ element, quoted: `"${element.textContent}"`, ink: inkOf(element) }))
+      for (const [index, { element, quoted, ink }] of all.entries()) {
         const frame = element.closest('.concept-picture')?.getBoundingClientRect() ?? card.getBoundingClientRect()
         const margin = frame.width / 100
         const room = new DOMRect(frame.x + margin, frame.y, frame.width - 2 * margin, frame.height)
-        if (!isIn(ink, room)) tell(`${said} leaves its place`)
+        if (!isIn(ink, room)) tell(`${quoted} leaves its place`)
         const slipWidth = element.closest('.card-slip')?.querySelector('path')?.getBBox().width ?? Infinity
         if (element instanceof SVGTextElement && element.getComputedTextLength() > slipWidth - 24)
-          tell(`${said} is too wide for its packet`)
+          tell(`${quoted} is too wide for its packet`)
         for (const other of all.slice(index + 1))
           if (
             ink.left < other.ink.right &&
@@ -36,7 +36,7 @@ export function blemishes(page: Page): Promise<string[]> {
             ink.top < other.ink.bottom &&
             other.ink.top < ink.bottom
           )
-            tell(`${said} lies on ${other.said}`)
+            tell(`${quoted} lies on ${other.quoted}`)
       }
       const lamp = document.createElement('i')
       lamp.style.color = 'var(--lamp)'

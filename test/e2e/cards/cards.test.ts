@@ -19,8 +19,8 @@ describe('the concept cards', () => {
     }
     // The same check must find planted defects.
     await page.evaluate(() => {
-      const [bank, holds, take] = ['Bank', 'holds 100', 'take 80'].map(said =>
-        [...document.querySelectorAll('[data-card="cap"] text')].find(element => element.textContent === said),
+      const [bank, holds, take] = ['Bank', 'holds 100', 'take 80'].map(label =>
+        [...document.querySelectorAll('[data-card="cap"] text')].find(element => element.textContent === label),
       )
       holds?.setAttribute('y', bank?.getAttribute('y') ?? '')
       take?.replaceChildren('take eighty of them all')

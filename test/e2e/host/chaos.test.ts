@@ -96,14 +96,14 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
 
     await key(page, 'partition').click()
     await page.getByRole('button', { name: 'In halves' }).hover()
-    const said = /between (.) and (.) and the rest/
+    const previewedNodes = /between (.) and (.) and the rest/
       .exec((await page.locator('.preview span').textContent()) ?? '')
       ?.slice(1)
       .join(' ')
     await page.getByRole('button', { name: 'In halves' }).click()
     // The random half is chosen in advance, so the fault matches its preview.
     await chip(page, 'Cut the network')
-      .getByText(said ?? 'nothing was said')
+      .getByText(previewedNodes ?? 'nothing was said')
       .waitFor()
     await page.getByRole('button', { name: 'Undo last' }).click()
     await page.getByText('Baseline restored').waitFor()

@@ -50,19 +50,19 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const drawn = (page: Page, what: string): Promise<string | null> =>
     page.locator('.diagram-lower').getAttribute(`data-${what}`)
   const stretch = async (page: Page): Promise<string> => `${await drawn(page, 'from')} ${await drawn(page, 'to')}`
-  const said = ({ from, to }: { from: number; to: number }): string => `${Math.round(from)} ${Math.round(to)}`
+  const formatRange = ({ from, to }: { from: number; to: number }): string => `${Math.round(from)} ${Math.round(to)}`
   const fact = (page: Page): Promise<string | null> => page.locator('.scrub-fact').textContent()
 
   test('zooms, pans and resets by keyboard, and draws the messages in the visible range', async () => {
     const page = await opened()
     const view = fitted(chart.axis, walk, walk.atMs)
     await page.keyboard.press('b')
-    await expect.poll(() => stretch(page)).toBe(said(view))
+    await expect.poll(() => stretch(page)).toBe(formatRange(view))
     expect(Number(await drawn(page, 'messages'))).toBe(chart.lines(view, NO_FILTER, Infinity)?.length)
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('+')
     const near = zoomed(chart.axis, view, 1 / 1.5, walk.atMs)
-    await expect.poll(() => stretch(page)).toBe(said(near))
+    await expect.poll(() => stretch(page)).toBe(formatRange(near))
     await expect
       .poll(async () => Number(await drawn(page, 'messages')))
       .toBe(chart.lines(near, NO_FILTER, Infinity)?.length)
@@ -71,20 +71,20 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await expect
       .poll(() => stretch(page))
       .toBe(
-        said(
+        formatRange(
           within(chart.axis, { from: near.from - (near.to - near.from) / 4, to: near.to - (near.to - near.from) / 4 }),
         ),
       )
     expect(await fact(page)).toBe(before)
     await page.keyboard.press('9')
-    await expect.poll(() => stretch(page)).toBe(said(whole(chart.axis)))
+    await expect.poll(() => stretch(page)).toBe(formatRange(whole(chart.axis)))
     await page.keyboard.press('0')
-    await expect.poll(() => stretch(page)).toBe(said(view))
+    await expect.poll(() => stretch(page)).toBe(formatRange(view))
     // An unmodified arrow key still steps, and the view follows the cursor.
     await page.keyboard.press('ArrowLeft')
     await expect.poll(() => fact(page)).toBe(`fact ${walk.n - 1}`)
     await page.keyboard.press('Home')
-    await expect.poll(() => stretch(page)).toBe(said(following(chart.axis, view, 0)))
+    await expect.poll(() => stretch(page)).toBe(formatRange(following(chart.axis, view, 0)))
   })
 
   test('switches to logical time and highlights the causal past and future of the current fact', async () => {
@@ -93,7 +93,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('t')
     await expect.poll(() => drawn(page, 'axis')).toBe('logical')
-    await expect.poll(() => stretch(page)).toBe(said(fitted(logical.axis, walk, 0)))
+    await expect.poll(() => stretch(page)).toBe(formatRange(fitted(logical.axis, walk, 0)))
     await page.keyboard.press('t')
     await expect.poll(() => drawn(page, 'axis')).toBe('true')
     expect(await drawn(page, 'lit')).toBe('')
@@ -111,7 +111,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   test('filters by node and message type, and searches, by keyboard', async () => {
     const page = await opened()
     const view = fitted(chart.axis, worst, 0)
-    await expect.poll(() => stretch(page)).toBe(said(view))
+    await expect.poll(() => stretch(page)).toBe(formatRange(view))
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
@@ -142,13 +142,13 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await expect.poll(() => page.locator('.diagram-search input').inputValue()).toBe('')
     // Focus returns to the diagram, so its shortcuts work again.
     await page.keyboard.press('9')
-    await expect.poll(() => stretch(page)).toBe(said(whole(chart.axis)))
+    await expect.poll(() => stretch(page)).toBe(formatRange(whole(chart.axis)))
   })
 
   test('zooms at the pointer, pans by dragging, and shows and selects a fact with the mouse', async () => {
     const page = await opened()
     const view = fitted(chart.axis, worst, 0)
-    await expect.poll(() => stretch(page)).toBe(said(view))
+    await expect.poll(() => stretch(page)).toBe(formatRange(view))
     const box = (await page.locator('.diagram-plot').boundingBox())!
     const left = 52
     const right = box.width - 14

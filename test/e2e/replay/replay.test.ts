@@ -131,17 +131,17 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
 
   test('replays a stored recording to the same digest as `netsplit replay`', async () => {
     const text = await (await fetch(`${own.served.url}/api/recordings/recording-0`)).text()
-    const said = await netsplitReplay(await file('served.jsonl', text))
+    const cliReport = await netsplitReplay(await file('served.jsonl', text))
     const page = await own.visit('/replay/recording-0')
     const digest = page.locator('.replay-digest')
     await digest.waitFor()
-    await expect.poll(() => digestOf(page)).toBe(said.digest)
-    expect(await digest.getAttribute('data-facts')).toBe(String(said.facts))
+    await expect.poll(() => digestOf(page)).toBe(cliReport.digest)
+    expect(await digest.getAttribute('data-facts')).toBe(String(cliReport.facts))
     expect(await digest.textContent()).toContain('replayed to the same digest')
-    expect(said.digestOk).toBe(true)
+    expect(cliReport.digestOk).toBe(true)
     await expect
       .poll(() => page.locator('.walk-list span').allTextContents())
-      .toEqual(worstFirst(said.violations).map(violation => violation.sentence))
+      .toEqual(worstFirst(cliReport.violations).map(violation => violation.sentence))
   })
 
   test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
@@ -161,16 +161,16 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     const {
       recordings: [recording],
     } = await instructor.first('recordings')
-    const said = await netsplitReplay(
+    const cliReport = await netsplitReplay(
       await file('class.jsonl', await (await fetch(`${own.served.url}/api/recordings/${recording?.id}`)).text()),
     )
-    expect(said.digestOk).toBe(true)
-    expect(said.facts).toBe(
+    expect(cliReport.digestOk).toBe(true)
+    expect(cliReport.facts).toBe(
       instructor.all('facts').reduce((max, { facts }) => Math.max(max, (facts.at(-1)?.n ?? -1) + 1), 0),
     )
     const page = await own.visit(`/replay/${recording?.id}`)
     await page.locator('.replay-digest').waitFor()
-    await expect.poll(() => digestOf(page)).toBe(said.digest)
+    await expect.poll(() => digestOf(page)).toBe(cliReport.digest)
     await instructor.leave()
   })
 

@@ -147,7 +147,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     const invariant = page.getByRole('combobox', { name: 'Futures that break' })
     const broken = async (): Promise<number> =>
       Number(/^(\d+) break/.exec(await page.locator('.what-if-grid p').innerText())?.[1] ?? -1)
-    const said = (): Promise<string> =>
+    const selectedText = (): Promise<string> =>
       invariant.evaluate((select: HTMLSelectElement) => select.selectedOptions[0]?.textContent ?? '')
     await expect
       .poll(async () =>
@@ -156,11 +156,11 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
       .toBe(100)
     // The initial selection is the inspected violation's invariant, which is the worst.
     const walked = await page.locator('.walk-steps code').innerText()
-    await expect.poll(said).toBe(`${walked}: ${await broken()}%`)
+    await expect.poll(selectedText).toBe(`${walked}: ${await broken()}%`)
     const ofVote = await broken()
     await invariant.focus()
     await keyboard.type('any')
-    await expect.poll(said).toBe(`any claim: ${await broken()}%`)
+    await expect.poll(selectedText).toBe(`any claim: ${await broken()}%`)
     expect(await broken()).toBeGreaterThanOrEqual(ofVote)
     expect(await chosen(page).locator('b').innerText()).toBe(String(await broken()))
     expect(

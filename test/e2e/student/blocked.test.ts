@@ -9,7 +9,7 @@ import { site, visit } from '../browser.ts'
  * Deadlines for the page to report the problem, including its load time. A hanging connection is abandoned after eight
  * seconds, and it takes a second attempt to distinguish a blocked network from a slow one.
  */
-const SAID_MS_MAX = 8_000
+const REFUSED_NOTICE_MS_MAX = 8_000
 const HANGS_MS_MAX = 16_000
 
 describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
@@ -28,7 +28,7 @@ describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
       const page = await visit(at.browser, `${proxy.url}/play?code=${code}#name=Ada`)
       await page
         .getByRole('heading', { name: 'This network blocks the game.' })
-        .waitFor({ timeout: lines === 'refused' ? SAID_MS_MAX : HANGS_MS_MAX })
+        .waitFor({ timeout: lines === 'refused' ? REFUSED_NOTICE_MS_MAX : HANGS_MS_MAX })
       expect(await page.locator('.blocked blockquote').innerText()).toBe(
         `Please allow WebSocket connections to ${proxy.instructor}.`,
       )
@@ -40,7 +40,9 @@ describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
       // When blocked again during a class, the page shows a banner over its current screen.
       proxy.lines = 'refused'
       proxy.cut()
-      await page.getByText(`allow WebSocket connections to ${proxy.instructor}`).waitFor({ timeout: SAID_MS_MAX })
+      await page
+        .getByText(`allow WebSocket connections to ${proxy.instructor}`)
+        .waitFor({ timeout: REFUSED_NOTICE_MS_MAX })
       proxy.lines = 'open'
       await page.locator('.play-banner').waitFor({ state: 'detached' })
       expect(instructor.lobby.here).toBe(1)
@@ -52,7 +54,7 @@ describe.skipIf(needs('chromium'))('a network that blocks WebSockets', () => {
     const { code, secret } = await openAt(at.served.url)
     proxy = await BlockingProxy.before(at.served.url, 'refused')
     const page = await visit(at.browser, `${proxy.url}/host#${code}.${secret}`)
-    await page.getByText('hand this on to whoever runs the network').waitFor({ timeout: SAID_MS_MAX })
+    await page.getByText('hand this on to whoever runs the network').waitFor({ timeout: REFUSED_NOTICE_MS_MAX })
     proxy.lines = 'open'
     await page.getByRole('button', { name: 'Close the class' }).waitFor()
     await page.context().close()

@@ -213,10 +213,10 @@ describe('netsplit replay', () => {
       mkdirSync(join(folder, 'a b'), { recursive: true })
       const { out } = await netsplit(['sim', '--minutes', '1', `--out=${name}`], folder)
       const [, text = ''] = /npm run -s netsplit -- (replay .*)$/m.exec(out) ?? []
-      const said = execFileSync('/bin/sh', ['-c', `printf '%s\\n' ${text}`], { encoding: 'utf8' }).split('\n')
-      expect(said.slice(0, -1)).toHaveLength(2)
-      expect((await netsplit(said.slice(0, -1), folder)).status).toBe(0)
-      expect(join(folder, said[1] ?? '')).toBe(join(folder, name))
+      const shellArgs = execFileSync('/bin/sh', ['-c', `printf '%s\\n' ${text}`], { encoding: 'utf8' }).split('\n')
+      expect(shellArgs.slice(0, -1)).toHaveLength(2)
+      expect((await netsplit(shellArgs.slice(0, -1), folder)).status).toBe(0)
+      expect(join(folder, shellArgs[1] ?? '')).toBe(join(folder, name))
     }
   })
 

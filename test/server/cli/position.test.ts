@@ -25,8 +25,8 @@ test.each([
   [[...LOG, '--position', 'nine'], 'replicated-log has no start position nine. It has figure-7, figure-8, figure-8e.'],
   [[...LOG, '--position', 'figure-7', '--nodes', '5'], 'The start position figure-7 has 7 nodes, not 5.'],
   [['--position', 'figure-8'], 'election has no start position figure-8, nor any other.'],
-])('%j is refused', async (args, said) => {
-  expect(await netsplit(['sim', ...args])).toMatchObject({ status: 2, err: expect.stringContaining(said) })
+])('%j is refused', async (args, message) => {
+  expect(await netsplit(['sim', ...args])).toMatchObject({ status: 2, err: expect.stringContaining(message) })
 })
 
 test('--rules all runs a misconception from the start position that it needs', () => {

@@ -156,16 +156,16 @@ const record = (clientSeq: number | null, author: string | null = 'host'): NewRe
 })
 
 describe('ClassLog', () => {
-  const open = async (change: Partial<Store> = {}): Promise<{ log: ClassLog; memory: Store; said: string[] }> => {
+  const open = async (change: Partial<Store> = {}): Promise<{ log: ClassLog; memory: Store; events: string[] }> => {
     const memory = memoryStore()
     await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, instructorSecretHash: '', body: {} })
-    const said: string[] = []
+    const events: string[] = []
     const log = new ClassLog({ ...memory, ...change }, 'CLASS2', 1, {
-      failed: () => said.push('failed'),
-      recovered: () => said.push('recovered'),
-      lost: () => said.push('lost'),
+      failed: () => events.push('failed'),
+      recovered: () => events.push('recovered'),
+      lost: () => events.push('lost'),
     })
-    return { log, memory, said }
+    return { log, memory, events }
   }
 
   test('stores concurrent appends in order and tracks their sequence numbers', async () => {
@@ -200,7 +200,7 @@ describe('ClassLog', () => {
       const memory = memoryStore()
       await memory.createClass({ classId: 'CLASS2', createdAtMs: 1, instructorSecretHash: '', body: {} })
       let failures = 1
-      const { log, said } = await open({
+      const { log, events } = await open({
         lastSeq: memory.lastSeq,
         append: async (...args) => {
           if (failures-- <= 0) return memory.append(...args)
@@ -213,18 +213,18 @@ describe('ClassLog', () => {
         () => 'not stored',
       )
       expect(outcome).toBe(stored ? 'stored' : 'not stored')
-      expect(said).toEqual(['failed', 'recovered'])
+      expect(events).toEqual(['failed', 'recovered'])
       await log.append([record(2)])
       expect((await memory.read('CLASS2')).map(one => one.clientSeq)).toEqual(stored ? [1, 2] : [2])
     }
   })
 
   test('stops permanently once its epoch is stale', async () => {
-    const { log, memory, said } = await open()
+    const { log, memory, events } = await open()
     await memory.claim('CLASS2')
     await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStored)
     await expect(log.append([record(2)])).rejects.toBeInstanceOf(NotStored)
-    expect(said).toEqual(['lost'])
+    expect(events).toEqual(['lost'])
     await log.close()
   })
 })

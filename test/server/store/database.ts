@@ -71,14 +71,14 @@ export class DatabaseServer {
       { ...this.#as, cwd: this.#folder, stdio: ['ignore', 'ignore', 'pipe'] },
     )
     this.#server = server
-    let said = ''
+    let stderrTail = ''
     server.stderr?.setEncoding('utf8').on('data', (part: string) => {
-      said = (said + part).slice(-2_000)
+      stderrTail = (stderrTail + part).slice(-2_000)
     })
     while (!(await this.#answers())) {
-      if (performance.now() > endMs) throw new Error(`PostgreSQL does not start: ${said}`)
-      if (server.exitCode !== null && /still in use/.test(said)) return this.start(endMs)
-      if (server.exitCode !== null) throw new Error(`PostgreSQL does not start: ${said}`)
+      if (performance.now() > endMs) throw new Error(`PostgreSQL does not start: ${stderrTail}`)
+      if (server.exitCode !== null && /still in use/.test(stderrTail)) return this.start(endMs)
+      if (server.exitCode !== null) throw new Error(`PostgreSQL does not start: ${stderrTail}`)
       await new Promise(wake => {
         setTimeout(wake, 50)
       })

@@ -34,11 +34,11 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
   test(`${KILLS} database kills during appends: the log has exactly the acknowledged records, and recovers`, async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
-    const said: string[] = []
+    const events: string[] = []
     const log = new ClassLog(store, 'C', 1, {
-      failed: () => said.push('failed'),
-      recovered: () => said.push('recovered'),
-      lost: why => said.push(`lost: ${why}`),
+      failed: () => events.push('failed'),
+      recovered: () => events.push('recovered'),
+      lost: why => events.push(`lost: ${why}`),
     })
     const stored: number[] = []
     const refused: unknown[] = []
@@ -74,7 +74,7 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
     expect(inLog.toSorted((a, b) => a - b)).toEqual(stored.toSorted((a, b) => a - b))
     expect(refused.filter(error => !(error instanceof NotStored))).toEqual([])
     // Each kill caused one failure and one recovery.
-    expect(said).toEqual(Array.from({ length: KILLS }, () => ['failed', 'recovered']).flat())
+    expect(events).toEqual(Array.from({ length: KILLS }, () => ['failed', 'recovered']).flat())
     await log.close()
     await store.close()
   })
@@ -91,14 +91,14 @@ describe.skipIf(needs('postgres'))('PostgreSQL failures and competing owners', (
         throw new StoreError('storage-failed', 'The line is cut.')
       },
     }
-    const said: string[] = []
+    const events: string[] = []
     const log = new ClassLog(cutOff, 'C', 1, {
-      failed: () => said.push('failed'),
-      recovered: () => said.push('recovered'),
-      lost: () => said.push('lost'),
+      failed: () => events.push('failed'),
+      recovered: () => events.push('recovered'),
+      lost: () => events.push('lost'),
     })
     await expect(log.append([anInput(1)])).rejects.toBeInstanceOf(NotStored)
-    expect(said).toEqual(['failed', 'lost'])
+    expect(events).toEqual(['failed', 'lost'])
     await store.close()
   })
 

@@ -91,13 +91,13 @@ describe('availability', () => {
     expect(score(...servedReplies, wait, gone)).toMatchObject({ inTime: 99, served: 300, missed: 1 })
   })
   test.each(['sorry', 'perhaps'])('does not count the error reply "%s" as served', kind => {
-    const said = (atMs: number): Fact => ({ ...replied(atMs, atMs - 1_000), reply: { kind } }) as Fact
-    expect(score(wait, said(1_400))).toMatchObject({ inTime: 0, served: 0, missed: 1, p99Ms: null })
+    const errorReply = (atMs: number): Fact => ({ ...replied(atMs, atMs - 1_000), reply: { kind } }) as Fact
+    expect(score(wait, errorReply(1_400))).toMatchObject({ inTime: 0, served: 0, missed: 1, p99Ms: null })
     // An immediate refusal.
-    expect(score(wait, said(1_000))).toMatchObject({ missed: 1, excused: 0 })
+    expect(score(wait, errorReply(1_000))).toMatchObject({ missed: 1, excused: 0 })
     // A partitioned node could not have done better.
-    expect(score(cut(500, ['A']), wait, said(1_400))).toMatchObject({ missed: 0, excused: 1 })
-    expect(score(cut(500, ['A']), wait, said(1_000))).toMatchObject({ missed: 0, excused: 1 })
+    expect(score(cut(500, ['A']), wait, errorReply(1_400))).toMatchObject({ missed: 0, excused: 1 })
+    expect(score(cut(500, ['A']), wait, errorReply(1_000))).toMatchObject({ missed: 0, excused: 1 })
   })
   test('counts a timeout in a healthy cluster as missed', () =>
     expect(score(wait, gone)).toMatchObject({ inTime: 0, missed: 1 }))

@@ -415,9 +415,9 @@ describe('plan errors name the offending path', () => {
     ['a text as long as a library', ' '.repeat(100_000), 'The plan has more than 65536 characters.'],
   ]
   test.each(cases)('%s', (_name, value, error) => {
-    const said = refusal(typeof value === 'string' ? value : JSON.stringify(value))
-    expect(said).toMatch(error)
-    expect(typeof error === 'string' ? said : error).toBe(error)
+    const errorText = refusal(typeof value === 'string' ? value : JSON.stringify(value))
+    expect(errorText).toMatch(error)
+    expect(typeof error === 'string' ? errorText : error).toBe(error)
   })
 
   const more: typeof cases = [
@@ -549,11 +549,13 @@ describe('parsing corrupted plans', () => {
           const read = readPlan(damaged)
           if (read.ok) return
           refused++
-          const said = formatPlanError(read.error)
-          expect(said).toMatch(/^(format|title|scenario|seed|steps|[a-z]+x)\b.*\.$/s)
+          const errorText = formatPlanError(read.error)
+          expect(errorText).toMatch(/^(format|title|scenario|seed|steps|[a-z]+x)\b.*\.$/s)
           // The error names the mutated field, or a step that no longer fits it.
           const top = String(path[0])
-          expect(said.startsWith(top) || said.startsWith('steps'), `${path.join('.')}: ${said}`).toBe(true)
+          expect(errorText.startsWith(top) || errorText.startsWith('steps'), `${path.join('.')}: ${errorText}`).toBe(
+            true,
+          )
         },
       ),
       runs({ test: 3_000, soak: 30_000 }),

@@ -32,7 +32,7 @@ const riseOf = ({ f, arg }: Operation): number =>
 
 /** Returns the completed operations that match a clause such as `client 3 read 4`. */
 function meant({ operations }: Told, clause: string): readonly Operation[] {
-  const said = (one: Operation): string => {
+  const describe = (one: Operation): string => {
     switch (one.f) {
       case 'read':
         return `read ${text(one.result)}`
@@ -56,7 +56,7 @@ function meant({ operations }: Told, clause: string): readonly Operation[] {
     }
   }
   return operations.filter(
-    one => one.status === 'ok' && clause.toLowerCase() === `client ${one.client} ${said(one)}`.toLowerCase(),
+    one => one.status === 'ok' && clause.toLowerCase() === `client ${one.client} ${describe(one)}`.toLowerCase(),
   )
 }
 

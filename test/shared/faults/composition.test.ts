@@ -63,7 +63,7 @@ function fatesOf(
     seed,
     latency: { shape: 'uniform', leastMs: 50, mostMs: 400 },
   })
-  const say = (fromMs: number, untilMs: number): void => {
+  const sendTraffic = (fromMs: number, untilMs: number): void => {
     for (let n = 0, atMs = fromMs; atMs < untilMs; n++, atMs += 37)
       one.act(atMs, n % NODES, {
         kind: 'say',
@@ -71,10 +71,10 @@ function fatesOf(
         text: 'x',
       })
   }
-  say(1_000, 2_000)
+  sendTraffic(1_000, 2_000)
   for (const { id, type, params, lastsMs } of blows) one.fault(2_000, id, type, params, lastsMs)
   expect(one.of('fault-refused')).toEqual([])
-  say(2_001, 16_000)
+  sendTraffic(2_001, 16_000)
   one.sim.runUntil(150_000)
   return {
     fates: [...fatesByLink(one)].toSorted(([a], [b]) => (a < b ? -1 : 1)),

@@ -183,8 +183,11 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
       ['fault-refused'],
       asked,
     )
-    const said = one.of('fault-refused').map(({ reason }) => describeFaultRefusal(reason, registry))
-    ensure(/^[A-Za-z].* .*\.$/.test(said.join()) && !/\(.*\)/.test(said.join()), `${asked} is refused in a sentence`)
+    const errorTexts = one.of('fault-refused').map(({ reason }) => describeFaultRefusal(reason, registry))
+    ensure(
+      /^[A-Za-z].* .*\.$/.test(errorTexts.join()) && !/\(.*\)/.test(errorTexts.join()),
+      `${asked} is refused in a sentence`,
+    )
     ensureEqual(one.sim.world.faults, [], `${asked} does not act`)
   }
   for (const durationMs of [1, defaultDurationMs, durationMsMax, ...(fault.untilHealed ? [null] : [])]) {

@@ -53,18 +53,20 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
       ]),
     ]
     const here = textsOf(fault)
-    const said = textsOf(there)
-    expect(said).toHaveLength(here.length)
-    expect(said.filter((text, at) => text === here[at] && !SAME.has(text))).toEqual([])
-    expect(said.filter(text => text === '' || englishIn(text) !== null || /undefined|NaN|null/.test(text))).toEqual([])
+    const translated = textsOf(there)
+    expect(translated).toHaveLength(here.length)
+    expect(translated.filter((text, at) => text === here[at] && !SAME.has(text))).toEqual([])
+    expect(
+      translated.filter(text => text === '' || englishIn(text) !== null || /undefined|NaN|null/.test(text)),
+    ).toEqual([])
   })
 
   test('mentions the same nodes and numbers for every preset', () => {
     for (const given of [params, ...fault.presets.map(preset => resolve(fault, preset.params, cast))]) {
-      const said = there.sentence(given)
-      expect(putIn(said)).toEqual(putIn(fault.sentence(given)))
-      expect(englishIn(said)).toBeNull()
-      expect(said).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)
+      const translated = there.sentence(given)
+      expect(putIn(translated)).toEqual(putIn(fault.sentence(given)))
+      expect(englishIn(translated)).toBeNull()
+      expect(translated).toMatch(/^[A-ZÁÉÍÓÚ].*\.$/)
     }
   })
 

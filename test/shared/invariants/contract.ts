@@ -6,7 +6,7 @@ import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
 import type { Told } from './stage.ts'
 
 /** A violation that an invariant reported. */
-export interface Said {
+export interface ReportedViolation {
   key: string
   atMs: SimMs
   witness: readonly FactNo[]
@@ -25,9 +25,9 @@ export function judged(
   facts: readonly Fact[],
   untilMs: SimMs,
   kept: (state: unknown) => unknown = state => state,
-): Said[] {
+): ReportedViolation[] {
   const { init, folds, due, sentence } = invariant as unknown as Invariant<unknown>
-  const said: Said[] = []
+  const reported: ReportedViolation[] = []
   const looks: { atMs: SimMs; key: string }[] = []
   let nowMs = 0
   const judge: Judge = {
@@ -35,8 +35,8 @@ export function judged(
       return nowMs
     },
     reportViolation: (key, witness, values) => {
-      if (!said.some(one => one.key === key))
-        said.push({ key, atMs: nowMs, witness, values, sentence: sentence(values) })
+      if (!reported.some(one => one.key === key))
+        reported.push({ key, atMs: nowMs, witness, values, sentence: sentence(values) })
     },
     checkAt: (atMs, key) => {
       looks.push({ atMs: Math.max(atMs, nowMs), key })
@@ -68,11 +68,13 @@ export function judged(
     state = kept(state)
   }
   pass(Math.max(nowMs, untilMs))
-  return said
+  return reported
 }
 
-const same = (a: Pick<Said, 'key' | 'sentence' | 'values'>, b: Pick<Said, 'key' | 'sentence' | 'values'>): boolean =>
-  a.key === b.key && a.sentence === b.sentence && sameJson(a.values, b.values)
+const same = (
+  a: Pick<ReportedViolation, 'key' | 'sentence' | 'values'>,
+  b: Pick<ReportedViolation, 'key' | 'sentence' | 'values'>,
+): boolean => a.key === b.key && a.sentence === b.sentence && sameJson(a.values, b.values)
 
 /** Lists the errors in a violation's sentence. */
 function ofSentence(invariant: Invariant, violation: FactOf<'breached'>): string[] {

@@ -32,7 +32,7 @@ import type { Step } from './stage.ts'
  * Feeds events to an invariant, one per second by default, asserts the contract, and returns the sentences of the
  * violations.
  */
-function said<E>(
+function violationSentences<E>(
   invariant: unknown,
   events: readonly E[],
   { at = [], nodes = 3 }: { at?: readonly SimMs[]; nodes?: number } = {},
@@ -57,14 +57,14 @@ describe('one-holder', () => {
     untilMs,
   })
   test('allows a lease to end in the millisecond in which the next begins, but no later', () => {
-    expect(said(invariant, [taken('x', 2_000), taken('y', 9_000)])).toEqual([])
-    expect(said(invariant, [taken('x', 2_001), taken('y', 9_000)])).toEqual([
+    expect(violationSentences(invariant, [taken('x', 2_000), taken('y', 9_000)])).toEqual([])
+    expect(violationSentences(invariant, [taken('x', 2_001), taken('y', 9_000)])).toEqual([
       'x took l at 1 s and held it until 2.001 s; y took it at 2 s.',
     ])
   })
   test('reports each pair of holders, uses the latest renewal, and ignores a release by a non-holder', () => {
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         taken('x', 2_500),
         taken('x', null),
         { change: 'left', lock: 'l', holder: 'y' },
@@ -76,11 +76,11 @@ describe('one-holder', () => {
       'x took l at 2 s and had not left it when z took it at 5 s.',
       'y took l at 4 s and had not left it when z took it at 5 s.',
     ])
-    expect(said(invariant, [taken('x', null), taken('x', 2_500), taken('y', null)])).toEqual([])
+    expect(violationSentences(invariant, [taken('x', null), taken('x', 2_500), taken('y', null)])).toEqual([])
   })
   test('treats locks independently, whatever their names', () =>
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         taken('x', null),
         taken('y', null, 'constructor'),
         { change: 'left', lock: 'toString', holder: 'x' },
@@ -92,14 +92,14 @@ describe('writes-apart', () => {
   const invariant = writesApart(shown<Landed>())
   const write = (holder: string, grant: number, resource = 'r'): Landed => ({ resource, holder, grant })
   test('allows a stale write before or after all writes of the later holder', () => {
-    expect(said(invariant, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
-    expect(said(invariant, [write('y', 2), write('y', 2), write('x', 1)])).toEqual([])
+    expect(violationSentences(invariant, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
+    expect(violationSentences(invariant, [write('y', 2), write('y', 2), write('x', 1)])).toEqual([])
   })
   test('distinguishes two grants of one holder, and treats resources independently', () => {
-    expect(said(invariant, [write('x', 2), write('x', 1), write('x', 2)])).toEqual([
+    expect(violationSentences(invariant, [write('x', 2), write('x', 1), write('x', 2)])).toEqual([
       "x's write under grant 1 landed in r at 2 s, between those of x under grant 2 at 1 s and 3 s.",
     ])
-    expect(said(invariant, [write('x', 2), write('y', 1, 's'), write('x', 2)])).toEqual([])
+    expect(violationSentences(invariant, [write('x', 2), write('y', 1, 's'), write('x', 2)])).toEqual([])
   })
   test('counts a late network duplicate of a write', () => {
     const says = (holder: string, grant: number) => ({ shows: 'write', resource: 'r', holder, grant })
@@ -139,7 +139,7 @@ describe('fencing-monotonic', () => {
   const invariant = fencingMonotonic(shown<Fenced>())
   test('allows equal and rejected tokens, separates stores, and remembers rejected tokens', () => {
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         { store: 'C', token: 2, accepted: true },
         { store: 'C', token: 2, accepted: true },
         { store: 'C', token: 1, accepted: false },
@@ -147,7 +147,7 @@ describe('fencing-monotonic', () => {
       ]),
     ).toEqual([])
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         { store: 'C', token: 2, accepted: false },
         { store: 'C', token: 2, accepted: true },
         { store: 'C', token: 1, accepted: true },
@@ -165,23 +165,25 @@ describe('clock-condition', () => {
     after,
   })
   test('allows equal timestamps on concurrent events, and ignores unknown names', () => {
-    expect(said(invariant, [event('A', 'a', 1), event('B', 'b', 1), event('C', 'c', 1, 'constructor', 'z')])).toEqual(
-      [],
-    )
+    expect(
+      violationSentences(invariant, [event('A', 'a', 1), event('B', 'b', 1), event('C', 'c', 1, 'constructor', 'z')]),
+    ).toEqual([])
   })
   test('reports each violating edge of an event, and a duplicate edge once', () => {
-    expect(said(invariant, [event('A', 'a', 5), event('B', 'b', 5), event('B', 'c', 5, 'a')])).toEqual([
+    expect(violationSentences(invariant, [event('A', 'a', 5), event('B', 'b', 5), event('B', 'c', 5, 'a')])).toEqual([
       '"b" at B (2 s) happened before "c" at B (3 s), yet their stamps are 5 and 5.',
       '"a" at A (1 s) happened before "c" at B (3 s), yet their stamps are 5 and 5.',
     ])
-    expect(said(invariant, [event('A', 'a', 5), event('A', 'b', 4, 'a')])).toHaveLength(1)
+    expect(violationSentences(invariant, [event('A', 'a', 5), event('A', 'b', 4, 'a')])).toHaveLength(1)
   })
   test('resolves a repeated name to the first event', () =>
-    expect(said(invariant, [event('A', 'a', 1), event('B', 'a', 5), event('C', 'c', 3, 'a')])).toEqual([]))
+    expect(violationSentences(invariant, [event('A', 'a', 1), event('B', 'a', 5), event('C', 'c', 3, 'a')])).toEqual(
+      [],
+    ))
   test('detects a violating edge even if the ends of the path are in order', () => {
-    expect(said(invariant, [event('A', 'a', 3), event('B', 'b', 2, 'a'), event('C', 'c', 9, 'b')])).toEqual([
-      '"a" at A (1 s) happened before "b" at B (2 s), yet their stamps are 3 and 2.',
-    ])
+    expect(
+      violationSentences(invariant, [event('A', 'a', 3), event('B', 'b', 2, 'a'), event('C', 'c', 9, 'b')]),
+    ).toEqual(['"a" at A (1 s) happened before "b" at B (2 s), yet their stamps are 3 and 2.'])
   })
 })
 
@@ -195,7 +197,7 @@ describe('vector-exactness', () => {
   })
   test('checks only the order: allows increments of two, and treats missing entries as 0', () => {
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         event('A', 'a', [2]),
         event('B', 'b', [0, 4]),
         event('C', 'c', [2, 0, 2], 'a'),
@@ -206,7 +208,7 @@ describe('vector-exactness', () => {
   test('reports the first event of another node that a vector wrongly covers', () => {
     // B depends only on a1, but its vector also covers a2.
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         event('A', 'a1', [1, 0]),
         event('A', 'a2', [2, 0]),
         event('A', 'a3', [3, 0]),
@@ -217,16 +219,24 @@ describe('vector-exactness', () => {
     ])
   })
   test('resolves a repeated name to the first event', () => {
-    expect(said(invariant, [event('A', 'a', [1]), event('B', 'a', [0, 1]), event('C', 'c', [1, 0, 1], 'a')])).toEqual(
-      [],
-    )
+    expect(
+      violationSentences(invariant, [event('A', 'a', [1]), event('B', 'a', [0, 1]), event('C', 'c', [1, 0, 1], 'a')]),
+    ).toEqual([])
   })
   test('follows causality through a third node', () => {
     expect(
-      said(invariant, [event('A', 'a', [1, 0, 0]), event('B', 'b', [1, 1, 0], 'a'), event('C', 'c', [1, 1, 1], 'b')]),
+      violationSentences(invariant, [
+        event('A', 'a', [1, 0, 0]),
+        event('B', 'b', [1, 1, 0], 'a'),
+        event('C', 'c', [1, 1, 1], 'b'),
+      ]),
     ).toEqual([])
     expect(
-      said(invariant, [event('A', 'a', [1, 0, 0]), event('B', 'b', [1, 1, 0], 'a'), event('C', 'c', [0, 1, 1], 'b')]),
+      violationSentences(invariant, [
+        event('A', 'a', [1, 0, 0]),
+        event('B', 'b', [1, 1, 0], 'a'),
+        event('C', 'c', [0, 1, 1], 'b'),
+      ]),
     ).toEqual(['"b" at B (2 s) happened before "c" at C (3 s), yet its vector [1, 1, 0] is not below [0, 1, 1].'])
   })
 })
@@ -243,7 +253,7 @@ describe('causal-delivery', () => {
   const applied = (node: string, operation: string): Delivery => ({ change: 'applied', node, operation })
   test('ignores unknown operations and repeated applications, and lets the origin apply implicitly', () => {
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         applied('A', 'x'),
         made('A', 'y'),
         applied('B', 'x'),
@@ -255,13 +265,13 @@ describe('causal-delivery', () => {
   })
   test('reports the first missing operation of a log once, and the next after it is applied', () => {
     const four = ['w', 'x', 'y', 'z'].map(name => made('A', name))
-    expect(said(invariant, [...four, applied('B', 'y'), applied('B', 'z')])).toHaveLength(1)
-    expect(said(invariant, [...four, applied('B', 'y'), applied('B', 'w'), applied('B', 'z')])).toEqual([
+    expect(violationSentences(invariant, [...four, applied('B', 'y'), applied('B', 'z')])).toHaveLength(1)
+    expect(violationSentences(invariant, [...four, applied('B', 'y'), applied('B', 'w'), applied('B', 'z')])).toEqual([
       '"w" (1 s) came before A made "y" (3 s), and B applied "y" at 5 s without having applied "w".',
       '"x" (2 s) came before A made "z" (4 s), and B applied "z" at 7 s without having applied "x".',
     ])
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         made('A', 'x'),
         made('A', 'y'),
         made('A', 'z'),
@@ -276,18 +286,31 @@ describe('causal-delivery', () => {
     ])
   })
   test('checks operations that the origin held back, and explicit dependencies that exist', () => {
-    expect(said(invariant, [made('A', 'x', ['nobody'], true), made('A', 'y')])).toEqual([
+    expect(violationSentences(invariant, [made('A', 'x', ['nobody'], true), made('A', 'y')])).toEqual([
       '"x" (1 s) came before A made "y" (2 s), and A applied "y" at 2 s without having applied "x".',
     ])
     expect(
-      said(invariant, [made('A', 'x'), made('B', 'y', ['x'], true), applied('C', 'y'), applied('A', 'y')]),
+      violationSentences(invariant, [
+        made('A', 'x'),
+        made('B', 'y', ['x'], true),
+        applied('C', 'y'),
+        applied('A', 'y'),
+      ]),
     ).toEqual(['"x" (1 s) came before B made "y" (2 s), and C applied "y" at 3 s without having applied "x".'])
   })
   test('ignores a dependency that is created later', () =>
-    expect(said(invariant, [made('B', 'y', ['x']), made('A', 'x'), applied('C', 'y'), applied('C', 'x')])).toEqual([]))
+    expect(
+      violationSentences(invariant, [made('B', 'y', ['x']), made('A', 'x'), applied('C', 'y'), applied('C', 'x')]),
+    ).toEqual([]))
   test("excludes from an operation's past what its origin applies afterwards", () =>
     expect(
-      said(invariant, [made('A', 'x'), made('B', 'y'), applied('B', 'x'), applied('C', 'y'), applied('C', 'x')]),
+      violationSentences(invariant, [
+        made('A', 'x'),
+        made('B', 'y'),
+        applied('B', 'x'),
+        applied('C', 'y'),
+        applied('C', 'x'),
+      ]),
     ).toEqual([]))
 })
 
@@ -296,7 +319,7 @@ describe('strong-convergence', () => {
   const replica = (node: string, updates: string[], state: Replica['state']): Replica => ({ node, updates, state })
   test('ignores the order of updates and keys, and allows different updates to give equal states', () => {
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         replica('A', ['x', 'y'], { a: 1, b: 2 }),
         replica('B', ['y', 'x', 'x'], { b: 2, a: 1 }),
         replica('C', ['z'], { a: 1, b: 2 }),
@@ -305,13 +328,13 @@ describe('strong-convergence', () => {
   })
   test('compares with the first replica, and abbreviates long states and update lists', () => {
     const long = Array.from({ length: 40 }, (_, at) => at)
-    expect(said(invariant, [replica('A', [], 0), replica('B', [], long), replica('C', [], 1)])).toEqual([
+    expect(violationSentences(invariant, [replica('A', [], 0), replica('B', [], long), replica('C', [], 1)])).toEqual([
       'A at 1 s and B at 2 s had the same updates (none), but not the same state.',
       'A at 1 s and C at 3 s had the same updates (none), but the states 0 and 1.',
     ])
-    expect(said(invariant, [replica('A', ['d', 'c', 'b', 'a'], 0), replica('B', ['a', 'b', 'c', 'd'], 1)])).toEqual([
-      'A at 1 s and B at 2 s had the same updates (a, b, c and 1 more), but the states 0 and 1.',
-    ])
+    expect(
+      violationSentences(invariant, [replica('A', ['d', 'c', 'b', 'a'], 0), replica('B', ['a', 'b', 'c', 'd'], 1)]),
+    ).toEqual(['A at 1 s and B at 2 s had the same updates (a, b, c and 1 more), but the states 0 and 1.'])
   })
 })
 
@@ -334,7 +357,7 @@ describe('strong-convergence under hash collisions', () => {
   ] as const)('distinguishes update names if only %s collides', (_which, hash) => {
     const [one, other] = pairOf(hash)
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         { node: 'A', updates: [one], state: 1 },
         { node: 'B', updates: [other], state: 2 },
       ]),
@@ -346,7 +369,7 @@ describe('strong-convergence under hash collisions', () => {
   ] as const)('distinguishes states if only %s collides', (_which, hash) => {
     const [one, other] = pairOf(hash)
     expect(
-      said(invariant, [
+      violationSentences(invariant, [
         { node: 'A', updates: [], state: one },
         { node: 'B', updates: [], state: other },
       ]),
@@ -358,10 +381,12 @@ describe('applied-everywhere', () => {
   test("holds for a single node, and does not confuse an update's name with a heal", () => {
     const invariant = appliedEverywhere(shown<Delivery>(), 1_000)
     expect(
-      said(invariant, [{ change: 'made', node: 'A', operation: 'x', after: [], held: false }], { nodes: 1 }),
+      violationSentences(invariant, [{ change: 'made', node: 'A', operation: 'x', after: [], held: false }], {
+        nodes: 1,
+      }),
     ).toEqual([])
     expect(
-      said(
+      violationSentences(
         invariant,
         [
           { change: 'made', node: 'A', operation: 'healed null', after: [], held: false },
@@ -378,7 +403,7 @@ describe('merge-laws', () => {
     const invariant = mergeLaws(shown<Merged>(), {
       odd: (left, right) => (left === right ? (left === 3 ? 4 : left) : 3),
     })
-    expect(said(invariant, [{ node: 'A', by: 'odd', left: 1, right: 2 }])[0]).toBe(
+    expect(violationSentences(invariant, [{ node: 'A', by: 'odd', left: 1, right: 2 }])[0]).toBe(
       'With odd, merging 3 with itself gives 4.',
     )
   })
@@ -386,8 +411,8 @@ describe('merge-laws', () => {
     const invariant = mergeLaws(shown<Merged>(), {
       append: (left, right) => [...(left as number[]), ...(right as number[])],
     })
-    expect(said(invariant, [{ node: 'A', by: 'toString', left: [1], right: [2] }])).toEqual([])
-    const [commutative, ...others] = said(invariant, [
+    expect(violationSentences(invariant, [{ node: 'A', by: 'toString', left: [1], right: [2] }])).toEqual([])
+    const [commutative, ...others] = violationSentences(invariant, [
       { node: 'A', by: 'append', left: Array.from({ length: 60 }, () => 1), right: [2] },
     ])
     expect(commutative).toBe(
@@ -400,9 +425,9 @@ describe('merge-laws', () => {
 describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', name => {
   /** Asserts that the events cause as many violations with this name as with the name x. */
   const counts = <E>(invariant: unknown, eventsOf: (name: string) => readonly E[]): void => {
-    const baseline = said(invariant, eventsOf('x'), { at: [0, 0, 0, 0] }).length
+    const baseline = violationSentences(invariant, eventsOf('x'), { at: [0, 0, 0, 0] }).length
     expect(baseline).toBeGreaterThan(0)
-    expect(said(invariant, eventsOf(name), { at: [0, 0, 0, 0] })).toHaveLength(baseline)
+    expect(violationSentences(invariant, eventsOf(name), { at: [0, 0, 0, 0] })).toHaveLength(baseline)
   }
   test('a lock', () =>
     counts(oneHolder(shown<Holding>()), lock =>

@@ -77,8 +77,8 @@ export interface Played extends Recorded {
 const textsOf = (steps: readonly Step[]): string[] => [
   ...new Set(
     steps.flatMap(step => {
-      const said = 'note' in step ? step.note : 'says' in step ? step.says : 'write' in step ? step.write : undefined
-      return said === undefined ? [] : [JSON.stringify(said)]
+      const payload = 'note' in step ? step.note : 'says' in step ? step.says : 'write' in step ? step.write : undefined
+      return payload === undefined ? [] : [JSON.stringify(payload)]
     }),
   ),
 ]

@@ -126,15 +126,15 @@ describe('netsplit lab', () => {
   test('prints the suspicion rate as JSON, deterministically', async () => {
     const line = 'lab heartbeat --interval 0.2 --timeout 0.8 --slow 0.2 --extra 0.2..0.8 --seconds 200000 --json'
     const first = await run(line)
-    const said = JSON.parse(first.out) as {
+    const report = JSON.parse(first.out) as {
       suspectedShare: number
       expectedShare: number
       curve: { suspectedShare: number }[]
     }
     expect(first.status).toBe(0)
-    expect(Math.abs(said.suspectedShare - 1 / 45)).toBeLessThan(0.001)
-    expect(said.expectedShare).toBeCloseTo(1 / 45, 12)
-    expect(said.curve).toHaveLength(17)
+    expect(Math.abs(report.suspectedShare - 1 / 45)).toBeLessThan(0.001)
+    expect(report.expectedShare).toBeCloseTo(1 / 45, 12)
+    expect(report.curve).toHaveLength(17)
     expect((await run(line)).out).toBe(first.out)
   })
 

@@ -61,10 +61,10 @@ describe.each([
 
   test('each label appears in its picture', () => {
     for (const id of CARD_IDS) {
-      const said = pictureOf(id, deck).flatMap(mark =>
+      const captions = pictureOf(id, deck).flatMap(mark =>
         mark.kind === 'text' ? mark.text : mark.kind === 'slip' ? mark.caption : [],
       )
-      expect(said).toEqual(expect.arrayContaining(Object.values<string>(deck[id].labels)))
+      expect(captions).toEqual(expect.arrayContaining(Object.values<string>(deck[id].labels)))
     }
   })
 

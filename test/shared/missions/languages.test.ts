@@ -118,7 +118,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
         inWords(strong, mission),
         inWords(rest, mission),
       ]),
-      ...mission.lesson.runbook.flatMap(({ say, ask, answers }) => [say, ask ?? '-', ...(answers ?? [])]),
+      ...mission.lesson.runbook.flatMap(({ cue, ask, answers }) => [cue, ask ?? '-', ...(answers ?? [])]),
       ...mission.lesson.questions.flatMap(({ ask, answers }) => [ask, ...answers]),
       ...Object.values(mission.rules).map(({ sentence }) => inWords(sentence, mission)),
       ...Object.values(mission.timerNames ?? {}),

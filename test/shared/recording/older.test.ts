@@ -114,14 +114,14 @@ test("the replay page uses the server's cached facts, and simulates if there are
 test('`netsplit replay` replays an old recording and prints its version', () => {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-older-'))
   try {
-    const said = [eager, refusedInSpanish].map((text, at) => {
+    const outputs = [eager, refusedInSpanish].map((text, at) => {
       const file = join(folder, `${at}.jsonl`)
       writeFileSync(file, text)
       return runReplay([file]).lines.join('\n')
     })
-    for (const one of said) expect(one).toContain('Recorded with simulation 5')
-    expect(said[0]).toContain('Replayed to the same digest')
-    expect(said[1]).toContain('253 facts')
+    for (const one of outputs) expect(one).toContain('Recorded with simulation 5')
+    expect(outputs[0]).toContain('Replayed to the same digest')
+    expect(outputs[1]).toContain('253 facts')
   } finally {
     rmSync(folder, { recursive: true })
   }

@@ -7,7 +7,7 @@ import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { KeyButton } from '../../controls.tsx'
 
-const say = texts.handIn
+const t = texts.handIn
 
 /** Describes when a worksheet was submitted and whether it has changed since. Returns '' if it was never submitted. */
 export function describeSubmission({ handed, hasDraft }: OwnHead, isAhead = false): string {
@@ -18,14 +18,14 @@ export function describeSubmission({ handed, hasDraft }: OwnHead, isAhead = fals
     hour: 'numeric',
     minute: '2-digit',
   })
-  return hasDraft || isAhead ? `${say.at(time)} ${say.changed}` : say.at(time)
+  return hasDraft || isAhead ? `${t.at(time)} ${t.changed}` : t.at(time)
 }
 
 /** Returns why the worksheet cannot be submitted now, or null if it can. */
 function refusalOf({ work, rival, handIn }: SheetKeeper): string | null {
-  if (handIn.value === 'on-its-way') return say.onItsWay
-  if (rival.value !== null) return say.rival
-  return isBlank(work.value) ? say.blank : null
+  if (handIn.value === 'on-its-way') return t.onItsWay
+  if (rival.value !== null) return t.rival
+  return isBlank(work.value) ? t.blank : null
 }
 
 /**
@@ -36,7 +36,7 @@ export function HandIn({ keeper, head }: { keeper: SheetKeeper; head: OwnHead })
   const [warnedOf, setWarnedOf] = useState<SheetWork | null>(null)
   const work = keeper.work.value
   const isDone = head.handed !== null && !head.hasDraft && !keeper.isAhead.value
-  const refusal = isDone ? say.done : refusalOf(keeper)
+  const refusal = isDone ? t.done : refusalOf(keeper)
   const isWarned = warnedOf === work
   const reach = levelWithinReach(countsOf(work))
   const press = (): void => {
@@ -59,10 +59,10 @@ export function HandIn({ keeper, head }: { keeper: SheetKeeper; head: OwnHead })
     <div class="ws-hand-in" aria-live="polite">
       <KeyButton
         number={null}
-        label={isWarned ? say.anyway : head.handed === null ? say.first : say.again}
-        consequence={say.keys}
+        label={isWarned ? t.anyway : head.handed === null ? t.first : t.again}
+        consequence={t.keys}
         state={refusal !== null ? 'refused' : isWarned ? 'warned' : reach === 'excellent' ? 'hot' : 'rest'}
-        reason={refusal ?? (isWarned ? say.lacking : null)}
+        reason={refusal ?? (isWarned ? t.lacking : null)}
         onPress={press}
       />
     </div>

@@ -18,19 +18,19 @@ export function OwnMark({ head: { mark, handed } }: { head: OwnHead }) {
 
 /** Resolves an edit conflict: shows the other version of the worksheet and lets the student choose one. */
 export function Rival({ work, onChoose }: { work: SheetWork; onChoose: (which: 'own' | 'rival') => void }) {
-  const say = texts.rival
+  const t = texts.rival
   return (
     <section class="ws-rival">
       <p role="alert">
-        <b>{say.title}</b> {say.what}
+        <b>{t.title}</b> {t.what}
       </p>
       <details>
-        <summary>{say.look}</summary>
+        <summary>{t.look}</summary>
         <FilledSheet work={work} />
       </details>
       <div>
-        <Button onClick={() => onChoose('own')}>{say.own}</Button>
-        <Button onClick={() => onChoose('rival')}>{say.other}</Button>
+        <Button onClick={() => onChoose('own')}>{t.own}</Button>
+        <Button onClick={() => onChoose('rival')}>{t.other}</Button>
       </div>
     </section>
   )

@@ -35,7 +35,7 @@ export function Round({ session, lobby }: InRound) {
   }
   const catchOne = (key: string | null): void => {
     if (cluster === null) return
-    if (key === null) session.say(texts.caught.none)
+    if (key === null) session.showNotice(texts.caught.none)
     else void catchPacket(session, cluster, key).then(setCaught)
   }
   useKeys({

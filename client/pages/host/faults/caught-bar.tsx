@@ -82,7 +82,7 @@ export function CaughtBar({
     const isDone = await send(session, cluster, caught.fact, caught.copy, how)
     // After duplicating, deliver the original immediately.
     if (isDone && how === 'double') await send(session, cluster, caught.fact, caught.copy, 'hurry')
-    if (isDone) session.say(texts.done[how])
+    if (isDone) session.showNotice(texts.done[how])
     onDone()
   }
   const { body, node, to } = caught.fact

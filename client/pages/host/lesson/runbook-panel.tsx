@@ -85,7 +85,7 @@ export function Runbook({
       </h2>
       {entry !== null && (
         <p class="quiet">
-          {entry.say} {done !== null && <b>{describeCause(done)}</b>}
+          {entry.cue} {done !== null && <b>{describeCause(done)}</b>}
         </p>
       )}
       {entry?.ask !== undefined && <p class="runbook-ask">{entry.ask}</p>}
@@ -100,7 +100,7 @@ export function Runbook({
       </Button>
       {next !== null && (
         <p class="runbook-next quiet">
-          {texts.next(firstSentence(next.entry.say))} {coming !== null && describeCause(coming)}
+          {texts.next(firstSentence(next.entry.cue))} {coming !== null && describeCause(coming)}
         </p>
       )}
     </div>
@@ -129,7 +129,7 @@ export function RunbookList({ session }: { session: Session }) {
                 <time class="mono">{clockText(entry.atMs, 'm:ss')}</time>
                 <div>
                   <p>
-                    {entry.say}{' '}
+                    {entry.cue}{' '}
                     {by !== null && <b>{by.atMs === entry.atMs ? texts.already.itself : describeCause(by)}</b>}
                   </p>
                   {entry.ask !== undefined && <p class="quiet">{entry.ask}</p>}

@@ -71,7 +71,7 @@ export function Guide({ session, running }: Led) {
   const { plan, at } = running
   const cue = cueAt(plan, at)
   if (cue === undefined) return null
-  const { students, say } = currentGuidance(running)
+  const { students, talkingPoints } = currentGuidance(running)
   return (
     <dl class="session-guide">
       <div class="session-wall">
@@ -86,10 +86,10 @@ export function Guide({ session, running }: Led) {
           <dd>{students}</dd>
         </div>
       )}
-      {say !== '' && (
+      {talkingPoints !== '' && (
         <div class="session-say">
-          <dt>{cue.kind === 'card' ? texts.guide.afterCard : texts.guide.say}</dt>
-          <dd>{say}</dd>
+          <dt>{cue.kind === 'card' ? texts.guide.afterCard : texts.guide.talkingPoint}</dt>
+          <dd>{talkingPoints}</dd>
         </div>
       )}
     </dl>
@@ -100,14 +100,14 @@ export function Guide({ session, running }: Led) {
 export function RoundGuide({ session }: { session: Session }) {
   const running = session.running.value
   if (running === null) return null
-  const { say } = currentGuidance(running)
+  const { talkingPoints } = currentGuidance(running)
   const [next] = placesFrom(running, running.at, 1)
   const cue = next && cueAt(running.plan, next)
   return (
     <>
-      {say !== '' && (
+      {talkingPoints !== '' && (
         <p class="session-round-say">
-          <b>{texts.guide.say}:</b> {say}
+          <b>{texts.guide.talkingPoint}:</b> {talkingPoints}
         </p>
       )}
       {cue !== undefined && <p class="quiet">{texts.guide.afterRound(cueName(running.plan, cue))}</p>}

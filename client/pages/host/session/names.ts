@@ -58,18 +58,18 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
 }
 
 /** Returns what students do in a step and what to say: the instructor's own text, else the built-in text, else ''. */
-export function stepGuidance({ script, students, say }: SessionStep): { students: string; say: string } {
+export function stepGuidance({ script, students, say: talkingPoints }: SessionStep): { students: string; say: string } {
   const ready = Object.entries(texts.scripts).find(([id]) => id === script)?.[1]
-  return { students: students ?? ready?.[0] ?? '', say: say ?? ready?.[1] ?? '' }
+  return { students: students ?? ready?.[0] ?? '', say: talkingPoints ?? ready?.[1] ?? '' }
 }
 
 /** Returns the parts of the current step's guidance that apply at the current cue. */
-export function currentGuidance(running: RunningSession): { students: string; say: string } {
+export function currentGuidance(running: RunningSession): { students: string; talkingPoints: string } {
   const { plan, at } = running
   const step = plan.steps[at.step]
   const now = (line: 'students' | 'say'): string =>
     step !== undefined && holdsAt(step, line, at.cue, firstCue(running, at.step)) ? stepGuidance(step)[line] : ''
-  return { students: now('students'), say: now('say') }
+  return { students: now('students'), talkingPoints: now('say') }
 }
 
 /** Describes how these cues change when the session runs late. Returns '' if none does. */

@@ -66,7 +66,7 @@ function Steps({ session, lobby, running }: Led) {
   const { plan, at, shortened } = running
   const usedShare = 1 - stepLeftMs(running, session.serverMs()) / (Math.max(1, stepMinutes(running, at.step)) * 60_000)
   const go = (step: number): void => {
-    if (lobby.phase === 'round') session.say(texts.inRound)
+    if (lobby.phase === 'round') session.showNotice(texts.inRound)
     else void goTo(session, { step, cue: firstCue(running, step) })
   }
   return (

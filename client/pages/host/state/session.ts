@@ -26,7 +26,7 @@ const resyncEveryMs = 1_000
 /** Refresh interval of countdowns and tiles. */
 const tickMs = 500
 /** How long a notice stays on the page. */
-const sayMs = 6_000
+const NOTICE_MS = 6_000
 
 /** The instructor page's connection to one class, and the state received through it. */
 export interface Session {
@@ -60,9 +60,9 @@ export interface Session {
   /** Increments twice a second. */
   readonly tick: ReadonlySignal<number>
   /** The current notice, such as why a command was refused. Cleared after a few seconds. */
-  readonly said: ReadonlySignal<string | null>
+  readonly notice: ReadonlySignal<string | null>
   /** Shows a notice for a few seconds. */
-  say(text: string): void
+  showNotice(text: string): void
   /** Sends a command and resolves to whether it was accepted. A refusal is shown as a notice. */
   command(command: InstructorCommand): Promise<boolean>
   mission(): Mission | null
@@ -76,7 +76,7 @@ export function openSession(code: string, secret: string): Session {
   const plan = signal<ChaosPlan | null>(null)
   const selected = signal(0)
   const tick = signal(0)
-  const said = signal<string | null>(null)
+  const notice = signal<string | null>(null)
   const question = signal<AskedQuestion | null>(null)
   const sittings = signal<ToClient['sittings']>({ before: null, after: null })
   const links = signal<ToClient['hostWelcome']['links']>(null)
@@ -88,7 +88,7 @@ export function openSession(code: string, secret: string): Session {
   /** The server's clock minus this computer's. */
   let aheadMs = 0
   let resyncedAtMs = -Infinity
-  let saying: ReturnType<typeof setTimeout> | undefined
+  let noticeTimer: ReturnType<typeof setTimeout> | undefined
 
   const resync = (): void => {
     if (performance.now() - resyncedAtMs < resyncEveryMs) return
@@ -139,7 +139,7 @@ export function openSession(code: string, secret: string): Session {
     hosts: message => {
       instructorCount.value = message.pages
     },
-    notice: message => say(translateServerText(message.text)),
+    notice: message => showNotice(translateServerText(message.text)),
   }
   // Server messages are queued while the round's mission is loading.
   const link = connectAsInstructor(
@@ -168,12 +168,12 @@ export function openSession(code: string, secret: string): Session {
     return lobby !== null && lobby.phase === 'round' && !lobby.paused ? lobby.speed : 0
   }
 
-  function say(text: string): void {
-    said.value = text
-    clearTimeout(saying)
-    saying = setTimeout(() => {
-      said.value = null
-    }, sayMs)
+  function showNotice(text: string): void {
+    notice.value = text
+    clearTimeout(noticeTimer)
+    noticeTimer = setTimeout(() => {
+      notice.value = null
+    }, NOTICE_MS)
   }
 
   const stop = effect(() => {
@@ -192,7 +192,7 @@ export function openSession(code: string, secret: string): Session {
     links,
     instructorCount,
     idle,
-    say,
+    showNotice,
     alike,
     sheet,
     running,
@@ -202,17 +202,17 @@ export function openSession(code: string, secret: string): Session {
     plan,
     selected,
     tick,
-    said,
+    notice,
     mission,
     async command(command) {
       const reason = await link.command(command)
-      if (reason !== null) say(formatRefusal(reason))
+      if (reason !== null) showNotice(formatRefusal(reason))
       return reason === null
     },
     close() {
       stop()
       clearInterval(ticking)
-      clearTimeout(saying)
+      clearTimeout(noticeTimer)
       shown.value?.close()
       link.close()
     },

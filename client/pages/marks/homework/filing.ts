@@ -49,8 +49,8 @@ export type Filed =
 export function* parcelSteps(code: string, tasks: readonly Task[]): Generator<unknown, Parcel | Filed, void> {
   const checked = yield* checkSteps(code, tasks)
   if (!checked.ok) {
-    const said = cleanName(checked.name ?? '')
-    return { is: 'refused', refusal: checked.refusal, name: said.ok ? said.name : null }
+    const claimedName = cleanName(checked.name ?? '')
+    return { is: 'refused', refusal: checked.refusal, name: claimedName.ok ? claimedName.name : null }
   }
   const { task, solution, outcome } = checked
   const named = cleanName(solution.name)

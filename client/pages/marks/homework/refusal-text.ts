@@ -3,28 +3,28 @@ import type { CodeRefusal } from '#shared/lesson/homework/check.ts'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 
-const say = texts.refusals
+const t = texts.refusals
 
 /** Returns a sentence that tells the instructor why a code was rejected. */
 export function refusalText(refusal: CodeRefusal): string {
   switch (refusal.code) {
     case 'cut-off':
-      return say.cutOff[refusal.at]
+      return t.cutOff[refusal.at]
     case 'impossible': {
       const why = refusal.why?.code ?? 'over'
       const reason =
         why === 'over' || why === 'crashed' || why === 'letter-gone' || why === 'request-gone' ? why : 'value'
-      return `${say.impossible(refusal.move, clockText(refusal.atMs, 'm:ss'))} ${say.why[reason]}`
+      return `${t.impossible(refusal.move, clockText(refusal.atMs, 'm:ss'))} ${t.why[reason]}`
     }
     case 'does-not-follow':
-      return refusal.claimed === refusal.earned ? say.otherRound : say.otherResult(refusal.claimed, refusal.earned)
+      return refusal.claimed === refusal.earned ? t.otherRound : t.otherResult(refusal.claimed, refusal.earned)
     case 'changed':
     case 'too-long':
     case 'other-exercise':
     case 'other-version':
     case 'unreadable':
     case 'runaway':
-      return say[refusal.code]
+      return t[refusal.code]
     default:
       return unreachable(refusal)
   }

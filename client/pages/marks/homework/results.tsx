@@ -137,7 +137,7 @@ function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResu
           text={
             lateness.is === 'late'
               ? texts.late(Math.ceil(lateness.byMs / HOUR_MS))
-              : texts.saidInTime(momentText(madeAtMs))
+              : texts.reportedTime(momentText(madeAtMs))
           }
         />
       )}

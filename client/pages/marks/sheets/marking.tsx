@@ -37,7 +37,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
   const [opened, setOpened] = useState(() => pieceInAddress(pieces) ?? nextWaiting(pieces, null) ?? pieces[0] ?? null)
   const [trail, setTrail] = useState<readonly string[]>([])
   const [lines, setLines] = useState<ReadonlyMap<string, string>>(new Map())
-  const [said, setSaid] = useState('')
+  const [statusText, setStatusText] = useState('')
   const at = pieces.findIndex(({ student }) => student === opened?.student)
   const piece = pieces[at]
   const next = nextWaiting(pieces, opened?.student ?? null)
@@ -66,7 +66,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
   const keep = (level: MarkLevel | null): void => {
     if (piece === undefined || !isCurrent) return
     give(piece, { of: sheet.n, level, line: line.trim() })
-    setSaid(texts.justNow(nameOf(piece), level === null ? texts.unmarked : texts.levels[level]))
+    setStatusText(texts.justNow(nameOf(piece), level === null ? texts.unmarked : texts.levels[level]))
   }
   const mark = (level: MarkLevel): void => {
     if (!isCurrent) return
@@ -145,7 +145,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
           onTakeBack={() => keep(null)}
         />
         <p role="status" class="marking-said">
-          {said} {next === null && isMarked && <b>{texts.allMarked}</b>}
+          {statusText} {next === null && isMarked && <b>{texts.allMarked}</b>}
         </p>
         {sheet?.read.ok === true && (
           <>

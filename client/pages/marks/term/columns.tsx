@@ -29,8 +29,8 @@ export type Measure = (typeof MEASURES)[number]
 
 const quiet = (text: string) => <span class="term-none">{text}</span>
 /** Renders a symbol with an accessible label. */
-const sign = (shown: string, said: string) => (
-  <span class="term-none" role="img" aria-label={said} title={said}>
+const sign = (shown: string, label: string) => (
+  <span class="term-none" role="img" aria-label={label} title={label}>
     {shown}
   </span>
 )

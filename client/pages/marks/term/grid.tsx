@@ -48,7 +48,7 @@ interface GridProps {
 export function Grid({ columns, rows, sorting }: GridProps) {
   const heading = ({ key, title, about }: Pick<Column, 'key' | 'title' | 'about'>, classes?: string) => {
     const order = sorting?.order.key === key ? sorting.order : null
-    const said = (
+    const content = (
       <>
         <b>
           {title}
@@ -65,14 +65,14 @@ export function Grid({ columns, rows, sorting }: GridProps) {
         aria-sort={order === null ? undefined : order.descending ? 'descending' : 'ascending'}
       >
         {sorting === undefined ? (
-          said
+          content
         ) : (
           <button
             type="button"
             tabIndex={key === BY_NAME ? 0 : -1}
             onClick={() => sorting.onOrder({ key, descending: order === null ? key !== BY_NAME : !order.descending })}
           >
-            {said}
+            {content}
           </button>
         )}
       </th>

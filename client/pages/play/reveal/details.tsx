@@ -19,12 +19,12 @@ export function Details({
   onReplay: (hash: string) => void
 }) {
   const doubtful = moments.filter(isDoubtful)
-  const say = texts.bets
+  const t = texts.bets
   return (
     <>
       {bets.length > 0 && (
         <section class="settled-bets">
-          <h2>{say.title}</h2>
+          <h2>{t.title}</h2>
           <ul>
             {bets.map(({ askedMs, question, answer, outcome }, at) => (
               <li key={at}>
@@ -33,8 +33,8 @@ export function Details({
                   <time class="mono">{clockText(askedMs, 'm:ss')}</time> {question}{' '}
                   <b>
                     {outcome === null
-                      ? say.open
-                      : `${outcome.isWon ? say.right(answer) : say.wrong(answer, outcome.right)} ${outcome.was}`}
+                      ? t.open
+                      : `${outcome.isWon ? t.right(answer) : t.wrong(answer, outcome.right)} ${outcome.was}`}
                   </b>
                 </span>
               </li>

@@ -97,7 +97,7 @@ export function FogLifts({ mission, recording, debrief, par, metrics, before, on
   const moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(debrief, par)])), [own, par])
   const recordings = useMemo(() => [recording], [recording])
   const position = positionOf(mission, recording.header.settings.position)
-  const say = texts.keys
+  const t = texts.keys
   const doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful)
   const forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0)
   // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
@@ -105,17 +105,17 @@ export function FogLifts({ mission, recording, debrief, par, metrics, before, on
   const broken = useSteps(() => (isCounted ? brokenFutures(mission, recording, forkMs) : null), [debrief, isCounted])
   const settled = debrief.bets.flatMap(({ outcome }) => outcome ?? [])
   const ways = [
-    { label: say.again, note: say.beat(debrief.earned.total), go: onAgain },
-    { label: say.above, note: say.whole, go: () => onReplay('#above') },
+    { label: t.again, note: t.beat(debrief.earned.total), go: onAgain },
+    { label: t.above, note: t.whole, go: () => onReplay('#above') },
     {
-      label: say.whatIf(clockText(forkMs, 'm:ss')),
+      label: t.whatIf(clockText(forkMs, 'm:ss')),
       // Bots play the futures. If they avoid every violation, a count of 0 would seem to contradict the one that just
       // happened.
-      note: broken === null || broken === 0 ? say.change : say.futures(broken, FUTURES),
+      note: broken === null || broken === 0 ? t.change : t.futures(broken, FUTURES),
       go: () => onReplay(`#what-if=${forkMs}`),
     },
     {
-      label: say.more,
+      label: t.more,
       note: settled.length === 0 ? null : texts.bets.won(settled.filter(({ isWon }) => isWon).length, settled.length),
       go: () => {
         below.current?.focus()

@@ -28,7 +28,7 @@ export function Result({
   before: number | undefined
   metrics: MetricsUpdate['values'] | null
 }) {
-  const say = texts.number
+  const t = texts.number
   const paid = mission.metrics[mission.pay.metric ?? '']
   const ownCost = moments
     .filter(one => one.kind !== 'breach' || mission.pay.payer?.(one.violation) === node)
@@ -36,7 +36,7 @@ export function Result({
   const missed = Object.entries(mission.metrics).flatMap(([id, metric]) =>
     meets(metric, metrics?.[id] ?? null) === false
       ? [
-          say.missedBy(
+          t.missedBy(
             metric.title,
             formatMetric({ unit: metric.unit, value: metrics?.[id] ?? null }, ''),
             objectiveText(metric) ?? '',
@@ -47,14 +47,14 @@ export function Result({
   return (
     <div class="result">
       <p class="result-par" aria-live="polite">
-        <b>{par === null ? say.reckoning : say.par(par.total)}</b> {before !== undefined && <b>{say.before(before)}</b>}
+        <b>{par === null ? t.reckoning : t.par(par.total)}</b> {before !== undefined && <b>{t.before(before)}</b>}
       </p>
       <strong class={String(total).length > 3 ? 'is-long' : undefined}>{total}</strong>
       <p>
-        {paid === undefined ? say.served(right) : say.metric(paid.title, right)}{' '}
-        {wrong * wrongCosts > 0 && `${say.wrong(wrong, wrongCosts)} ${say.own(ownCost / wrongCosts)}`}{' '}
-        {degraded > 0 && common.degraded(degraded)} {forfeited > 0 && say.forfeited(forfeited)} {say.parIs}{' '}
-        {missed.length > 0 && <b>{say.missed(missed)}</b>}
+        {paid === undefined ? t.served(right) : t.metric(paid.title, right)}{' '}
+        {wrong * wrongCosts > 0 && `${t.wrong(wrong, wrongCosts)} ${t.own(ownCost / wrongCosts)}`}{' '}
+        {degraded > 0 && common.degraded(degraded)} {forfeited > 0 && t.forfeited(forfeited)} {t.parIs}{' '}
+        {missed.length > 0 && <b>{t.missed(missed)}</b>}
       </p>
     </div>
   )

@@ -50,7 +50,7 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
       if (question === null || guessed === '') return
       const place = question.asks === 'kept' ? texts.onDisk : texts.inMemory
       const was = texts.youWereSure[how]
-      game.student.say(
+      game.student.notify(
         guessed === question.answer
           ? texts.predictionRight(question.answer, place, was)
           : texts.predictionWrong(question.answer, place, was),

@@ -44,13 +44,13 @@ export function glossedParts(text: string, glossary: Glossary): Part[] {
 export function Glossed({ text, glossary }: { text: string; glossary: Glossary }) {
   return (
     <>
-      {glossedParts(text, glossary).map(({ text: said, term, meaning }, index) => (
+      {glossedParts(text, glossary).map(({ text: segmentText, term, meaning }, index) => (
         <Fragment key={index}>
           {meaning === null ? (
-            said
+            segmentText
           ) : (
             <span class="term" data-term={term} data-meaning={meaning}>
-              {said}
+              {segmentText}
             </span>
           )}
         </Fragment>

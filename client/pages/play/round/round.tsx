@@ -96,18 +96,18 @@ function hearKey(event: KeyboardEvent, game: Game, desk: Desk, openRules: () => 
 }
 
 /** Shows a notice for long enough to read it. */
-function SaidLine({ game }: { game: Game }) {
-  const said = game.student.said.value
+function Toast({ game }: { game: Game }) {
+  const notice = game.student.notice.value
   const [gone, setGone] = useState<number | null>(null)
   useEffect(() => {
-    if (said === null) return
-    const timer = setTimeout(() => setGone(said.key), 2_500 + said.text.length * 60)
+    if (notice === null) return
+    const timer = setTimeout(() => setGone(notice.key), 2_500 + notice.text.length * 60)
     return () => clearTimeout(timer)
-  }, [said])
-  const shown = said !== null && said.key !== gone
+  }, [notice])
+  const shown = notice !== null && notice.key !== gone
   return (
-    <p class={shown ? `said said-${said.kind}` : 'said'} role="status">
-      {shown && said.text}
+    <p class={shown ? `said said-${notice.kind}` : 'said'} role="status">
+      {shown && notice.text}
     </p>
   )
 }
@@ -250,7 +250,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
               />
             )}
             {crashed ? <Crashed game={game} speed={lobby.paused ? 0 : lobby.speed} /> : <OwnClock game={game} />}
-            <SaidLine game={game} />
+            <Toast game={game} />
             <ToldLine game={game} />
             {watched !== true && <StandIn game={game} />}
             <QuestionSheet game={game} />

@@ -15,7 +15,7 @@ export interface MomentsProps {
   /** Called only once, because it seeks through the round. */
   foreseen: () => readonly Foreseen[]
   nowMs: SimMs
-  said: string
+  errorText: string
   onToggle: () => void
   onNote: (mark: Bookmark, text: string) => void
   onDelete: (mark: Bookmark) => void
@@ -29,7 +29,7 @@ export function Moments({
   asked,
   foreseen,
   nowMs,
-  said,
+  errorText,
   onToggle,
   onNote,
   onDelete,
@@ -76,7 +76,7 @@ export function Moments({
         <Button icon="flag" onClick={onToggle}>
           {texts.toggle(clockText(nowMs))}
         </Button>
-        <p role="status">{said}</p>
+        <p role="status">{errorText}</p>
       </section>
       <section class="moments" aria-label={texts.asked}>
         <h3>{texts.asked}</h3>

@@ -59,7 +59,7 @@ function Links({ id }: { id: string }) {
   const [names, setNames] = useState<'with' | 'without'>('without')
   const [days, setDays] = useState<(typeof daysOffered)[number]>(7)
   const [links, setLinks] = useState<readonly RecordingShare[]>([])
-  const [said, setSaid] = useState('')
+  const [statusText, setStatusText] = useState('')
   const [refused, setRefused] = useState('')
   const status = useRef<HTMLParagraphElement>(null)
   useEffect(() => {
@@ -70,7 +70,7 @@ function Links({ id }: { id: string }) {
     })
   }, [id])
   const tell = (done: { ok: true } | { ok: false; reason: string }, successText: string): void => {
-    setSaid(done.ok ? successText : '')
+    setStatusText(done.ok ? successText : '')
     setRefused(done.ok ? '' : done.reason)
   }
   const make = async (): Promise<void> => {
@@ -120,7 +120,7 @@ function Links({ id }: { id: string }) {
         </Button>
       </div>
       <p role="status" tabIndex={-1} ref={status}>
-        {said}
+        {statusText}
       </p>
       <p role="alert">{refused}</p>
       <ul class="share-links">

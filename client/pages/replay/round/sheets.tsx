@@ -55,7 +55,7 @@ export function Sheets({ page, open, id, about, text, name, onClose }: SheetsPro
           asked={moments.asked}
           foreseen={() => foreseenIn(round)}
           nowMs={cursor.nowMs}
-          said={moments.said}
+          errorText={moments.errorText}
           onToggle={() => moments.toggle(Math.round(cursor.nowMs))}
           onNote={moments.note}
           onDelete={moments.remove}

@@ -21,7 +21,7 @@ const texts = all.moments
 export interface MomentsHeld {
   bookmarks: readonly Bookmark[]
   asked: readonly Asked[]
-  said: string
+  errorText: string
   toggle(ms: SimMs): void
   note(mark: Bookmark, text: string): void
   remove(mark: Bookmark): void
@@ -42,17 +42,17 @@ export function useMoments({ replayed }: Round): MomentsHeld {
   const recorded = useMemo(() => recordedBookmarks(recording), [recording])
   const asked = useMemo(() => askedIn(recording), [recording])
   const [own, setOwn] = useState<readonly Bookmark[]>(() => keptBookmarks(digest, storage))
-  const [said, setSaid] = useState('')
+  const [errorText, setErrorText] = useState('')
   const keep = (marks: readonly Bookmark[] | null): void => {
-    if (marks === null) return setSaid(texts.full)
+    if (marks === null) return setErrorText(texts.full)
     setOwn(marks)
-    setSaid(keepBookmarks(digest, marks, storage) ? '' : texts.notKept)
+    setErrorText(keepBookmarks(digest, marks, storage) ? '' : texts.notKept)
   }
   const bookmarks = useMemo(() => allBookmarks(recorded, own), [recorded, own])
   return {
     bookmarks,
     asked,
-    said,
+    errorText,
     toggle: ms => keep(toggledBookmark(own, ms)),
     note: (mark, text) => keep(notedBookmark(own, mark, text)),
     remove: mark => keep(own.filter(one => one !== mark)),

@@ -20,14 +20,14 @@ export interface CompareProps {
 
 /** Chooses a round to compare with: another cluster of the same class, or a local file. */
 export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
-  const [said, setSaid] = useState('')
+  const [statusText, setStatusText] = useState('')
   const running = useRef(new AbortController())
   useEffect(() => () => running.current.abort(), [])
   const take = (loading: Loading): void => {
-    if (loading.state !== 'ready') return setSaid(loading.state === 'idle' ? '' : loading.statusText)
+    if (loading.state !== 'ready') return setStatusText(loading.state === 'idle' ? '' : loading.statusText)
     const found = compared(round, loading.round)
     if (found.ok) onBeside(found.beside)
-    else setSaid(found.error)
+    else setStatusText(found.error)
   }
   const load = (begin: (tell: (now: Loading) => void, signal: AbortSignal) => Promise<void>): void => {
     running.current.abort()
@@ -55,7 +55,7 @@ export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
         kind="button"
         onFile={file => load((tell, signal) => loadFile(file, tell, signal))}
       />
-      <p role="status">{said}</p>
+      <p role="status">{statusText}</p>
     </Sheet>
   )
 }

@@ -3,7 +3,7 @@ import { isObject } from '../../json.ts'
 import { ednText, jsonEdn, keywordOf, untagged } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
 import { readEdn } from '../edn.ts'
-import { said } from '../fit.ts'
+import { quoteValue } from '../fit.ts'
 import type { Note } from '../fit.ts'
 import type { Notation } from '../init.ts'
 import { digitsOf } from '../json-text.ts'
@@ -71,7 +71,7 @@ export function entriesOfJson({ value, more, placeOf }: JsonText): Entries | nul
   if (!isJepsenJson(all[0])) return null
   const entries = all.map((one): Entry => {
     const at = placeOf(one) ?? placeOf(value) ?? 0
-    if (!isObject(one)) throw new Unreadable(`expected an operation, an object; found ${said(one)}`, at)
+    if (!isObject(one)) throw new Unreadable(`expected an operation, an object; found ${quoteValue(one)}`, at)
     return { fields: new Map(Object.entries(one).map(([name, field]) => [name, fieldOfJson(name, field, at)])), at }
   })
   return { entries, notation: 'json', notes: [] }

@@ -30,6 +30,6 @@ const pictures: Pictures<Deck> = {
 /** Returns the shapes of a card's picture in drawing order, with the labels of `deck`. */
 export function pictureOf(id: CardId, deck: Deck): CardMark[] {
   // The picture and the labels belong to the same card, which the compiler cannot infer from a union of ids.
-  const draw = pictures[id] as (say: Deck[CardId]['labels']) => CardMark[]
+  const draw = pictures[id] as (labels: Deck[CardId]['labels']) => CardMark[]
   return draw(deck[id].labels)
 }

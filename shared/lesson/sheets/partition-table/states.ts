@@ -115,8 +115,8 @@ class Watch {
     return areApart || one.first.version[0] === other.first.version[0]
   }
 
-  private replied({ request, node, reply: said }: FactOf<'replied'>): void {
-    const reply = said as Reply
+  private replied({ request, node, reply: rawReply }: FactOf<'replied'>): void {
+    const reply = rawReply as Reply
     const [write, owed] = [this.writes.get(request), this.owed.get(request)]
     if (reply.kind === 'failed') this.unserved(request, true)
     else if (reply.kind === 'stored' && write?.isWaiting === true) this.promise(write, reply.version)

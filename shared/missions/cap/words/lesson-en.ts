@@ -16,27 +16,27 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'CAP asks its question only during a partition. With a whole network, “sure” costs only a short wait.',
+      cue: 'CAP asks its question only during a partition. With a whole network, “sure” costs only a short wait.',
       ask: 'No link is broken. What does CAP make this bank give up?',
       answers: ['Nothing', 'Some answers', 'Being sure', 'One of three, as we choose'],
     },
     {
       atMs: 12_000,
-      say: 'Cut the cluster in halves. The bank degrades: it pays less, and marks its balances. The chat goes on.',
+      cue: 'Cut the cluster in halves. The bank degrades: it pays less, and marks its balances. The chat goes on.',
       does: 'partition',
       ask: 'You are cut off. Which request can you not serve, whatever you hold?',
       answers: ['A deposit', 'A small withdrawal', 'A sure balance', 'A post'],
     },
     {
       atMs: 85_000,
-      say: 'The cut has healed, and the nodes reconcile. Each list has one writer, so the longer copy is right.',
+      cue: 'The cut has healed, and the nodes reconcile. Each list has one writer, so the longer copy is right.',
       ask: 'Both sides paid and took posts. Whose work is thrown away?',
       answers: ['That of the smaller side', 'The older work', 'Nobody’s'],
     },
-    { atMs: 145_000, say: 'Cut one node off. It has no majority, and still pays from its part.', does: 'partition' },
+    { atMs: 145_000, cue: 'Cut one node off. It has no majority, and still pays from its part.', does: 'partition' },
     {
       atMs: 220_000,
-      say: 'Halves again. Then change the prices and play once more: with refusals at 5 and mistakes at 2, it pays to pay everybody.',
+      cue: 'Halves again. Then change the prices and play once more: with refusals at 5 and mistakes at 2, it pays to pay everybody.',
       does: 'partition',
       ask: 'A cash machine is cut off from its bank. A customer wants 20. What should it do?',
       answers: ['Always refuse', 'Always pay', 'Pay up to a limit'],

@@ -16,27 +16,27 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'CAP solo plantea su pregunta durante una partición. Con la red entera, «seguro» cuesta solo una espera corta.',
+      cue: 'CAP solo plantea su pregunta durante una partición. Con la red entera, «seguro» cuesta solo una espera corta.',
       ask: 'Ningún enlace falla. ¿A qué obliga CAP a renunciar a este banco?',
       answers: ['A nada', 'A algunas respuestas', 'A estar seguro', 'A una de tres, a elegir'],
     },
     {
       atMs: 12_000,
-      say: 'Parte el grupo en dos. El banco se degrada: paga menos y marca sus saldos. El chat sigue.',
+      cue: 'Parte el grupo en dos. El banco se degrada: paga menos y marca sus saldos. El chat sigue.',
       does: 'partition',
       ask: 'Estás aislado. ¿Qué petición no puedes atender, tengas lo que tengas?',
       answers: ['Un ingreso', 'Una retirada pequeña', 'Un saldo seguro', 'Un mensaje del chat'],
     },
     {
       atMs: 85_000,
-      say: 'El corte terminó y los nodos se reconcilian. Cada lista tiene un solo autor: vale la copia más larga.',
+      cue: 'El corte terminó y los nodos se reconcilian. Cada lista tiene un solo autor: vale la copia más larga.',
       ask: 'Ambos lados pagaron y aceptaron mensajes. ¿Qué trabajo se descarta?',
       answers: ['El del lado menor', 'El más antiguo', 'Ninguno'],
     },
-    { atMs: 145_000, say: 'Aísla un nodo. No tiene mayoría, y aun así paga de su parte.', does: 'partition' },
+    { atMs: 145_000, cue: 'Aísla un nodo. No tiene mayoría, y aun así paga de su parte.', does: 'partition' },
     {
       atMs: 220_000,
-      say: 'Otra vez dos mitades. Luego cambia los precios y repite: con el rechazo a 5 y el error a 2, compensa pagar a todos.',
+      cue: 'Otra vez dos mitades. Luego cambia los precios y repite: con el rechazo a 5 y el error a 2, compensa pagar a todos.',
       does: 'partition',
       ask: 'Un cajero pierde la conexión con su banco. Un cliente quiere 20. ¿Qué debería hacer?',
       answers: ['Rechazar siempre', 'Pagar siempre', 'Pagar hasta un límite'],

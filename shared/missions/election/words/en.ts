@@ -33,34 +33,34 @@ const lesson: Lesson = {
     ],
   },
   runbook: [
-    { atMs: 0, say: 'Nobody leads yet. The first node whose timeout runs out starts an election.' },
+    { atMs: 0, cue: 'Nobody leads yet. The first node whose timeout runs out starts an election.' },
     {
       atMs: 40_000,
-      say: 'Cut the leader off, with a minority.',
+      cue: 'Cut the leader off, with a minority.',
       does: 'partition',
       ask: 'The leader hears no majority any more. What tells it to stop stamping?',
       answers: ['Nothing does', 'Its lease runs out', 'A customer tells it', 'It hears a higher term'],
     },
     {
       atMs: 80_000,
-      say: 'Heal the cut, and let the old leader hear the new term.',
+      cue: 'Heal the cut, and let the old leader hear the new term.',
       ask: 'Which message told it first?',
       answers: ['A heartbeat', 'A request for a vote', 'A vote', 'An acknowledgement'],
     },
-    { atMs: 100_000, say: 'Crash the leader. What does it still know when it is back?', does: 'crash' },
+    { atMs: 100_000, cue: 'Crash the leader. What does it still know when it is back?', does: 'crash' },
     {
       atMs: 146_000,
-      say: 'Pause the leader for 30 seconds.',
+      cue: 'Pause the leader for 30 seconds.',
       does: 'pause',
       ask: 'It will wake up sure that it leads. What stops it from stamping?',
       answers: ['Nothing', 'Its lease on its own clock', 'The other nodes', 'The customer'],
     },
     {
       atMs: 195_000,
-      say: 'Cut the leader off alone. Who notices first: the leader, or the others?',
+      cue: 'Cut the leader off alone. Who notices first: the leader, or the others?',
       does: 'partition',
     },
-    { atMs: 230_000, say: 'Heal everything, and count how long they need to agree.' },
+    { atMs: 230_000, cue: 'Heal everything, and count how long they need to agree.' },
   ],
   questions: [
     {

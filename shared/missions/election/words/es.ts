@@ -24,30 +24,30 @@ export const spanish: ElectionWords = {
       ],
     },
     runbook: [
-      { atMs: 0, say: 'Aún no manda nadie. Quien espera lo bastante se presenta.' },
+      { atMs: 0, cue: 'Aún no manda nadie. Quien espera lo bastante se presenta.' },
       {
         atMs: 40_000,
-        say: 'Separa al líder, con una minoría.',
+        cue: 'Separa al líder, con una minoría.',
         does: 'partition',
         ask: 'El líder ya no oye a una mayoría. ¿Qué le dice que deje de sellar?',
         answers: ['Nada', 'Se acaba su permiso', 'Se lo dice un cliente', 'Oye un mandato mayor'],
       },
       {
         atMs: 80_000,
-        say: 'Cura el corte y deja que el viejo líder oiga el mandato nuevo.',
+        cue: 'Cura el corte y deja que el viejo líder oiga el mandato nuevo.',
         ask: '¿Qué mensaje se lo dijo primero?',
         answers: ['Un latido', 'Una petición de voto', 'Un voto', 'Un acuse'],
       },
-      { atMs: 100_000, say: 'Tira al líder. ¿Qué sabe todavía cuando vuelve?', does: 'crash' },
+      { atMs: 100_000, cue: 'Tira al líder. ¿Qué sabe todavía cuando vuelve?', does: 'crash' },
       {
         atMs: 146_000,
-        say: 'Pausa al líder 30 segundos.',
+        cue: 'Pausa al líder 30 segundos.',
         does: 'pause',
         ask: 'Se despertará seguro de que manda. ¿Qué le impide sellar?',
         answers: ['Nada', 'Su permiso, en su propio reloj', 'Los demás nodos', 'El cliente'],
       },
-      { atMs: 195_000, say: 'Aísla al líder a solas. ¿Quién lo nota antes: el líder o los demás?', does: 'partition' },
-      { atMs: 230_000, say: 'Cúralo todo, y cuenta cuánto tardan en ponerse de acuerdo.' },
+      { atMs: 195_000, cue: 'Aísla al líder a solas. ¿Quién lo nota antes: el líder o los demás?', does: 'partition' },
+      { atMs: 230_000, cue: 'Cúralo todo, y cuenta cuánto tardan en ponerse de acuerdo.' },
     ],
     questions: [
       {

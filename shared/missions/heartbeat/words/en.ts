@@ -42,30 +42,30 @@ const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'All beat, with uneven gaps. With the plan of the mission, a node falls silent every half minute.',
+      cue: 'All beat, with uneven gaps. With the plan of the mission, a node falls silent every half minute.',
       ask: 'How long after the last heartbeat would you give up on a peer?',
       answers: ['6 s', '12 s', '20 s', 'Never'],
     },
     {
       atMs: 66_000,
-      say: 'Crash one node for half a minute.',
+      cue: 'Crash one node for half a minute.',
       does: 'crash',
       ask: 'What does a crashed node look like from where you are?',
       answers: ['It says so', 'Like a slow node', 'Like a cut link', 'Slow or cut off: no difference'],
     },
     {
       atMs: 126_000,
-      say: 'Pause one node for 30 seconds. A real process may wake, look at its timers first, and suspect everybody.',
+      cue: 'Pause one node for 30 seconds. A real process may wake, look at its timers first, and suspect everybody.',
       does: 'pause',
       ask: 'Our node wakes, and looks at its letters before its timers. Whom does it suspect?',
       answers: ['Nobody who beats', 'Everybody', 'Only who crashed', 'It cannot know'],
     },
     {
       atMs: 201_000,
-      say: 'Make one link one way only. Two nodes now disagree about each other, and both are right by what they heard.',
+      cue: 'Make one link one way only. Two nodes now disagree about each other, and both are right by what they heard.',
       does: 'one-way',
     },
-    { atMs: 282_000, say: 'Heal everything, and count how long they need to trust each other again.' },
+    { atMs: 282_000, cue: 'Heal everything, and count how long they need to trust each other again.' },
   ],
   questions: [
     {

@@ -35,30 +35,30 @@ export const spanish: HeartbeatWords = {
     runbook: [
       {
         atMs: 0,
-        say: 'Todos laten, con huecos desiguales. Con el plan de la misión, cada medio minuto calla un nodo.',
+        cue: 'Todos laten, con huecos desiguales. Con el plan de la misión, cada medio minuto calla un nodo.',
         ask: '¿Cuánto después del último latido darías por perdido a un compañero?',
         answers: ['6 segundos', '12 segundos', '20 segundos', 'Nunca'],
       },
       {
         atMs: 66_000,
-        say: 'Tira un nodo medio minuto.',
+        cue: 'Tira un nodo medio minuto.',
         does: 'crash',
         ask: '¿Cómo se ve un nodo caído desde donde estás?',
         answers: ['Lo dice él', 'Como uno lento', 'Como un enlace cortado', 'Lento o cortado: igual'],
       },
       {
         atMs: 126_000,
-        say: 'Pausa un nodo 30 segundos. Un proceso real puede despertar, mirar antes sus relojes y sospechar de todos.',
+        cue: 'Pausa un nodo 30 segundos. Un proceso real puede despertar, mirar antes sus relojes y sospechar de todos.',
         does: 'pause',
         ask: 'Nuestro nodo despierta, y mira sus cartas antes que sus relojes. ¿De quién sospecha?',
         answers: ['De nadie que lata', 'De todos', 'Solo de quien cayó', 'No puede saberlo'],
       },
       {
         atMs: 201_000,
-        say: 'Deja un enlace en un solo sentido. Ahora dos nodos discrepan uno del otro, y ambos aciertan por lo que oyeron.',
+        cue: 'Deja un enlace en un solo sentido. Ahora dos nodos discrepan uno del otro, y ambos aciertan por lo que oyeron.',
         does: 'one-way',
       },
-      { atMs: 282_000, say: 'Cúralo todo, y cuenta cuánto tardan en volver a fiarse.' },
+      { atMs: 282_000, cue: 'Cúralo todo, y cuenta cuánto tardan en volver a fiarse.' },
     ],
     questions: [
       {

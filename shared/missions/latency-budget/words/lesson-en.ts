@@ -21,22 +21,22 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Let them look before they touch anything. Most pages are quick. Point at the few on the right.',
+      cue: 'Let them look before they touch anything. Most pages are quick. Point at the few on the right.',
       ask: 'Each desk is closed an eighth of the time. How many pages meet a closed desk?',
       answers: ['One in 24', 'One in 8', 'About one in 3', 'Nearly all'],
     },
-    { atMs: 10_000, say: 'Make one node slow. Whose customers feel it?', does: 'slow-node' },
+    { atMs: 10_000, cue: 'Make one node slow. Whose customers feel it?', does: 'slow-node' },
     {
       atMs: 100_000,
-      say: 'Make a few messages very late. The p50 hardly moves. Let each cluster change one number at a time.',
+      cue: 'Make a few messages very late. The p50 hardly moves. Let each cluster change one number at a time.',
       does: 'latency',
       ask: 'When should you ask the other peer?',
       answers: ['At once', 'When the part is later than most', 'Just before the customer leaves', 'Never'],
     },
-    { atMs: 200_000, say: 'Lose a few messages. To whoever waits, lost and slow look the same.', does: 'loss' },
+    { atMs: 200_000, cue: 'Lose a few messages. To whoever waits, lost and slow look the same.', does: 'loss' },
     {
       atMs: 260_000,
-      say: 'Five nodes at L3, times in seconds. To ask early is good, until the extra asks fill the lines.',
+      cue: 'Five nodes at L3, times in seconds. To ask early is good, until the extra asks fill the lines.',
       table: { head: ['other after', 'line', 'p99', 'asks', 'pages a minute'], rows: TRADE },
     },
   ],

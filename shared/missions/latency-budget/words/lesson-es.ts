@@ -21,14 +21,14 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Que miren antes de tocar nada. Casi todas las páginas son rápidas. Señala las pocas de la derecha.',
+      cue: 'Que miren antes de tocar nada. Casi todas las páginas son rápidas. Señala las pocas de la derecha.',
       ask: 'Cada ventanilla cierra un octavo del tiempo. ¿Cuántas páginas dan con una cerrada?',
       answers: ['Una de 24', 'Una de 8', 'Cerca de una de 3', 'Casi todas'],
     },
-    { atMs: 10_000, say: 'Haz lento un nodo. ¿Los clientes de quién lo notan?', does: 'slow-node' },
+    { atMs: 10_000, cue: 'Haz lento un nodo. ¿Los clientes de quién lo notan?', does: 'slow-node' },
     {
       atMs: 100_000,
-      say: 'Retrasa mucho unos pocos mensajes. El p50 apenas se mueve. Que cada grupo cambie un número cada vez.',
+      cue: 'Retrasa mucho unos pocos mensajes. El p50 apenas se mueve. Que cada grupo cambie un número cada vez.',
       does: 'latency',
       ask: '¿Cuándo conviene pedir al otro compañero?',
       answers: [
@@ -38,10 +38,10 @@ export const lesson: Lesson = {
         'Nunca',
       ],
     },
-    { atMs: 200_000, say: 'Pierde unos pocos mensajes. Para quien espera, perdido y lento son iguales.', does: 'loss' },
+    { atMs: 200_000, cue: 'Pierde unos pocos mensajes. Para quien espera, perdido y lento son iguales.', does: 'loss' },
     {
       atMs: 260_000,
-      say: 'Cinco nodos en L3, tiempos en segundos. Pedir pronto es bueno, hasta que tantas peticiones llenan las filas.',
+      cue: 'Cinco nodos en L3, tiempos en segundos. Pedir pronto es bueno, hasta que tantas peticiones llenan las filas.',
       table: { head: ['al otro tras', 'fila', 'p99', 'peticiones', 'páginas por minuto'], rows: TRADE },
     },
   ],

@@ -61,24 +61,24 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Let the network copy the letters to the file. A copy changes nothing, if it comes in time.',
+      cue: 'Let the network copy the letters to the file. A copy changes nothing, if it comes in time.',
       does: 'duplicate',
     },
     {
       atMs: 1_000,
-      say: 'Make some letters to the file slow. They will come when the lock has moved on.',
+      cue: 'Make some letters to the file slow. They will come when the lock has moved on.',
       does: 'latency',
     },
     {
       atMs: 20_000,
-      say: 'Pause the holder while it works. Let the keeper of the lock say what it sees.',
+      cue: 'Pause the holder while it works. Let the keeper of the lock say what it sees.',
       does: 'pause',
       ask: 'The holder is silent. When may the lock go to the next worker?',
       answers: ['At once', 'When the lease is over', 'Only when the holder gives it back'],
     },
     {
       atMs: 100_000,
-      say: 'Delay all that the holder sends to the file. It writes in time, and its write comes too late.',
+      cue: 'Delay all that the holder sends to the file. It writes in time, and its write comes too late.',
       does: 'latency',
       ask: 'The holder looked at its clock, and wrote in time. Who can stop the late write?',
       answers: ['The holder', 'The lock', 'The file'],

@@ -64,24 +64,24 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Deja que la red copie las cartas al archivo. Una copia no cambia nada, si llega a tiempo.',
+      cue: 'Deja que la red copie las cartas al archivo. Una copia no cambia nada, si llega a tiempo.',
       does: 'duplicate',
     },
     {
       atMs: 1_000,
-      say: 'Haz lentas algunas cartas al archivo. Llegarán cuando el cerrojo ya sea de otro.',
+      cue: 'Haz lentas algunas cartas al archivo. Llegarán cuando el cerrojo ya sea de otro.',
       does: 'latency',
     },
     {
       atMs: 20_000,
-      say: 'Pausa a quien tiene el cerrojo mientras trabaja. Que quien guarda el cerrojo cuente qué ve.',
+      cue: 'Pausa a quien tiene el cerrojo mientras trabaja. Que quien guarda el cerrojo cuente qué ve.',
       does: 'pause',
       ask: 'Quien tiene el cerrojo calla. ¿Cuándo puede pasar al siguiente operario?',
       answers: ['Enseguida', 'Cuando acabe el permiso', 'Solo cuando lo devuelva'],
     },
     {
       atMs: 100_000,
-      say: 'Retrasa todo lo que envía al archivo quien tiene el cerrojo. Escribe a tiempo, y su escritura llega tarde.',
+      cue: 'Retrasa todo lo que envía al archivo quien tiene el cerrojo. Escribe a tiempo, y su escritura llega tarde.',
       does: 'latency',
       ask: 'Miró su reloj y escribió a tiempo. ¿Quién puede parar la escritura tardía?',
       answers: ['Quien la envió', 'El cerrojo', 'El archivo'],

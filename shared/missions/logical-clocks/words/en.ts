@@ -40,24 +40,24 @@ const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Watch the clocks on top: all differ. Ask whose time the book should use.',
+      cue: 'Watch the clocks on top: all differ. Ask whose time the book should use.',
       ask: 'Two nodes stamp at the same moment, and neither has heard of the other. Which came first?',
       answers: ['The lower node', 'The faster clock', 'Neither', 'It cannot be known'],
     },
     {
       atMs: 55_000,
-      say: 'Let messages get lost and overtake each other. Who holds something back, and for what?',
+      cue: 'Let messages get lost and overtake each other. Who holds something back, and for what?',
       does: 'loss',
     },
     {
       atMs: 135_000,
-      say: 'Cut the cluster in halves. Both sides go on: nobody needs the other to count.',
+      cue: 'Cut the cluster in halves. Both sides go on: nobody needs the other to count.',
       does: 'partition',
       ask: 'What will the two books look like after the cut heals?',
       answers: ['The same', 'Like the larger side', 'Like the later one', 'They stay apart'],
     },
-    { atMs: 185_000, say: 'Healed. Let them send what the others lack, and compare the books.' },
-    { atMs: 250_000, say: 'Ask for two operations with different clocks that are concurrent.' },
+    { atMs: 185_000, cue: 'Healed. Let them send what the others lack, and compare the books.' },
+    { atMs: 250_000, cue: 'Ask for two operations with different clocks that are concurrent.' },
   ],
   questions: [
     {

@@ -31,24 +31,24 @@ export const spanish: ClockWords = {
     runbook: [
       {
         atMs: 0,
-        say: 'Mirad los relojes de arriba: todos difieren. Pregunta de quién es la hora que debe usar el libro.',
+        cue: 'Mirad los relojes de arriba: todos difieren. Pregunta de quién es la hora que debe usar el libro.',
         ask: 'Dos nodos sellan en el mismo momento, y ninguno ha oído del otro. ¿Cuál fue antes?',
         answers: ['El nodo menor', 'El reloj adelantado', 'Ninguno', 'No se puede saber'],
       },
       {
         atMs: 55_000,
-        say: 'Haz que se pierdan mensajes y se adelanten unos a otros. ¿Quién retiene algo, y a qué espera?',
+        cue: 'Haz que se pierdan mensajes y se adelanten unos a otros. ¿Quién retiene algo, y a qué espera?',
         does: 'loss',
       },
       {
         atMs: 135_000,
-        say: 'Parte el grupo en dos. Los dos lados siguen: nadie necesita al otro para contar.',
+        cue: 'Parte el grupo en dos. Los dos lados siguen: nadie necesita al otro para contar.',
         does: 'partition',
         ask: '¿Cómo serán los dos libros cuando se cure el corte?',
         answers: ['Iguales', 'Como el del lado mayor', 'Como el último', 'Seguirán distintos'],
       },
-      { atMs: 185_000, say: 'Curado. Que envíen lo que les falta a los demás, y comparen los libros.' },
-      { atMs: 250_000, say: 'Pide dos operaciones con relojes distintos que sean concurrentes.' },
+      { atMs: 185_000, cue: 'Curado. Que envíen lo que les falta a los demás, y comparen los libros.' },
+      { atMs: 250_000, cue: 'Pide dos operaciones con relojes distintos que sean concurrentes.' },
     ],
     questions: [
       {

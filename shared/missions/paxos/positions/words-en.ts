@@ -3,7 +3,7 @@ import type { Message, Report } from '../types.ts'
 
 /** All that is said of the start positions, in English. No brief tells what its position is a trap for. */
 
-type Line = { atMs: number; say: string }
+type Line = { atMs: number; cue: string }
 
 export const english = {
   twoGates: {
@@ -14,9 +14,9 @@ export const english = {
       runbook: [
         {
           atMs: 0,
-          say: 'A hears south twice and west once. Its customer wants north. Do not help: each choice teaches.',
+          cue: 'A hears south twice and west once. Its customer wants north. Do not help: each choice teaches.',
         },
-        { atMs: 45_000, say: 'D and E are back. Ask what their disks held all the time.' },
+        { atMs: 45_000, cue: 'D and E are back. Ask what their disks held all the time.' },
       ] as Line[],
     },
     closing: {
@@ -32,8 +32,8 @@ export const english = {
       brief:
         'D and E both have a customer for flight 1. They cannot hear each other, and each needs A for a majority. If you are A: answer their letters by the rules. Letters may be late, and you may crash. A crash empties your memory, but not your disk. A flight must never have two gates.',
       runbook: [
-        { atMs: 0, say: 'A promises 14 to D, then 15 to E. The proposal of D is held back.' },
-        { atMs: 20_000, say: 'A crashes. When it is back, the old proposal arrives. Ask what A still knows.' },
+        { atMs: 0, cue: 'A promises 14 to D, then 15 to E. The proposal of D is held back.' },
+        { atMs: 20_000, cue: 'A crashes. When it is back, the old proposal arrives. Ask what A still knows.' },
       ] as Line[],
     },
     closing: {

@@ -8,8 +8,8 @@ export const spanish: PositionWords = {
       brief:
         'Otros ya intentaron elegir la puerta del vuelo 1. Nadie sabe hasta dónde llegaron. Ahora un cliente pregunta a A, que no alcanza a todos. Si eres A: reúne promesas de una mayoría, lee qué traen y propón una puerta. Los demás: prometed y aceptad según las reglas. Un vuelo nunca debe tener dos puertas.',
       runbook: [
-        { atMs: 0, say: 'A oye sur dos veces y oeste una. Su cliente quiere norte. No ayudes: cada opción enseña.' },
-        { atMs: 45_000, say: 'D y E han vuelto. Pregunta qué tenían en sus discos todo este tiempo.' },
+        { atMs: 0, cue: 'A oye sur dos veces y oeste una. Su cliente quiere norte. No ayudes: cada opción enseña.' },
+        { atMs: 45_000, cue: 'D y E han vuelto. Pregunta qué tenían en sus discos todo este tiempo.' },
       ],
     },
     closing: {
@@ -25,8 +25,8 @@ export const spanish: PositionWords = {
       brief:
         'D y E tienen cada uno un cliente del vuelo 1. No se oyen entre sí, y ambos necesitan a A para tener mayoría. Si eres A: responde a sus cartas según las reglas. Las cartas pueden tardar, y tú puedes caerte. Una caída vacía tu memoria, pero no tu disco. Un vuelo nunca debe tener dos puertas.',
       runbook: [
-        { atMs: 0, say: 'A promete el 14 a D, y luego el 15 a E. La propuesta de D queda retenida.' },
-        { atMs: 20_000, say: 'A se cae. Cuando vuelve, llega la propuesta vieja. Pregunta qué sabe todavía A.' },
+        { atMs: 0, cue: 'A promete el 14 a D, y luego el 15 a E. La propuesta de D queda retenida.' },
+        { atMs: 20_000, cue: 'A se cae. Cuando vuelve, llega la propuesta vieja. Pregunta qué sabe todavía A.' },
       ],
     },
     closing: {

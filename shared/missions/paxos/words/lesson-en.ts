@@ -16,30 +16,30 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Nobody leads. Who has a customer proposes, and all accept. Customers of one flight want different gates.',
+      cue: 'Nobody leads. Who has a customer proposes, and all accept. Customers of one flight want different gates.',
     },
     {
       atMs: 25_000,
-      say: 'Make one node slow. Its letters come when higher numbers have been promised.',
+      cue: 'Make one node slow. Its letters come when higher numbers have been promised.',
       does: 'latency',
       ask: 'You promised 23. Now "accept north #14" arrives. What do you do?',
       answers: ['Accept: it was sent first', 'Accept if I have no gate yet', 'Say no'],
     },
     {
       atMs: 110_000,
-      say: 'Cut off a minority. It can ask, but it cannot choose. Afterwards it learns the gate from the promises.',
+      cue: 'Cut off a minority. It can ask, but it cannot choose. Afterwards it learns the gate from the promises.',
       does: 'partition',
       ask: 'Three of five promise. They report nothing, south #14, and west #22. What do you propose?',
       answers: ['My customer’s gate', 'South', 'West'],
     },
     {
       atMs: 175_000,
-      say: 'Cut the power of some nodes. Their tries are gone. Their promises and gates are on disk.',
+      cue: 'Cut the power of some nodes. Their tries are gone. Their promises and gates are on disk.',
       does: 'power-cut',
     },
     {
       atMs: 210_000,
-      say: 'Make a node slow again. Look for two proposers who beat each other with higher numbers.',
+      cue: 'Make a node slow again. Look for two proposers who beat each other with higher numbers.',
       does: 'latency',
       ask: 'Two proposers beat each other again and again. What can go wrong?',
       answers: ['Two gates are chosen', 'It takes long, perhaps for ever', 'Nothing'],

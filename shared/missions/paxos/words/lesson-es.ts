@@ -19,30 +19,30 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Nadie lidera. Quien tiene un cliente propone, y todos aceptan. Los clientes de un vuelo quieren puertas distintas.',
+      cue: 'Nadie lidera. Quien tiene un cliente propone, y todos aceptan. Los clientes de un vuelo quieren puertas distintas.',
     },
     {
       atMs: 25_000,
-      say: 'Haz lento un nodo. Sus cartas llegan cuando ya se han prometido números mayores.',
+      cue: 'Haz lento un nodo. Sus cartas llegan cuando ya se han prometido números mayores.',
       does: 'latency',
       ask: 'Prometiste el 23. Ahora llega «acepta norte con el 14». ¿Qué haces?',
       answers: ['Aceptar: se envió antes', 'Aceptar si aún no tengo puerta', 'Decir no'],
     },
     {
       atMs: 110_000,
-      say: 'Aísla a una minoría. Puede pedir, pero no elegir. Después conoce la puerta por las promesas.',
+      cue: 'Aísla a una minoría. Puede pedir, pero no elegir. Después conoce la puerta por las promesas.',
       does: 'partition',
       ask: 'Prometen tres de cinco. Traen nada, sur con el 14 y oeste con el 22. ¿Qué propones?',
       answers: ['La puerta de mi cliente', 'Sur', 'Oeste'],
     },
     {
       atMs: 175_000,
-      say: 'Corta la luz de algunos nodos. Sus intentos se pierden. Sus promesas y sus puertas están en disco.',
+      cue: 'Corta la luz de algunos nodos. Sus intentos se pierden. Sus promesas y sus puertas están en disco.',
       does: 'power-cut',
     },
     {
       atMs: 210_000,
-      say: 'Haz lento un nodo otra vez. Busca un duelo: dos proponentes que se superan con números cada vez mayores.',
+      cue: 'Haz lento un nodo otra vez. Busca un duelo: dos proponentes que se superan con números cada vez mayores.',
       does: 'latency',
       ask: 'Dos proponentes se superan una y otra vez. ¿Qué puede salir mal?',
       answers: ['Se eligen dos puertas', 'Tarda mucho, quizá para siempre', 'Nada'],

@@ -40,28 +40,28 @@ const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'A read and a write each, calm. Let them count answers aloud.',
+      cue: 'A read and a write each, calm. Let them count answers aloud.',
       ask: 'Five copies, R 3 and W 3. How many copies can be lost for good?',
       answers: ['None', '1', '2', '3'],
     },
     {
       atMs: 55_000,
-      say: 'Cut the cluster in halves. One side still serves, the other waits.',
+      cue: 'Cut the cluster in halves. One side still serves, the other waits.',
       does: 'partition',
       ask: 'What should the smaller side answer?',
       answers: ['The newest copy it has', 'That it failed', 'Nothing yet', 'That it failed, or nothing'],
     },
-    { atMs: 120_000, say: 'Make one node slow. Do its requests suffer, or those of all?', does: 'latency' },
+    { atMs: 120_000, cue: 'Make one node slow. Do its requests suffer, or those of all?', does: 'latency' },
     {
       atMs: 195_000,
-      say: 'Cut the power of all nodes. What was acknowledged must be there when they return.',
+      cue: 'Cut the power of all nodes. What was acknowledged must be there when they return.',
       does: 'power-cut',
       ask: 'Which writes may be lost?',
       answers: ['None', 'Those nobody was told of', 'Any of them', 'All of them'],
     },
     {
       atMs: 240_000,
-      say: 'Seconds for half of the answers, and for 99%. R 1 is slow: a read must know that W copies have it. With a 5, one dead node stops the store.',
+      cue: 'Seconds for half of the answers, and for 99%. R 1 is slow: a read must know that W copies have it. With a 5, one dead node stops the store.',
       table: { head: ['R, W', 'read 50%', '99%', 'write 50%', '99%'], rows: TRADE },
     },
   ],

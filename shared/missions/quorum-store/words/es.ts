@@ -31,28 +31,28 @@ export const spanish: QuorumWords = {
     runbook: [
       {
         atMs: 0,
-        say: 'Una lectura y una escritura, en calma. Que cuenten las respuestas en voz alta.',
+        cue: 'Una lectura y una escritura, en calma. Que cuenten las respuestas en voz alta.',
         ask: 'Cinco copias, R 3 y W 3. ¿Cuántas copias se pueden perder para siempre?',
         answers: ['Ninguna', 'Una', 'Dos', 'Tres'],
       },
       {
         atMs: 55_000,
-        say: 'Parte el grupo en dos. Un lado aún responde, el otro espera.',
+        cue: 'Parte el grupo en dos. Un lado aún responde, el otro espera.',
         does: 'partition',
         ask: '¿Qué debe responder el lado pequeño?',
         answers: ['La copia más nueva que tiene', 'Que falló', 'Nada aún', 'Que falló, o nada'],
       },
-      { atMs: 120_000, say: 'Haz lento un nodo. ¿Sufren sus peticiones, o las de todos?', does: 'latency' },
+      { atMs: 120_000, cue: 'Haz lento un nodo. ¿Sufren sus peticiones, o las de todos?', does: 'latency' },
       {
         atMs: 195_000,
-        say: 'Corta la luz a todos los nodos. Lo confirmado debe estar cuando vuelvan.',
+        cue: 'Corta la luz a todos los nodos. Lo confirmado debe estar cuando vuelvan.',
         does: 'power-cut',
         ask: '¿Qué escrituras pueden perderse?',
         answers: ['Ninguna', 'Las que nadie confirmó', 'Cualquiera de ellas', 'Todas ellas'],
       },
       {
         atMs: 240_000,
-        say: 'Segundos para la mitad y para el 99 %. R 1 es lento: una lectura debe saber que W copias lo tienen. Con un 5, un nodo caído lo para todo.',
+        cue: 'Segundos para la mitad y para el 99 %. R 1 es lento: una lectura debe saber que W copias lo tienen. Con un 5, un nodo caído lo para todo.',
         table: { head: ['R, W', 'leer 50%', '99%', 'escribir 50%', '99%'], rows: TRADE },
       },
     ],

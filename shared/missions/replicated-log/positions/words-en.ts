@@ -3,7 +3,7 @@ import { and } from '../../../i18n/format.ts'
 
 /** All that is said of the start positions, in English. No brief tells what its position is a trap for. */
 
-type Line = { atMs: number; say: string }
+type Line = { atMs: number; cue: string }
 /** How many entries a node lost. */
 type Cut = { node: string; count: number }
 
@@ -17,13 +17,13 @@ export const english = {
       runbook: [
         {
           atMs: 0,
-          say: 'Seven logs, no leader. G asks for votes first, with eleven entries, then F. Ask who will vote for them.',
+          cue: 'Seven logs, no leader. G asks for votes first, with eleven entries, then F. Ask who will vote for them.',
         },
         {
           atMs: 40_000,
-          say: 'A new leader goes back in each log until it fits, and replaces the rest. Watch F and G.',
+          cue: 'A new leader goes back in each log until it fits, and replaces the rest. Watch F and G.',
         },
-        { atMs: 90_000, say: 'When all logs are mended, the plan crashes the leader. Ask who can be elected now.' },
+        { atMs: 90_000, cue: 'When all logs are mended, the plan crashes the leader. Ask who can be elected now.' },
       ] as Line[],
     },
     closing: {
@@ -51,15 +51,15 @@ export const english = {
       runbook: [
         {
           atMs: 0,
-          say: 'A knows that three of five have entry 2. It has about 25 s. Do not help: both choices teach.',
+          cue: 'A knows that three of five have entry 2. It has about 25 s. Do not help: both choices teach.',
         },
         {
           atMs: 12_000,
-          say: 'A is still cut off. E is back with another entry 2, of term 3. Only E can get a majority.',
+          cue: 'A is still cut off. E is back with another entry 2, of term 3. Only E can get a majority.',
         },
         {
           atMs: 30_000,
-          say: 'When a majority follows E, the network heals. Look at the log of A, then end the round.',
+          cue: 'When a majority follows E, the network heals. Look at the log of A, then end the round.',
         },
       ] as Line[],
     },
@@ -85,9 +85,9 @@ export const english = {
     brief:
       'The same logs as in Figure 8, but another night. A leads term 4. Its entry 2, from term 2, was never committed. Entry 3 is of its own term. If you are A: decide what you commit, and when. Everybody else: take entries and vote by the rules. Can E still win when it comes back?',
     runbook: [
-      { atMs: 0, say: 'As before, three of five have entry 2. This time A comes back first, and E stays away.' },
-      { atMs: 12_000, say: 'A sends entry 3. Once a majority has it, one commit covers entries 2 and 3.' },
-      { atMs: 60_000, say: 'E is back, and asks for votes. Ask why it cannot win now.' },
+      { atMs: 0, cue: 'As before, three of five have entry 2. This time A comes back first, and E stays away.' },
+      { atMs: 12_000, cue: 'A sends entry 3. Once a majority has it, one commit covers entries 2 and 3.' },
+      { atMs: 60_000, cue: 'E is back, and asks for votes. Ask why it cannot win now.' },
     ] as Line[],
     answer:
       'Not by itself. But once entry 3, of term 4, is on a majority, those logs end in a newer term than the log of E. They deny E their votes, so every later leader has entries 2 and 3. To commit entry 3 commits entry 2 with it.',

@@ -14,15 +14,15 @@ export const spanish: PositionWords = {
       runbook: [
         {
           atMs: 0,
-          say: 'Siete registros, ningún líder. Se presenta G, con once entradas, y luego F. Pregunta quién los votará.',
+          cue: 'Siete registros, ningún líder. Se presenta G, con once entradas, y luego F. Pregunta quién los votará.',
         },
         {
           atMs: 40_000,
-          say: 'Un líder nuevo retrocede en cada registro hasta que encaja, y sustituye el resto. Mirad a F y G.',
+          cue: 'Un líder nuevo retrocede en cada registro hasta que encaja, y sustituye el resto. Mirad a F y G.',
         },
         {
           atMs: 90_000,
-          say: 'Con todos los registros reparados, el plan tumba al líder. Pregunta quién puede ganar ahora.',
+          cue: 'Con todos los registros reparados, el plan tumba al líder. Pregunta quién puede ganar ahora.',
         },
       ],
     },
@@ -54,15 +54,15 @@ export const spanish: PositionWords = {
       runbook: [
         {
           atMs: 0,
-          say: 'A sabe que tres de cinco tienen la entrada 2. Tiene unos 25 s. No ayudes: las dos opciones enseñan.',
+          cue: 'A sabe que tres de cinco tienen la entrada 2. Tiene unos 25 s. No ayudes: las dos opciones enseñan.',
         },
         {
           atMs: 12_000,
-          say: 'A sigue aislado. E vuelve con otra entrada 2, del mandato 3. Solo E puede reunir una mayoría.',
+          cue: 'A sigue aislado. E vuelve con otra entrada 2, del mandato 3. Solo E puede reunir una mayoría.',
         },
         {
           atMs: 30_000,
-          say: 'Cuando una mayoría sigue a E, la red se cura. Mirad el registro de A, y luego termina la ronda.',
+          cue: 'Cuando una mayoría sigue a E, la red se cura. Mirad el registro de A, y luego termina la ronda.',
         },
       ],
     },
@@ -88,9 +88,9 @@ export const spanish: PositionWords = {
     brief:
       'Los registros de la figura 8, pero otra noche. A manda en el mandato 4. Su entrada 2, del mandato 2, nunca se confirmó. La 3 es de su propio mandato. Si eres A, decide qué confirmas y cuándo. Los demás: aceptad entradas y votad según las reglas. ¿Podrá ganar E cuando vuelva?',
     runbook: [
-      { atMs: 0, say: 'Como antes, tres de cinco tienen la entrada 2. Esta vez vuelve primero A, y E sigue fuera.' },
-      { atMs: 12_000, say: 'A envía la entrada 3. Cuando la tiene una mayoría, se confirman a la vez la 2 y la 3.' },
-      { atMs: 60_000, say: 'E vuelve y pide votos. Pregunta por qué ya no puede ganar.' },
+      { atMs: 0, cue: 'Como antes, tres de cinco tienen la entrada 2. Esta vez vuelve primero A, y E sigue fuera.' },
+      { atMs: 12_000, cue: 'A envía la entrada 3. Cuando la tiene una mayoría, se confirman a la vez la 2 y la 3.' },
+      { atMs: 60_000, cue: 'E vuelve y pide votos. Pregunta por qué ya no puede ganar.' },
     ],
     answer:
       'Por sí sola, no. Pero cuando la entrada 3, del mandato 4, está en una mayoría, esos registros acaban en un mandato más reciente que el de E. Le niegan el voto, así que todo líder posterior tiene las entradas 2 y 3. Confirmar la 3 confirma también la 2.',

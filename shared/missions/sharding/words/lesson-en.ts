@@ -16,27 +16,27 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Copying repeats the same keys; splitting divides them. Here they are split, and badly: B has most, the last node none.',
+      cue: 'Copying repeats the same keys; splitting divides them. Here they are split, and badly: B has most, the last node none.',
       ask: 'One range is hot, and its owner has others too. Which one should it give away?',
       answers: ['The hot one', 'A cool one', 'None: moving costs too much'],
     },
     {
       atMs: 10_000,
-      say: 'Lose one letter in five. A range that is sent again arrives twice, and nobody serves it while it travels.',
+      cue: 'Lose one letter in five. A range that is sent again arrives twice, and nobody serves it while it travels.',
       does: 'loss',
       ask: 'A range that you took over comes a second time. What do you do?',
       answers: ['Take it over again', 'Only say “have”', 'Nothing'],
     },
     {
       atMs: 140_000,
-      say: 'Crash one node. Splitting gives room, not safety: there is no copy to ask.',
+      cue: 'Crash one node. Splitting gives room, not safety: there is no copy to ask.',
       does: 'crash',
       ask: 'What happens to the ranges of a node that is down?',
       answers: ['They are lost', 'They are away until it is back', 'The others serve them'],
     },
     {
       atMs: 200_000,
-      say: 'Lose letters again. The heat has moved on: a split that was good a minute ago is not good now.',
+      cue: 'Lose letters again. The heat has moved on: a split that was good a minute ago is not good now.',
       does: 'loss',
     },
   ],

@@ -16,27 +16,27 @@ export const lesson: Lesson = {
   runbook: [
     {
       atMs: 0,
-      say: 'Copiar repite las mismas claves; partir las divide. Aquí están partidas, y mal: B es quien más tiene, y el último nodo no tiene nada.',
+      cue: 'Copiar repite las mismas claves; partir las divide. Aquí están partidas, y mal: B es quien más tiene, y el último nodo no tiene nada.',
       ask: 'Un rango está caliente, y su dueño tiene otros. ¿Cuál debería dar?',
       answers: ['El caliente', 'Uno frío', 'Ninguno: mover cuesta demasiado'],
     },
     {
       atMs: 10_000,
-      say: 'Pierde una carta de cada cinco. Un rango que se reenvía llega dos veces, y nadie lo atiende mientras viaja.',
+      cue: 'Pierde una carta de cada cinco. Un rango que se reenvía llega dos veces, y nadie lo atiende mientras viaja.',
       does: 'loss',
       ask: 'Un rango que ya asumiste llega por segunda vez. ¿Qué haces?',
       answers: ['Asumirlo otra vez', 'Decir solo «lo tengo»', 'Nada'],
     },
     {
       atMs: 140_000,
-      say: 'Haz caer un nodo. Partir da sitio, no seguridad: no hay copia a la que preguntar.',
+      cue: 'Haz caer un nodo. Partir da sitio, no seguridad: no hay copia a la que preguntar.',
       does: 'crash',
       ask: '¿Qué pasa con los rangos de un nodo caído?',
       answers: ['Se pierden', 'Faltan hasta que vuelve', 'Los atienden los demás'],
     },
     {
       atMs: 200_000,
-      say: 'Pierde cartas otra vez. El calor ha cambiado de sitio: el reparto que era bueno hace un minuto ya no lo es.',
+      cue: 'Pierde cartas otra vez. El calor ha cambiado de sitio: el reparto que era bueno hace un minuto ya no lo es.',
       does: 'loss',
     },
   ],

@@ -38,7 +38,7 @@ export interface Position<S extends Shape = Shape> {
   /** The student's briefing, at most 60 words. Replaces the mission's. */
   brief: string
   /** The instructor's cues: what to say and watch for. Replaces the mission's runbook. */
-  runbook: readonly { atMs: number; say: string }[]
+  runbook: readonly { atMs: number; cue: string }[]
   /** The only cluster size that the position supports. */
   nodes: number
   /** The typical duration, in wall-clock minutes. */

@@ -165,7 +165,7 @@ export interface Lesson {
    */
   runbook: readonly {
     atMs: number
-    say: string
+    cue: string
     does?: string
     ask?: string
     answers?: readonly string[]

@@ -34,7 +34,7 @@ export const everythingAgain: Attack = {
     const instructorViews: RawLine[] = []
     for (let n = 0; n < PAGES; n++) instructorViews.push(await join({ role: 'host', secret, device: `cockpit${n}` }))
     for (let n = 0; n < ASKED; n++) {
-      for (const one of instructorViews) one.say('resync', {})
+      for (const one of instructorViews) one.send('resync', {})
       for (const { heard } of lines) heard.length = 0
       await rest(ASK_EVERY_MS)
     }

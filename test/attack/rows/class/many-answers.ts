@@ -35,7 +35,7 @@ export const manyAnswers: Attack = {
           // The connections of one student displace each other.
           const line = await RawLine.join(url, code, studentAs('Eve', token)).catch(() => null)
           for (let n = 0; n < ANSWERS; n++)
-            line?.say('answer', { seq: ++seq, question: 1, option: n % 2, confidence: 50 })
+            line?.send('answer', { seq: ++seq, question: 1, option: n % 2, confidence: 50 })
           await rest(20)
           line?.end()
         }

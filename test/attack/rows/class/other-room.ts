@@ -20,8 +20,8 @@ export const otherRoom: Attack = {
         (await ask(url, `/api/wall/${opened.code}`, { keys: [key] })).status === 403,
         'a key of one class opened the wall of another',
       )
-    eve.say('look', { cluster: 0, seat: 0 })
-    eve.say('resync', {})
+    eve.send('look', { cluster: 0, seat: 0 })
+    eve.send('resync', {})
     await done(students[0]!.act({ kind: 'stand' }))
     await done(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')

@@ -34,7 +34,7 @@ export const secrets: Attack = {
     await wrong(`/matchmake/joinById/${code}`, `{"role":"host","secret":"${secret}","extra":1}`)
     await wrong(`/api/recordings/${secret}/shares`, '{}')
     await fetch(`${url}/${secret}`)
-    eve.say('command', { seq: 1, command: { kind: 'end' } })
+    eve.send('command', { seq: 1, command: { kind: 'end' } })
     await done(instructor.command({ kind: 'end' }))
     await until('the debrief', () => eve.count('recordings') > 0)
 

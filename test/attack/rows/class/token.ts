@@ -29,7 +29,7 @@ export const token: Attack = {
     const deaf = await RawLine.join(url, code, options)
     const back = await joinAt(url, code, options)
     await until('the deaf page to be closed', () => deaf.isOver)
-    deaf.say('act', { seq: 900, action: { kind: 'set-timeout', timeoutMs: 66_000 } })
+    deaf.send('act', { seq: 900, action: { kind: 'set-timeout', timeoutMs: 66_000 } })
     await done(back.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
     // Replay the same message, as an eavesdropper would.
     back.room.send('act', { seq: 1, action: { kind: 'set-timeout', timeoutMs: 33_000 } })

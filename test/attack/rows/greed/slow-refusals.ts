@@ -40,7 +40,7 @@ export const slowRefusals: Attack = {
     )
     let sent = 0
     for (const line of lines)
-      for (let seq = 1; seq <= MESSAGES; seq++) line.say('command', { seq, command: manyKinds(sent++) })
+      for (let seq = 1; seq <= MESSAGES; seq++) line.send('command', { seq, command: manyKinds(sent++) })
     await until('all refusals', () => lines.every(line => line.count('nack') === MESSAGES))
     for (const line of lines) line.end()
     for (const [page, expected] of [

@@ -86,19 +86,22 @@ export const headers: Attack = {
     const statuses = new Set<number>()
     for (const [path, how] of asked) {
       const answer = await fetch(url + path, how)
-      const said = (name: string): string => answer.headers.get(name) ?? ''
+      const header = (name: string): string => answer.headers.get(name) ?? ''
       const where = `${how?.method ?? 'GET'} ${path.replace(first?.id ?? '-', 'ID')} (${answer.status})`
       await answer.arrayBuffer()
       statuses.add(answer.status)
-      const wrong = wrongPolicy(said('content-security-policy'))
+      const wrong = wrongPolicy(header('content-security-policy'))
       foiled(wrong === null, `${where}: ${wrong}`)
       foiled(
-        said('x-content-type-options') === 'nosniff' &&
-          said('referrer-policy') === 'no-referrer' &&
-          said('x-frame-options') === 'DENY',
+        header('x-content-type-options') === 'nosniff' &&
+          header('referrer-policy') === 'no-referrer' &&
+          header('x-frame-options') === 'DENY',
         `${where} lacks a header`,
       )
-      foiled(said('cross-origin-resource-policy') === 'same-origin', `${where} may be taken into pages of other sites`)
+      foiled(
+        header('cross-origin-resource-policy') === 'same-origin',
+        `${where} may be taken into pages of other sites`,
+      )
       foiled(
         !answer.headers.has('access-control-allow-origin') &&
           !answer.headers.has('x-powered-by') &&

@@ -30,15 +30,15 @@ export const recordingsCli: Attack = {
           [`--max-old-space-size=${HEAP_MB}`, '--import', TELL_CPU, CLI, 'replay', file],
           { stdio: ['ignore', 'ignore', 'pipe'], timeout: GIVEN_UP_MS },
         )
-        let said = ''
+        let stderr = ''
         child.stderr.setEncoding('utf8').on('data', (part: string) => {
-          said = (said + part).slice(-20_000)
+          stderr = (stderr + part).slice(-20_000)
         })
         const [status] = (await once(child, 'close')) as [number | null]
-        const cpuS = Number(/cpu (\d+)/.exec(said)?.[1]) / 1e6
+        const cpuS = Number(/cpu (\d+)/.exec(stderr)?.[1]) / 1e6
         foiled(
           status !== null && status <= 2,
-          `${what}: the program ${said.includes('heap out of memory') ? 'ran out of memory' : 'came to no end'}`,
+          `${what}: the program ${stderr.includes('heap out of memory') ? 'ran out of memory' : 'came to no end'}`,
         )
         foiled(cpuS < CPU_S_MAX, `${what}: it took ${cpuS.toFixed(0)} s of processor time`)
         taken.push(cpuS)

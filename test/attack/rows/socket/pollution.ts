@@ -57,12 +57,12 @@ export const pollution: Attack = {
       },
       evil(',"kind":"pause"'),
     ]
-    for (const [index, command] of tries.entries()) line.say('command', { seq: index + 1, command })
-    for (const key of KEYS) line.say(key, evil(''))
+    for (const [index, command] of tries.entries()) line.send('command', { seq: index + 1, command })
+    for (const key of KEYS) line.send(key, evil(''))
     const eve = await RawLine.join(url, code, { role: 'student', name: 'Eve' })
     for (const [index, key] of KEYS.entries())
-      eve.say('act', { seq: index + 1, action: { kind: key, [key]: evil('') } })
-    eve.say('act', { seq: 99, action: evil(',"kind":"set-timeout","timeoutMs":33000') })
+      eve.send('act', { seq: index + 1, action: { kind: key, [key]: evil('') } })
+    eve.send('act', { seq: 99, action: evil(',"kind":"set-timeout","timeoutMs":33000') })
     await done(ada!.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
     const { polluted } = await victim.health()
     foiled(polluted.length === 0, `every object of the server now has ${polluted.join(', ')}`)

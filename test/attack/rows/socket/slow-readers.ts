@@ -42,7 +42,7 @@ export const slowReaders: Attack = {
     const asking = setInterval(() => {
       turn++
       for (const line of lines) {
-        line.say('resync', {})
+        line.send('resync', {})
         if (turn % LIFE_EVERY === 0) line.write(frameOf(OPCODE.pong, Buffer.alloc(0)))
       }
     }, ASK_EVERY_MS)

@@ -303,16 +303,16 @@ describe('fault form', () => {
     })
   })
   test('previews the affected nodes and links, or explains what is missing', () => {
-    const said = (type: string, params: { [name: string]: Json }) => previewOf(named(type), params, ids, open)
-    expect(said('crash', { nodes: ['B'] })).toMatchObject({
+    const apply = (type: string, params: { [name: string]: Json }) => previewOf(named(type), params, ids, open)
+    expect(apply('crash', { nodes: ['B'] })).toMatchObject({
       refusal: null,
       touches: 'Touches 1 of 5 nodes.',
       aim: { nodes: ['B'], links: [] },
     })
-    expect(said('partition', { side: ['A', 'B'] })).toMatchObject({
+    expect(apply('partition', { side: ['A', 'B'] })).toMatchObject({
       touches: 'Touches 12 of 20 directions, 5 of 5 nodes.',
     })
-    expect(said('one-way', { from: ['A'], to: ['B', 'C'] })).toMatchObject({
+    expect(apply('one-way', { from: ['A'], to: ['B', 'C'] })).toMatchObject({
       touches: 'Touches 2 of 20 directions, 3 of 5 nodes.',
       sentence: 'Nothing from A reaches B and C. The way back is open.',
       aim: {
@@ -323,9 +323,9 @@ describe('fault form', () => {
         ],
       },
     })
-    expect(said('partition', { side: [] }).refusal).toBe('One side: choose at least one node.')
-    expect(said('partition', { side: ids }).refusal).toMatch(/some, not all/)
-    expect(said('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This touches nobody.')
+    expect(apply('partition', { side: [] }).refusal).toBe('One side: choose at least one node.')
+    expect(apply('partition', { side: ids }).refusal).toMatch(/some, not all/)
+    expect(apply('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This touches nobody.')
   })
   test("reports the mission's restrictions before other errors", () => {
     expect(previewOf(named('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(
@@ -362,20 +362,20 @@ describe('fault form', () => {
     )
   })
   test('describes a fault for one node, several nodes and identical ends', () => {
-    const said = (type: string, params: { [name: string]: Json }) => named(type).sentence(params)
-    expect(['slow-node', 'crash'].map(type => said(type, { nodes: ['B'], workMs: 3_000 }))).toEqual([
+    const apply = (type: string, params: { [name: string]: Json }) => named(type).sentence(params)
+    expect(['slow-node', 'crash'].map(type => apply(type, { nodes: ['B'], workMs: 3_000 }))).toEqual([
       'At B, each thing that comes takes 3 s.',
       'Crash of B: memory is lost, the disk is kept.',
     ])
-    expect(['slow-node', 'crash'].map(type => said(type, { nodes: ['B', 'C'], workMs: 3_000 }))).toEqual([
+    expect(['slow-node', 'crash'].map(type => apply(type, { nodes: ['B', 'C'], workMs: 3_000 }))).toEqual([
       'At B and C, each thing that comes takes 3 s.',
       'Crash of B and C: memory is lost, the disk is kept.',
     ])
-    expect(said('bridge', { bridge: 'A', side: ['E'] })).toBe('Only A connects E with the rest.')
-    expect(said('hold', { from: ids, to: ids })).toBe(
+    expect(apply('bridge', { bridge: 'A', side: ['E'] })).toBe('Only A connects E with the rest.')
+    expect(apply('hold', { from: ids, to: ids })).toBe(
       'Messages between A, B, C, D and E are kept back, and all arrive at once when this is over.',
     )
-    expect(said('loss', { from: ['A'], to: ['B', 'C'], share: 10 })).toBe(
+    expect(apply('loss', { from: ['A'], to: ['B', 'C'], share: 10 })).toBe(
       'Of the messages from A to B and C, 10% are lost.',
     )
   })

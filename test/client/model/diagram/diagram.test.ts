@@ -366,8 +366,8 @@ describe('search', () => {
     expect(found.length).toBeGreaterThan(0)
     expect(found).toEqual(
       facts.flatMap(fact => {
-        const said = texts[fact.n] ?? ''
-        return said.includes('customer') && said.includes('write') ? [fact.n] : []
+        const searchText = texts[fact.n] ?? ''
+        return searchText.includes('customer') && searchText.includes('write') ? [fact.n] : []
       }),
     )
   })

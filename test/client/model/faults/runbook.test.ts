@@ -98,9 +98,9 @@ describe('runbook status', () => {
 
   test('extracts the first whole sentence', () => {
     for (const { lesson } of Object.values(scenarios))
-      for (const { say } of lesson.runbook) {
-        expect(say.startsWith(firstSentence(say))).toBe(true)
-        expect(firstSentence(say)).toMatch(/^[^.?!]+[.?!]$/)
+      for (const { cue } of lesson.runbook) {
+        expect(cue.startsWith(firstSentence(cue))).toBe(true)
+        expect(firstSentence(cue)).toMatch(/^[^.?!]+[.?!]$/)
       }
     expect(firstSentence('It takes 2.5 s. Then it stops.')).toBe('It takes 2.5 s.')
     expect(firstSentence('No end')).toBe('No end')
@@ -109,10 +109,10 @@ describe('runbook status', () => {
 
 describe('runbook with jittered times and repeated fault types', () => {
   const book: RunbookEntry[] = [
-    { atMs: 40_000, say: 'Cut.', does: 'partition' },
-    { atMs: 80_000, say: 'Heal.' },
-    { atMs: 195_000, say: 'Cut again.', does: 'partition' },
-    { atMs: 230_000, say: 'Heal again.' },
+    { atMs: 40_000, cue: 'Cut.', does: 'partition' },
+    { atMs: 80_000, cue: 'Heal.' },
+    { atMs: 195_000, cue: 'Cut again.', does: 'partition' },
+    { atMs: 230_000, cue: 'Heal again.' },
   ]
   const cuts = (...times: number[]) =>
     planned(times.map(atMs => ({ do: 'fault', atMs, type: 'partition', params: {}, durationMs: 20_000 })))
@@ -191,15 +191,15 @@ test('maps a key to its digit by position or character', () => {
 
 test('drops entries for uncaused faults together with the notes that follow them', () => {
   const entries: RunbookEntry[] = [
-    { atMs: 0, say: 'calm' },
-    { atMs: 1, say: 'crash', does: 'crash' },
-    { atMs: 2, say: 'after the crash' },
-    { atMs: 3, say: 'cut', does: 'partition' },
-    { atMs: 4, say: 'after the cut' },
+    { atMs: 0, cue: 'calm' },
+    { atMs: 1, cue: 'crash', does: 'crash' },
+    { atMs: 2, cue: 'after the crash' },
+    { atMs: 3, cue: 'cut', does: 'partition' },
+    { atMs: 4, cue: 'after the cut' },
   ]
   const kept = onlyCaused(
     entries.map(entry => ({ entry, atMs: entry.atMs })),
     ({ does }) => does === 'partition',
   )
-  expect(kept.map(({ entry }) => entry.say)).toEqual(['calm', 'cut', 'after the cut'])
+  expect(kept.map(({ entry }) => entry.cue)).toEqual(['calm', 'cut', 'after the cut'])
 })

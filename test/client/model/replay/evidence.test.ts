@@ -46,7 +46,7 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
   )
   return made.clusters
 }
-const say = (facts: string, clusters: InstructorModel['clusters']): string | null =>
+const evidenceFor = (facts: string, clusters: InstructorModel['clusters']): string | null =>
   evidence(
     facts,
     clusters,
@@ -57,31 +57,31 @@ const say = (facts: string, clusters: InstructorModel['clusters']): string | nul
 test('has evidence for every debrief question', () => {
   const clusters = clustersOf(['good', 'eager'])
   const { questions } = election.lesson
-  expect(questions.filter(({ facts }) => say(facts, clusters)?.endsWith('.') !== true)).toEqual([])
+  expect(questions.filter(({ facts }) => evidenceFor(facts, clusters)?.endsWith('.') !== true)).toEqual([])
 })
 
 test('reports where and how often an invariant was violated, or that it held', () => {
-  expect(say('quorum-to-lead', clustersOf(['good', 'eager']))).toMatch(
+  expect(evidenceFor('quorum-to-lead', clustersOf(['good', 'eager']))).toMatch(
     /^quorum-to-lead broke (once|\d times) in Cluster 1\.$/,
   )
-  expect(say('quorum-to-lead', clustersOf(['good']))).toBe('quorum-to-lead held in every cluster.')
+  expect(evidenceFor('quorum-to-lead', clustersOf(['good']))).toBe('quorum-to-lead held in every cluster.')
 })
 
 test('counts an invariant as held only where it was exercised', () => {
-  expect(say('quorum-to-lead', clustersOf(['good', 'asleep', 'good']))).toBe(
+  expect(evidenceFor('quorum-to-lead', clustersOf(['good', 'asleep', 'good']))).toBe(
     'quorum-to-lead held in 2 of 3 clusters. In the others nothing tried it.',
   )
-  expect(say('quorum-to-lead', clustersOf(['asleep']))).toBe('Nothing tried quorum-to-lead.')
+  expect(evidenceFor('quorum-to-lead', clustersOf(['asleep']))).toBe('Nothing tried quorum-to-lead.')
 })
 
 test("lists a metric's values, highest first, for a limited number of clusters", () => {
   const clusters = clustersOf(['good', 'in-step', 'good', 'good', 'good'])
-  expect(say('leaderless', clusters)).toMatch(
+  expect(evidenceFor('leaderless', clusters)).toMatch(
     new RegExp(`^Without a leader: 100 in Cluster 1(, \\d+ in Cluster \\d){${LISTED_CLUSTERS_MAX - 1}}, 2 more\\.$`),
   )
 })
 
 test('returns null for an unknown id or no clusters', () => {
-  expect(say('weather', clustersOf(['good']))).toBeNull()
-  expect(say('leaderless', [])).toBeNull()
+  expect(evidenceFor('weather', clustersOf(['good']))).toBeNull()
+  expect(evidenceFor('leaderless', [])).toBeNull()
 })

@@ -21,7 +21,7 @@ const crash: Input = {
   params: { nodes: ['A'] },
   durationMs: 10_000,
 }
-const said = (atMs: number, answer: string, confidence: number): Input => ({
+const prediction = (atMs: number, answer: string, confidence: number): Input => ({
   kind: 'prediction',
   atMs,
   seat: 0,
@@ -40,19 +40,19 @@ function found(more: readonly Input[], mission: Mission = election) {
 
 describe('crashPredictions', () => {
   test("grades the last answer against the node's state, and is not listed as a class question", () => {
-    const { all, asked } = found([crash, said(22_000, 'Term', 50), said(23_000, 'Timeout', 95)])
+    const { all, asked } = found([crash, prediction(22_000, 'Term', 50), prediction(23_000, 'Timeout', 95)])
     expect(all).toEqual([{ atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', right: true, surePercent: 95 }])
     expect(asked).toEqual([])
-    expect(found([crash, said(22_000, 'Term', 50)]).all).toMatchObject([{ answer: 'Term', right: false }])
+    expect(found([crash, prediction(22_000, 'Term', 50)]).all).toMatchObject([{ answer: 'Term', right: false }])
   })
 
   test('translates the answer, and leaves an unknown answer as it is and ungraded', () => {
-    expect(found([crash, said(22_000, 'Term', 50)], inSpanish['election']).all).toMatchObject([
+    expect(found([crash, prediction(22_000, 'Term', 50)], inSpanish['election']).all).toMatchObject([
       { answer: 'Mandato', right: false },
     ])
-    expect(found([crash, said(22_000, 'Lease', 50)]).all).toMatchObject([{ answer: 'Lease', right: null }])
+    expect(found([crash, prediction(22_000, 'Lease', 50)]).all).toMatchObject([{ answer: 'Lease', right: null }])
     // There is no question before a crash.
-    expect(found([said(10_000, 'Term', 50)]).all).toMatchObject([{ asks: null, answer: 'Term', right: null }])
+    expect(found([prediction(10_000, 'Term', 50)]).all).toMatchObject([{ asks: null, answer: 'Term', right: null }])
   })
 
   test('solo practice records a prediction only while the node is down', async () => {

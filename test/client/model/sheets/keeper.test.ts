@@ -9,7 +9,7 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Item, Write } from '#shared/wire/work.ts'
 
 const item: Item = { kind: 'sheet', name: 'explain', occasion: 'r1' }
-const saying = (text: string): SheetWork => ({ ...beginWork('explain'), answers: { product: '', text } })
+const workWith = (text: string): SheetWork => ({ ...beginWork('explain'), answers: { product: '', text } })
 
 /** A fake server that uses the real write logic. `deaf`: requests are lost. `mute`: responses are lost. */
 let server: { piece: ReturnType<typeof pieceOf>; line: 'up' | 'deaf' | 'mute'; writes: number }
@@ -57,7 +57,7 @@ const open = (slot = browser(), fresh = beginWork('explain')): SheetKeeper =>
 const onServer = (): unknown => ownPiece(server.piece).content
 
 async function type(keeper: SheetKeeper, text: string): Promise<void> {
-  keeper.change(saying(text))
+  keeper.change(workWith(text))
   await keeper.save()
 }
 
@@ -81,16 +81,16 @@ describe('SheetSync', () => {
     const slot = browser()
     const keeper = open(slot)
     expect(keeper.kept.value).toBe('untouched')
-    for (const text of ['a', 'ab', 'abc']) keeper.change(saying(text))
-    expect([keeper.kept.value, slot.read(), onServer()]).toMatchObject(['saving', { work: saying('abc') }, null])
+    for (const text of ['a', 'ab', 'abc']) keeper.change(workWith(text))
+    expect([keeper.kept.value, slot.read(), onServer()]).toMatchObject(['saving', { work: workWith('abc') }, null])
     await pass(keeper, SAVE_EVERY_MS)
-    expect([keeper.kept.value, slot.read(), onServer(), server.writes]).toEqual(['server', null, saying('abc'), 1])
+    expect([keeper.kept.value, slot.read(), onServer(), server.writes]).toEqual(['server', null, workWith('abc'), 1])
   })
 
   test("retains a sheet's original data on another device, whatever was played since", async () => {
     await type(open(), 'begun')
     const later = { ...beginWork('explain'), given: { kind: 'shards', nodes: 3, ranges: 10, unserved: [] } }
-    expect(open(browser(), later).work.value).toEqual(saying('begun'))
+    expect(open(browser(), later).work.value).toEqual(workWith('begun'))
   })
 
   test('reports local storage while offline, and saves after reconnecting', async () => {
@@ -102,17 +102,17 @@ describe('SheetSync', () => {
     expect([keeper.kept.value, forgetful.kept.value]).toEqual(['browser', 'nowhere'])
     server.line = 'up'
     await pass(keeper, RETRY_EVERY_MS)
-    expect([keeper.kept.value, onServer()]).toEqual(['server', saying('offline')])
+    expect([keeper.kept.value, onServer()]).toEqual(['server', workWith('offline')])
   })
 
   test('does not report saved while a later edit is unsaved', async () => {
     const keeper = open()
     vi.stubGlobal('fetch', (path: string, sent: { body: string }) => {
-      keeper.change(saying('ab'))
+      keeper.change(workWith('ab'))
       return answer(path, sent)
     })
     await type(keeper, 'a')
-    expect([keeper.kept.value, keeper.work.value, onServer()]).toEqual(['saving', saying('ab'), saying('a')])
+    expect([keeper.kept.value, keeper.work.value, onServer()]).toEqual(['saving', workWith('ab'), workWith('a')])
   })
 
   test.each([
@@ -129,13 +129,13 @@ describe('SheetSync', () => {
     await old.save()
     await old.hand()
     expect([old.work.value, old.rival.value, onServer()]).toEqual(
-      ['old laptop', 'new laptop', 'new laptop'].map(saying),
+      ['old laptop', 'new laptop', 'new laptop'].map(workWith),
     )
     old.choose(which)
     await old.save()
     expect([old.work.value, onServer(), old.kept.value, slot.read()]).toEqual([
-      saying(text),
-      saying(text),
+      workWith(text),
+      workWith(text),
       'server',
       null,
     ])
@@ -146,7 +146,7 @@ describe('SheetSync', () => {
     await type(first, 'first')
     await type(second, 'second')
     await idle.refresh()
-    expect([second.rival.value, idle.work.value, onServer()]).toEqual(['first', 'first', 'first'].map(saying))
+    expect([second.rival.value, idle.work.value, onServer()]).toEqual(['first', 'first', 'first'].map(workWith))
   })
 
   test('does not treat its own unacknowledged write as a conflict after a reload', async () => {
@@ -154,31 +154,31 @@ describe('SheetSync', () => {
     const keeper = open(slot)
     server.line = 'mute'
     await type(keeper, 'a')
-    keeper.change(saying('ab'))
+    keeper.change(workWith('ab'))
     vi.clearAllTimers()
     server.line = 'up'
     const reloaded = open(slot)
     await reloaded.save()
-    expect([reloaded.rival.value, onServer()]).toEqual([null, saying('ab')])
+    expect([reloaded.rival.value, onServer()]).toEqual([null, workWith('ab')])
   })
 
   test('submits the latest edit, and can resubmit after a change', async () => {
     const keeper = open()
-    keeper.change(saying('one'))
+    keeper.change(workWith('one'))
     await keeper.hand()
     expect([keeper.head.value, keeper.handIn.value]).toMatchObject([{ handed: { n: 1 }, hasDraft: false }, 'idle'])
     await type(keeper, 'two')
-    expect([keeper.head.value?.hasDraft, server.piece.content]).toEqual([true, JSON.stringify(saying('one'))])
+    expect([keeper.head.value?.hasDraft, server.piece.content]).toEqual([true, JSON.stringify(workWith('one'))])
     await keeper.hand()
-    expect([keeper.head.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(saying('two'))])
+    expect([keeper.head.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(workWith('two'))])
   })
 
   test('stores work in the browser without a class, and ignores an invalid draft', () => {
     const slot = browser()
     const alone = () => new SheetKeeper(beginWork('explain'), slot, null)
-    alone().change(saying('mine'))
-    expect([alone().work.value, alone().kept.value]).toEqual([saying('mine'), 'browser'])
-    slot.write({ work: { ...saying('mine'), given: 7 }, base: 0, unanswered: [] })
+    alone().change(workWith('mine'))
+    expect([alone().work.value, alone().kept.value]).toEqual([workWith('mine'), 'browser'])
+    slot.write({ work: { ...workWith('mine'), given: 7 }, base: 0, unanswered: [] })
     expect(alone().work.value).toEqual(beginWork('explain'))
   })
 })

@@ -292,14 +292,14 @@ describe('InputController', () => {
   function setUp(live = true) {
     const state = { nowMs: 1_000, live }
     const acts: unknown[] = []
-    const said: string[] = []
+    const warnings: string[] = []
     const answers: ((answer: Answer) => void)[] = []
     const hands = makeHands({
       frozen: () => false,
       now: () => state.nowMs,
       live: () => state.live,
-      say: text => {
-        said.push(text)
+      warn: text => {
+        warnings.push(text)
       },
       act: action => {
         acts.push(action)
@@ -308,7 +308,7 @@ describe('InputController', () => {
         })
       },
     })
-    return { hands, state, acts, said, answers }
+    return { hands, state, acts, warnings, answers }
   }
   const choice = (rest: Partial<Choice> = {}): Choice => ({
     id: 'stand',
@@ -354,7 +354,7 @@ describe('InputController', () => {
   })
 
   test('ignores a number key whose meaning has just changed', () => {
-    const { hands, state, acts, said } = setUp()
+    const { hands, state, acts, warnings } = setUp()
     hands.see(deskWith(choice()))
     state.nowMs += 5_000
     const changed = deskWith(choice({ id: 'grant 4', action: { kind: 'grant', letter: 4 } }))
@@ -362,29 +362,29 @@ describe('InputController', () => {
     state.nowMs += STEADY_MS - 1
     hands.pressNumber(changed, 1)
     expect(acts).toEqual([])
-    expect(said.length).toBe(1)
+    expect(warnings.length).toBe(1)
     state.nowMs += 1
     hands.pressNumber(changed, 1)
     expect(acts).toEqual([{ kind: 'grant', letter: 4 }])
   })
 
   test('shows a warning and sends nothing when offline or when the action is refused', () => {
-    const { hands, state, acts, said } = setUp(false)
+    const { hands, state, acts, warnings } = setUp(false)
     hands.press(choice())
     state.live = true
     hands.press(choice({ refusal: 'You are not standing.' }))
     hands.pressNumber(deskWith(), 1)
     expect(acts).toEqual([])
-    expect(said).toEqual(['Your network is gone.', 'You are not standing.'])
+    expect(warnings).toEqual(['Your network is gone.', 'You are not standing.'])
   })
 
   test("shows the server's refusal", async () => {
-    const { hands, answers, said } = setUp()
+    const { hands, answers, warnings } = setUp()
     hands.press(choice())
     answers[0]?.({ ok: false, reason: 'That message is gone.' })
     await Promise.resolve()
     await Promise.resolve()
-    expect(said).toEqual(['That message is gone.'])
+    expect(warnings).toEqual(['That message is gone.'])
   })
 
   test('tracks actions until the node performs them, refuses them or has none left', async () => {

@@ -29,7 +29,7 @@ function seated(mission: Mission, level: Level, seed: number) {
     frozen: () => sim.world.nodes[0]?.pausedAtMs !== null,
     now: () => sim.world.nowMs,
     live: () => true,
-    say: () => {},
+    warn: () => {},
     async act(action) {
       sent.push(action)
       const read = actionOf({ mission, sim }, 0, action)
@@ -70,14 +70,15 @@ describe.each(Object.entries(engineMissions))('%s', (_, mission) => {
         screens = [...screens.slice(-Math.ceil(STEADY_MS / DRAWN_EVERY_MS)), keys]
         const hasChanged = new Set(screens.map(one => JSON.stringify(one.map(key => key?.action)))).size > 1
         const number = drawBetween(seed, 'key', atMs, 0, 1, NUMBERS.length)
-        const said = screens.flatMap(one => one[number - 1] ?? [])
-        if (said.length === 0) continue
+        const candidates = screens.flatMap(one => one[number - 1] ?? [])
+        if (candidates.length === 0) continue
         hands.pressNumber(desk, number)
         const action = sent.pop()
         if (hasChanged) presses++
         if (action === undefined) continue
         if (hasChanged) done++
-        if (!said.every(key => does(key, action))) wrong.push(`seed ${seed} at ${atMs}: ${JSON.stringify(action)}`)
+        if (!candidates.every(key => does(key, action)))
+          wrong.push(`seed ${seed} at ${atMs}: ${JSON.stringify(action)}`)
         await Promise.resolve()
       }
     }

@@ -115,12 +115,12 @@ describe('SliderController', () => {
 
   function setUp(state = { live: true }) {
     const acts: unknown[] = []
-    const said: string[] = []
+    const warnings: string[] = []
     const answers: ((answer: Answer) => void)[] = []
     const tools = {
       live: () => state.live,
-      say: (text: string) => {
-        said.push(text)
+      warn: (text: string) => {
+        warnings.push(text)
       },
     }
     const hands = makeHands({
@@ -137,7 +137,7 @@ describe('SliderController', () => {
     const dials = makeDials({ ...tools, hands, metrics: () => ({ 'read-time': 5_400 }) })
     const [read, write] = deskAt('quorum-store', 5_000).dials
     if (read === undefined || write === undefined) throw new Error('two numbers')
-    return { acts, said, answers, hands, dials, read, write, state }
+    return { acts, warnings, answers, hands, dials, read, write, state }
   }
   const settle = async (): Promise<void> => {
     await Promise.resolve()
@@ -199,12 +199,12 @@ describe('SliderController', () => {
   })
 
   test("shows the server's refusal and resets the slider", async () => {
-    const { said, answers, dials, read } = setUp()
+    const { warnings, answers, dials, read } = setUp()
     dials.move(read, 1)
     vi.advanceTimersByTime(REST_MS)
     answers[0]?.({ ok: false, reason: 'The round is over.' })
     await settle()
-    expect([said, dials.at(read), dials.state(read)]).toEqual([['The round is over.'], 3, 'still'])
+    expect([warnings, dials.at(read), dials.state(read)]).toEqual([['The round is over.'], 3, 'still'])
   })
 
   test('returns control to the rule with one action per overridden value', () => {
@@ -223,12 +223,12 @@ describe('SliderController', () => {
   })
 
   test('warns and sends nothing when offline, also if the connection drops during the debounce', () => {
-    const { acts, said, dials, read, state } = setUp()
+    const { acts, warnings, dials, read, state } = setUp()
     dials.move(read, 1)
     state.live = false
     vi.advanceTimersByTime(REST_MS)
     dials.move(read, 2)
-    expect([acts, dials.at(read), said]).toEqual([[], 3, ['Your network is gone.', 'Your network is gone.']])
+    expect([acts, dials.at(read), warnings]).toEqual([[], 3, ['Your network is gone.', 'Your network is gone.']])
   })
 })
 

@@ -113,10 +113,10 @@ describe('StudentModel', () => {
     expect(student.clockMs()).toBe(20_500)
     student.hear.frozen({ frozen: true })
     nowMs += 30_000
-    expect([student.clockMs(), student.shownMs(), student.said.value]).toEqual([20_500, 1_500, null])
+    expect([student.clockMs(), student.shownMs(), student.notice.value]).toEqual([20_500, 1_500, null])
     step(50_500, [{ kind: 'resumed', atMs: 50_500, pausedMs: 30_000, heldCount: 2 }])
     expect(student.frozen.value).toBe(false)
-    expect(student.said.value?.text).toBe('A moves again. Only its clock tells: 30\u00a0s are gone.')
+    expect(student.notice.value?.text).toBe('A moves again. Only its clock tells: 30\u00a0s are gone.')
     nowMs += 100
     expect(student.clockMs()).toBe(50_600)
   })
@@ -149,7 +149,7 @@ describe('StudentModel', () => {
     expect(student.crash.value).toEqual({ backInMs: 9_000, toldAtMs: 3_000 })
     student.hear.self(snapshot({ self: self(33_000) }))
     expect(student.crash.value).toBeNull()
-    expect(student.said.value?.text).toContain('You restarted.')
+    expect(student.notice.value?.text).toContain('You restarted.')
   })
 
   test('animates only the departure of sent messages and the arrival of delivered ones', () => {
@@ -193,7 +193,7 @@ describe('StudentModel', () => {
       ['redirected', 'stamp parcel 1001', 'sent on to C'],
     ])
     // Facts in a snapshot are history and produce no notices.
-    expect(student.said.value).toBeNull()
+    expect(student.notice.value).toBeNull()
   })
 
   test('resets the clock and the recording for a new round', () => {

@@ -40,7 +40,7 @@ export function expectSmallest(history: History, witness: Witness, fine: (histor
 
 /** Asserts that every operation that the sentence mentions is in the witness. */
 function expectTrue({ operations, sentence }: Witness): void {
-  for (const [said, client, verb, value, key] of sentence.matchAll(
+  for (const [clause, client, verb, value, key] of sentence.matchAll(
     /client (\d+) (wrote|read|asked to write) ([\w"]+)(?: (?:to|from) (\w+))?/gi,
   )) {
     const found = operations.some(
@@ -51,7 +51,7 @@ function expectTrue({ operations, sentence }: Witness): void {
           : verb === (one.status === 'ok' ? 'wrote' : 'asked to write') && JSON.stringify(one.arg) === value) &&
         (key === undefined || one.key === key),
     )
-    if (!found) expect.fail(`"${said}" is not true in: ${sentence}`)
+    if (!found) expect.fail(`"${clause}" is not true in: ${sentence}`)
   }
 }
 

@@ -62,8 +62,8 @@ export function aloneOf(
   events: readonly Event[],
 ): { sizes: number[]; complaints: string[]; sentences: string[] } {
   const told: Told = { cluster: { nodes: ['A'], timings: {}, majority: 1 }, facts: factsOf(events) }
-  const said = judged(invariant, told.cluster, told.facts, 0)
-  const complaints = said.flatMap(({ key, atMs, witness, values }) =>
+  const reported = judged(invariant, told.cluster, told.facts, 0)
+  const complaints = reported.flatMap(({ key, atMs, witness, values }) =>
     violationErrors(invariant, told, {
       kind: 'breached',
       n: told.facts.length,
@@ -74,8 +74,8 @@ export function aloneOf(
     } as unknown as FactOf<'breached'>),
   )
   return {
-    sizes: said.map(({ values }) => (values['operations'] as Json[]).length),
+    sizes: reported.map(({ values }) => (values['operations'] as Json[]).length),
     complaints,
-    sentences: said.map(({ sentence }) => sentence),
+    sentences: reported.map(({ sentence }) => sentence),
   }
 }

@@ -105,18 +105,18 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
   test('translates every criterion, sentence and title', async () => {
     const [english, spanish] = [(await sheet.text.en()).text, (await sheet.text.es()).text]
     const counts = [beginWork(id), await exampleIn('en')].flatMap(markersCountsOf)
-    const said = (catalogue: typeof english) =>
+    const textsOf = (catalogue: typeof english) =>
       textsIn([catalogue, counts.map(count => catalogue.counts[count.code]?.(count) ?? 'undefined')])
-    const there = new Map(said(spanish))
+    const there = new Map(textsOf(spanish))
     expect([...there.keys()].toSorted()).toEqual(
-      said(english)
+      textsOf(english)
         .map(([path]) => path)
         .toSorted(),
     )
-    expect([...said(english), ...there].filter(([, text]) => /undefined|NaN/.test(text))).toEqual([])
-    expect(said(english).filter(([path, text]) => /[a-z]{2} [a-z]{2}/.test(text) && there.get(path) === text)).toEqual(
-      [],
-    )
+    expect([...textsOf(english), ...there].filter(([, text]) => /undefined|NaN/.test(text))).toEqual([])
+    expect(
+      textsOf(english).filter(([path, text]) => /[a-z]{2} [a-z]{2}/.test(text) && there.get(path) === text),
+    ).toEqual([])
     expect(sheetTitle(id, 'es')).not.toBe(sheetTitle(id, 'en'))
   })
 

@@ -109,12 +109,12 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
       /^(.) answered a later read with (\w+)$/,
       (who, value) =>
         all(facts, 'replied').some(({ node, atMs, reply, request }) => {
-          const [said, read] = [reply as Reply, all(facts, 'requested').find(fact => fact.request === request)]
+          const [typedReply, read] = [reply as Reply, all(facts, 'requested').find(fact => fact.request === request)]
           return (
             node === who &&
             atMs === state.atMs &&
-            said.kind === 'value' &&
-            (said.value ?? 'nothing') === value &&
+            typedReply.kind === 'value' &&
+            (typedReply.value ?? 'nothing') === value &&
             value !== about &&
             (read?.operation as Operation | undefined)?.key === state.key &&
             (read?.n ?? 0) > (end(about)?.n ?? Infinity)

@@ -53,7 +53,7 @@ test.each([0, 4_000])(
           frozen: () => false,
           now: () => atMs,
           live: () => true,
-          say: text => {
+          warn: text => {
             throw new Error(text)
           },
           act(sent) {

@@ -130,10 +130,10 @@ describe('attempt counters', () => {
   test('count like a map while nothing is evicted', () => {
     const hash = fc.integer({ min: -40, max: 40 }).map(n => Math.imul(n, 0x9e3779b1))
     fc.assert(
-      fc.property(fc.array(hash, { maxLength: 300 }), said => {
+      fc.property(fc.array(hash, { maxLength: 300 }), hashes => {
         const attempts = noAttempts()
         const counts = new Map<number, number>()
-        for (const what of said) {
+        for (const what of hashes) {
           counts.set(what, (counts.get(what) ?? 0) + 1)
           expect(countAttempt(attempts, what)).toBe(counts.get(what))
         }

@@ -63,8 +63,8 @@ describe('a start position', () => {
     [mission, 'late', 5, 'The start position late has 3 nodes, not 5.'],
     [mission, 'toString', 3, 'election has no start position toString. It has late.'],
     [election, 'late', 3, 'election has no start position late, nor any other.'],
-  ])('is rejected if it is unknown or needs another cluster size (%#)', (of, id, nodes, said) => {
-    expect(wrongPosition(of, id, nodes)).toBe(said)
+  ])('is rejected if it is unknown or needs another cluster size (%#)', (of, id, nodes, errorText) => {
+    expect(wrongPosition(of, id, nodes)).toBe(errorText)
   })
 
   test('is selected for a misconception that needs it', () => {

@@ -101,10 +101,10 @@ function adviceOf(need: Need, mission: Mission, { level, clusters }: InRound['lo
   if (need.kind === 'breach') return mission.invariants[need.violation.invariant]?.sentence(need.violation.values) ?? ''
   const rule = mission.rules[idle.find(one => one.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : saidAt(rule.sentence, mission, level)
-  if (sum('letters') > 0) return texts.say(texts.lookLeft(name, sum('letters')))
-  if (sum('requests') > 0) return texts.say(texts.lookRight(name, sum('requests')))
+  if (sum('letters') > 0) return texts.suggestion(texts.lookLeft(name, sum('letters')))
+  if (sum('requests') > 0) return texts.suggestion(texts.lookRight(name, sum('requests')))
   // The rule's first sentence is enough to read aloud.
-  return texts.say(
+  return texts.suggestion(
     sentence === null ? texts.whoStands(name) : `${name}: ${/^.*?[.!?](?=\s|$)/.exec(sentence)?.[0] ?? sentence}`,
   )
 }

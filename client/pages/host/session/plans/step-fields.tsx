@@ -32,7 +32,7 @@ interface StepProps {
 /** Edits one step of a session plan: its kind, duration, guidance text and cues. */
 export function StepFields({ plan, step, onChange }: StepProps) {
   const { cues } = step
-  const said = stepGuidance(step)
+  const guidance = stepGuidance(step)
   const change = (part: Partial<SessionStep>): void => onChange({ ...step, ...part })
   return (
     <div class="plan-step">
@@ -48,11 +48,16 @@ export function StepFields({ plan, step, onChange }: StepProps) {
       </div>
       <Line
         label={texts.guide.students}
-        value={said.students}
+        value={guidance.students}
         max={STEP_TEXT_LENGTH_MAX}
         onChange={students => change({ students })}
       />
-      <Line label={texts.guide.say} value={said.say} max={STEP_TEXT_LENGTH_MAX} onChange={say => change({ say })} />
+      <Line
+        label={texts.guide.talkingPoint}
+        value={guidance.say}
+        max={STEP_TEXT_LENGTH_MAX}
+        onChange={talkingPoints => change({ say: talkingPoints })}
+      />
       <ol>
         {cues.map((cue, index) => (
           <li key={index} class="plan-row">

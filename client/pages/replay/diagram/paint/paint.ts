@@ -95,12 +95,12 @@ function paintFlags(
   for (const { fact: n, at, seat } of flags) {
     const fact = facts[n]
     if (fact?.kind !== 'requested' && fact?.kind !== 'replied') continue
-    const said =
+    const label =
       fact.kind === 'replied'
         ? round.mission.tellReply(fact.reply as never)
         : (round.mission.tellOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
-    if (said === '') continue
-    const text = said.length > flagCharsMax ? `${said.slice(0, flagCharsMax - 1)}…` : said
+    if (label === '') continue
+    const text = label.length > flagCharsMax ? `${label.slice(0, flagCharsMax - 1)}…` : label
     const wide = context.measureText(text).width + 10
     const from = x(at) - Math.min(10, wide / 2)
     const upper = y(seat) - flagPx - 8

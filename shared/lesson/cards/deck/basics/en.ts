@@ -3,18 +3,18 @@ import type { DeckPartText } from '../../card.ts'
 export const english = {
   definition: {
     idea: ['Each node can fail alone, and sees only a part.', 'Together they keep one promise.'],
-    say: 'Nobody in the cluster knows how the cluster is. Each node knows what has reached it.',
+    speakerNotes: 'Nobody in the cluster knows how the cluster is. Each node knows what has reached it.',
     ask: 'One program with two threads on one laptop. Is it distributed?',
     answer:
       'No. The threads share memory, and they die together. Two programs that only send messages, and can crash one by one, are a distributed system, even on one laptop.',
     vote: { options: ['Yes: two things run at once', 'No', 'Only if the laptop has two cores'], right: 1 },
     heard: [
       {
-        said: 'Many computers are one big computer.',
+        response: 'Many computers are one big computer.',
         reply: 'A big computer stops as a whole. Here one part stops, and the rest must go on.',
       },
       {
-        said: 'Processor cores send messages too.',
+        response: 'Processor cores send messages too.',
         reply: 'True, but the hardware hides that from your program. A network does not.',
       },
     ],
@@ -25,7 +25,8 @@ export const english = {
   },
   illusions: {
     idea: ['Fast memory, one clock, one order, no failure:', 'a network gives you none of them.'],
-    say: 'Think of a band that plays over bad telephone lines. Each player hears the others late, or not at all, and the song must go on.',
+    speakerNotes:
+      'Think of a band that plays over bad telephone lines. Each player hears the others late, or not at all, and the song must go on.',
     ask: 'A program reads x. Now x is on another machine. What can go wrong?',
     answer:
       'The value can come late, be old when it comes, or never come. The network can delay or lose a message, and x can change while its value travels.',
@@ -39,9 +40,9 @@ export const english = {
       right: 2,
     },
     heard: [
-      { said: 'Our network is fast.', reply: 'Most of the time. A design must also survive the other times.' },
+      { response: 'Our network is fast.', reply: 'Most of the time. A design must also survive the other times.' },
       {
-        said: 'TCP repairs that.',
+        response: 'TCP repairs that.',
         reply:
           'TCP repeats and sorts the bytes of one connection. It cannot tell you whether the other program did the work.',
       },

@@ -3,18 +3,18 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   definition: {
     idea: ['Cada nodo puede fallar solo, y ve una parte.', 'Juntos cumplen una promesa.'],
-    say: 'Nadie en el clúster sabe cómo está el clúster. Cada nodo sabe lo que le ha llegado.',
+    speakerNotes: 'Nadie en el clúster sabe cómo está el clúster. Cada nodo sabe lo que le ha llegado.',
     ask: 'Un programa con dos hilos en un portátil. ¿Es distribuido?',
     answer:
       'No. Los hilos comparten memoria y mueren juntos. Dos programas que solo se envían mensajes, y pueden caer uno a uno, son un sistema distribuido, incluso en un portátil.',
     vote: { options: ['Sí: dos cosas corren a la vez', 'No', 'Solo si el portátil tiene dos núcleos'], right: 1 },
     heard: [
       {
-        said: 'Muchos ordenadores son un ordenador grande.',
+        response: 'Muchos ordenadores son un ordenador grande.',
         reply: 'Un ordenador grande se para entero. Aquí se para una parte, y el resto debe seguir.',
       },
       {
-        said: 'Los núcleos de un procesador también se envían mensajes.',
+        response: 'Los núcleos de un procesador también se envían mensajes.',
         reply: 'Cierto, pero el hardware se lo oculta a tu programa. Una red, no.',
       },
     ],
@@ -25,7 +25,8 @@ export const spanish: typeof english = {
   },
   illusions: {
     idea: ['Memoria rápida, un reloj, un orden, sin fallos:', 'una red no te da nada de eso.'],
-    say: 'Piensa en una banda que toca por malas líneas de teléfono. Cada músico oye a los demás tarde, o no los oye, y la canción debe seguir.',
+    speakerNotes:
+      'Piensa en una banda que toca por malas líneas de teléfono. Cada músico oye a los demás tarde, o no los oye, y la canción debe seguir.',
     ask: 'Un programa lee x. Ahora x está en otra máquina. ¿Qué puede salir mal?',
     answer:
       'El valor puede llegar tarde, ser antiguo al llegar, o no llegar nunca. La red puede retrasar o perder un mensaje, y x puede cambiar mientras su valor viaja.',
@@ -39,9 +40,12 @@ export const spanish: typeof english = {
       right: 2,
     },
     heard: [
-      { said: 'Nuestra red es rápida.', reply: 'Casi siempre. Un diseño debe sobrevivir también a las otras veces.' },
       {
-        said: 'TCP lo arregla.',
+        response: 'Nuestra red es rápida.',
+        reply: 'Casi siempre. Un diseño debe sobrevivir también a las otras veces.',
+      },
+      {
+        response: 'TCP lo arregla.',
         reply: 'TCP repite y ordena los bytes de una conexión. No puede decirte si el otro programa hizo el trabajo.',
       },
     ],

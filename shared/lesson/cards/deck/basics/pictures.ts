@@ -5,7 +5,7 @@ import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 export const pictures: Pictures<typeof english> = {
-  definition(say) {
+  definition(labels) {
     const at = { A: [320, 170], B: [520, 72], C: [810, 78], D: [800, 262], E: [540, 246] } as const satisfies Record<
       string,
       Point
@@ -18,8 +18,8 @@ export const pictures: Pictures<typeof english> = {
         320,
         Object.values(at).map(([x, y]) => ({ at: [x, y + 6], radius: 66 })),
       ),
-      note([114, 130], say.customer),
-      slip([114, 170], 160, 'customer', say.buy),
+      note([114, 130], labels.customer),
+      slip([114, 170], 160, 'customer', labels.buy),
       ...arrow([204, 170], [276, 170]),
       ...arrow(at.A, at.B, 44),
       ...arrow(at.D, at.B, 44),
@@ -28,28 +28,28 @@ export const pictures: Pictures<typeof english> = {
       node(at.A, 'A', { radius }),
       node(at.B, 'B', { radius }),
       node([810, 66], 'C', { radius, state: 'crashed' }),
-      label([810, 118], say.crashed),
+      label([810, 118], labels.crashed),
       node(at.D, 'D', { radius }),
       node([540, 236], 'E', { radius, state: 'paused' }),
-      label([540, 288], say.paused),
+      label([540, 288], labels.paused),
     ]
   },
 
-  illusions: say => [
-    heading([LEFT, 40], say.one, { anchor: 'start' }),
+  illusions: labels => [
+    heading([LEFT, 40], labels.one, { anchor: 'start' }),
     box([LEFT, 72], 270, 220, 'empty'),
     node([104, 182], 'A', { radius: 40 }),
     ...arrow([152, 182], [200, 182]),
     ...labelled([208, 146], 72, 72, 'told', 'x', { sizePx: 28 }),
 
-    heading([390, 40], say.two, { anchor: 'start' }),
+    heading([390, 40], labels.two, { anchor: 'start' }),
     fog([534, 72], 188, 220),
     box([390, 72], 140, 220, 'empty'),
     box([726, 72], 200, 220, 'empty'),
     node([460, 182], 'A', { radius: 40 }),
     ...arrow([508, 182], [716, 182]),
     packet([620, 182], 'ask', 'x?', 42),
-    note([628, 310], say.network),
+    note([628, 310], labels.network),
     node([780, 182], 'B', { radius: 40 }),
     ...labelled([836, 146], 72, 72, 'told', 'x', { sizePx: 28 }),
   ],

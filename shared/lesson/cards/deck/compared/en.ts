@@ -82,23 +82,24 @@ const table: CardTable = {
 export const english = {
   compared: {
     idea: ['Quorums are safe without clocks.', 'Leases are not.'],
-    say: 'Safety: nothing wrong happens. Progress: things get done. The left three are safe because quorums share a node (the store: R + W > N, and readers write back). A lease trusts clocks, so as not to ask each time.',
+    speakerNotes:
+      'Safety: nothing wrong happens. Progress: things get done. The left three are safe because quorums share a node (the store: R + W > N, and readers write back). A lease trusts clocks, so as not to ask each time.',
     ask: 'Each message now takes a minute. Which of the five become unsafe?',
     answer:
       'None. They get slow, or stop: timeouts keep interrupting proposers and leaders, and a lease is over before it arrives.',
     vote: { options: ['None', 'Election and lease', 'Paxos and the log', 'All five'], right: 0 },
     heard: [
       {
-        said: 'With good clocks a lease is enough.',
+        response: 'With good clocks a lease is enough.',
         reply:
           'The holder can pause after its last look at the clock. Only the file can stop that write, by its token.',
       },
       {
-        said: 'Read, then write: that is compare-and-set.',
+        response: 'Read, then write: that is compare-and-set.',
         reply: 'Two can read the same value, and both write. To let only one win is consensus.',
       },
       {
-        said: 'Raft needs no lease. Why has our election one?',
+        response: 'Raft needs no lease. Why has our election one?',
         reply: 'Its leader answers alone. In our log even a read is an entry, and waits for a majority.',
       },
     ],

@@ -88,22 +88,23 @@ const table: CardTable = {
 export const spanish: typeof english = {
   compared: {
     idea: ['Un quórum es seguro sin relojes.', 'Un permiso, no.'],
-    say: 'Seguridad: nada sale mal. Progreso: algo se hace. Los tres primeros son seguros porque los quórums se tocan (el almacén: R + W > N, y quien lee reescribe). Un permiso se fía del reloj para no preguntar cada vez.',
+    speakerNotes:
+      'Seguridad: nada sale mal. Progreso: algo se hace. Los tres primeros son seguros porque los quórums se tocan (el almacén: R + W > N, y quien lee reescribe). Un permiso se fía del reloj para no preguntar cada vez.',
     ask: 'Cada mensaje tarda ahora un minuto. ¿Cuáles dejan de ser seguros?',
     answer:
       'Ninguno. Van lentos o se paran: las esperas vencidas interrumpen a proponentes y líderes, y un permiso caduca antes de llegar.',
     vote: { options: ['Ninguno', 'La elección y el permiso', 'Paxos y el registro', 'Los cinco'], right: 0 },
     heard: [
       {
-        said: 'Con buenos relojes basta un permiso.',
+        response: 'Con buenos relojes basta un permiso.',
         reply: 'El titular puede detenerse tras mirar el reloj. Solo el archivo frena esa escritura, por su número.',
       },
       {
-        said: 'Leer y luego escribir ya es compare-and-set.',
+        response: 'Leer y luego escribir ya es compare-and-set.',
         reply: 'Dos pueden leer lo mismo y escribir ambos. Que gane solo uno es consenso.',
       },
       {
-        said: 'Raft no necesita permiso. ¿Por qué nuestra elección sí?',
+        response: 'Raft no necesita permiso. ¿Por qué nuestra elección sí?',
         reply: 'Su líder responde solo. En nuestro registro hasta leer es una entrada, y espera a una mayoría.',
       },
     ],

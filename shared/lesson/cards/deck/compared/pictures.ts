@@ -37,16 +37,16 @@ function hop(from: number, to: number, caption: string, y = 42, inset = 24): Car
 }
 
 export const pictures: Pictures<typeof english> = {
-  compared: say => [
-    ...head(0, say.store, say.storeIs),
-    ...head(1, say.paxos, say.paxosIs),
-    ...head(2, say.log, say.logIs),
-    ...head(3, say.election, say.electionIs),
-    ...head(4, say.lease, say.leaseIs),
-    ...hop(0, 1, say.promises),
-    ...hop(1, 2, say.many),
-    ...hop(3, 2, say.leader),
-    ...hop(4, 3, say.alone),
-    ...hop(2, 4, say.keeps, 19, 0),
+  compared: labels => [
+    ...head(0, labels.store, labels.storeIs),
+    ...head(1, labels.paxos, labels.paxosIs),
+    ...head(2, labels.log, labels.logIs),
+    ...head(3, labels.election, labels.electionIs),
+    ...head(4, labels.lease, labels.leaseIs),
+    ...hop(0, 1, labels.promises),
+    ...hop(1, 2, labels.many),
+    ...hop(3, 2, labels.leader),
+    ...hop(4, 3, labels.alone),
+    ...hop(2, 4, labels.keeps, 19, 0),
   ],
 }

@@ -3,14 +3,14 @@ import type { DeckPartText } from '../../card.ts'
 export const english = {
   cap: {
     idea: ['Cut off, a node can answer now,', 'or be sure. Not both.'],
-    say: 'No cut, no choice. During a cut you choose again for each kind of request.',
+    speakerNotes: 'No cut, no choice. During a cut you choose again for each kind of request.',
     ask: 'A cash machine is cut off from its bank. You want 20. What should it do?',
     answer: 'Each answer has a price. Many machines pay up to a limit, and the bank settles later.',
     vote: { options: ['Pay', 'Refuse', 'Pay, up to a limit', 'Wait until the bank answers'], right: null },
     heard: [
-      { said: 'We choose two of three.', reply: 'Nobody can choose “no cuts”. Cuts happen.' },
+      { response: 'We choose two of three.', reply: 'Nobody can choose “no cuts”. Cuts happen.' },
       {
-        said: 'Our database has all three.',
+        response: 'Our database has all three.',
         reply: 'Ask what it does in a cut. Which requests does it refuse, and which answers may be old?',
       },
     ],
@@ -31,14 +31,14 @@ export const english = {
   },
   degrade: {
     idea: ['In a cut, decide for each kind of request:', 'go on, wait, or go on and repair later.'],
-    say: 'Decide this before the cut. During it nobody has time to ask the product owner.',
+    speakerNotes: 'Decide this before the cut. During it nobody has time to ask the product owner.',
     ask: 'The cut heals. Both sides changed one cart. Which cart is right?',
     answer: 'Neither alone. Merge them: keep what either side added, and ask the customer where the two disagree.',
     vote: { options: ['The newer one', 'The one of the larger side', 'Neither alone'], right: 2 },
     heard: [
-      { said: 'The newest cart wins.', reply: 'By whose clock? And the other change is lost without a word.' },
+      { response: 'The newest cart wins.', reply: 'By whose clock? And the other change is lost without a word.' },
       {
-        said: 'Then stop everything in a cut.',
+        response: 'Then stop everything in a cut.',
         reply: 'A price list that is an hour old harms few customers. Stop only what can break a promise.',
       },
     ],

@@ -3,14 +3,14 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   cap: {
     idea: ['Aislado, un nodo puede responder ya,', 'o estar seguro. No las dos cosas.'],
-    say: 'Sin corte no hay que elegir. Durante un corte eliges de nuevo para cada clase de petición.',
+    speakerNotes: 'Sin corte no hay que elegir. Durante un corte eliges de nuevo para cada clase de petición.',
     ask: 'Un cajero queda aislado de su banco. Quieres 20. ¿Qué debe hacer?',
     answer: 'Cada respuesta tiene un precio. Muchos cajeros pagan hasta un límite, y el banco ajusta cuentas después.',
     vote: { options: ['Pagar', 'Negarse', 'Pagar, hasta un límite', 'Esperar a que el banco responda'], right: null },
     heard: [
-      { said: 'Elegimos dos de tres.', reply: 'Nadie puede elegir «sin cortes». Los cortes ocurren.' },
+      { response: 'Elegimos dos de tres.', reply: 'Nadie puede elegir «sin cortes». Los cortes ocurren.' },
       {
-        said: 'Nuestra base de datos tiene las tres.',
+        response: 'Nuestra base de datos tiene las tres.',
         reply: 'Pregunta qué hace en un corte. ¿Qué peticiones rechaza, y qué respuestas pueden ser antiguas?',
       },
     ],
@@ -31,14 +31,15 @@ export const spanish: typeof english = {
   },
   degrade: {
     idea: ['En un corte, decide por clase de petición:', 'seguir, esperar, o seguir y reparar luego.'],
-    say: 'Decídelo antes del corte. Durante el corte nadie tiene tiempo de preguntar al responsable del producto.',
+    speakerNotes:
+      'Decídelo antes del corte. Durante el corte nadie tiene tiempo de preguntar al responsable del producto.',
     ask: 'Acaba el corte. Ambos lados cambiaron un carrito. ¿Cuál es el bueno?',
     answer: 'Ninguno por sí solo. Únelos: conserva lo que añadió cada lado, y pregunta al cliente donde no coincidan.',
     vote: { options: ['El más nuevo', 'El del lado más grande', 'Ninguno por sí solo'], right: 2 },
     heard: [
-      { said: 'Gana el carrito más nuevo.', reply: '¿Según qué reloj? Y el otro cambio se pierde sin avisar.' },
+      { response: 'Gana el carrito más nuevo.', reply: '¿Según qué reloj? Y el otro cambio se pierde sin avisar.' },
       {
-        said: 'Pues que todo pare en un corte.',
+        response: 'Pues que todo pare en un corte.',
         reply: 'Unos precios de hace una hora dañan a pocos clientes. Detén solo lo que pueda romper una promesa.',
       },
     ],

@@ -16,28 +16,28 @@ function desk(nodeId: 'A' | 'B', y: number, asked: string, answer: string, look:
 }
 
 export const pictures: Pictures<typeof english> = {
-  cap: say => [
+  cap: labels => [
     tear(550),
-    ...rowName(90, say.bank, say.holds),
-    ...desk('A', 90, say.take, say.ok),
-    ...desk('B', 90, say.take, say.notNow, { hollow: true }),
-    heading([LEFT, 244], say.chat, { anchor: 'start' }),
-    ...desk('A', 244, say.lunch, say.sent),
-    ...desk('B', 244, say.hungry, say.sent),
+    ...rowName(90, labels.bank, labels.holds),
+    ...desk('A', 90, labels.take, labels.ok),
+    ...desk('B', 90, labels.take, labels.notNow, { hollow: true }),
+    heading([LEFT, 244], labels.chat, { anchor: 'start' }),
+    ...desk('A', 244, labels.lunch, labels.sent),
+    ...desk('B', 244, labels.hungry, labels.sent),
   ],
 
-  degrade(say) {
+  degrade(labels) {
     const columns = [
-      [632, say.goOn],
-      [748, say.wait],
-      [864, say.repair],
+      [632, labels.goOn],
+      [748, labels.wait],
+      [864, labels.repair],
     ] as const
     return [
       tear(166),
       node([72, 186], 'A', { radius: 38 }),
       node([260, 186], 'B', { radius: 38 }),
       ...columns.map(([x, name]) => label([x, 48], name)),
-      ...[say.price, say.cart, say.pay].flatMap((request, row) => {
+      ...[labels.price, labels.cart, labels.pay].flatMap((request, row) => {
         const y = 104 + row * 82
         return [
           slip([450, y], 210, 'customer', request, { height: 48 }),

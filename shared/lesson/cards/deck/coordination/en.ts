@@ -3,7 +3,8 @@ import type { DeckPartText } from '../../card.ts'
 export const english = {
   ladder: {
     idea: ['Merge, lease, or agree: each step costs more.', 'Take the lowest that keeps your promise.'],
-    say: 'Merge when every order of changes gives a good result. Use a lease when one node at a time should do the work. Agree when two answers would break a promise for ever.',
+    speakerNotes:
+      'Merge when every order of changes gives a good result. Use a lease when one node at a time should do the work. Agree when two answers would break a promise for ever.',
     ask: 'A nightly job, a unique user name, likes. Which step for each?',
     answer: 'Job: lease, with fencing if two runs would do harm. Name: agree. Likes: merge.',
     vote: {
@@ -12,11 +13,11 @@ export const english = {
     },
     heard: [
       {
-        said: 'Agree on everything, to be safe.',
+        response: 'Agree on everything, to be safe.',
         reply: 'Then each write waits for a majority, and a side without one stops.',
       },
       {
-        said: 'Never agree, it is slow.',
+        response: 'Never agree, it is slow.',
         reply: 'Then two people get one name, and no merge can repair that without taking it from one of them.',
       },
     ],
@@ -27,14 +28,15 @@ export const english = {
   },
   quorum: {
     idea: ['Every read group and write group share a copy.', 'That copy knows the last finished write.'],
-    say: 'With N copies, a read asks R and a write waits for W. The groups always meet if R + W is more than N.',
+    speakerNotes:
+      'With N copies, a read asks R and a write waits for W. The groups always meet if R + W is more than N.',
     ask: 'Five copies. A write waits for 4. How many must a read ask?',
     answer: '2. With R + W > N every read meets the last finished write, and 2 + 4 > 5.',
     vote: { options: ['At least 1', 'At least 2', 'At least 3', 'At least 4'], right: 1 },
     heard: [
-      { said: 'A quorum is a majority.', reply: 'Often, since 3 and 3 treat both alike. 2 and 4 meet as well.' },
+      { response: 'A quorum is a majority.', reply: 'Often, since 3 and 3 treat both alike. 2 and 4 meet as well.' },
       {
-        said: 'Then each read is right.',
+        response: 'Then each read is right.',
         reply:
           'Not yet. During a write one read can see the new value and the next read the old one, so a reader first writes back what it found.',
       },
@@ -46,7 +48,8 @@ export const english = {
   },
   lease: {
     idea: ['A lease ends by itself.', 'Nobody has to reach its holder.'],
-    say: 'The holder counts from the moment when it asked. The giver counts from the moment when it gave. So the holder stops first. A green traffic light is a lease too.',
+    speakerNotes:
+      'The holder counts from the moment when it asked. The giver counts from the moment when it gave. So the holder stops first. A green traffic light is a lease too.',
     ask: 'The holder is cut off. When may another node have the lock?',
     answer:
       'When the lease is over by the giver’s clock, and a little later: the two clocks may run at different speeds.',
@@ -60,9 +63,9 @@ export const english = {
       right: 2,
     },
     heard: [
-      { said: 'Tell the holder to stop.', reply: 'It is cut off, and hears nothing.' },
+      { response: 'Tell the holder to stop.', reply: 'It is cut off, and hears nothing.' },
       {
-        said: 'The holder looks at its lease, then writes.',
+        response: 'The holder looks at its lease, then writes.',
         reply: 'It can pause between the two. The card on fencing tokens is about that.',
       },
     ],
@@ -73,14 +76,14 @@ export const english = {
   },
   fencing: {
     idea: ['Each new lease has a higher number.', 'The store refuses any lower than it has seen.'],
-    say: 'The old holder may not know that it is old. So the store must know.',
+    speakerNotes: 'The old holder may not know that it is old. So the store must know.',
     ask: 'B has 34, but has not used it yet. Does the store take A’s write?',
     answer:
       'Yes, since it has not seen 34. That does no harm if B shows its 34 when it reads: B then sees A’s write, and from there on 33 is refused.',
     vote: { options: ['Yes', 'No: 33 is lower than 34', 'No: the lease of A is over'], right: 0 },
     heard: [
-      { said: 'The lock server can refuse A.', reply: 'A’s write does not go there, only to the store.' },
-      { said: 'A can check its lease once more.', reply: 'And pause after that check.' },
+      { response: 'The lock server can refuse A.', reply: 'A’s write does not go there, only to the store.' },
+      { response: 'A can check its lease once more.', reply: 'And pause after that check.' },
     ],
     sources: { 'kleppmann-2016': '', 'burrows-2006': 'there it is called a sequencer' },
     summary:
@@ -89,14 +92,14 @@ export const english = {
   },
   idempotency: {
     idea: ['If doing it twice is like doing it once,', 'you may safely try again.'],
-    say: 'No answer does not mean “not done”. So decide early which requests can be repeated.',
+    speakerNotes: 'No answer does not mean “not done”. So decide early which requests can be repeated.',
     ask: '“Set the price to 20” or “add 20”: which can you send twice?',
     answer: '“Set”, if nobody else sets it in between. “Add” needs a key, and the bank books each key once.',
     vote: { options: ['“Set the price to 20”', '“Add 20”', 'Both', 'Neither'], right: 0 },
     heard: [
-      { said: 'No answer, so it failed.', reply: 'The answer may be lost, and the money gone.' },
+      { response: 'No answer, so it failed.', reply: 'The answer may be lost, and the money gone.' },
       {
-        said: 'A new try gets a new key.',
+        response: 'A new try gets a new key.',
         reply: 'Then the bank books both. The key belongs to the purchase, not to the try.',
       },
     ],
@@ -107,17 +110,17 @@ export const english = {
   },
   backpressure: {
     idea: ['Work that comes too late helps nobody.', 'Say “busy” early, so that senders slow down.'],
-    say: 'Turning work away is load shedding. Making the sender slow down is backpressure. You need both.',
+    speakerNotes: 'Turning work away is load shedding. Making the sender slow down is backpressure. You need both.',
     ask: 'One request takes 3 s. Customers leave after 30 s. How long a line?',
     answer:
       'Ten at most, the one at the desk included: the eleventh would be done after 33 s. Fewer is better, since messages need time too.',
     vote: { options: ['3 at most', '10 at most', '30 at most', 'As long as memory allows'], right: 1 },
     heard: [
       {
-        said: 'A longer line loses nobody.',
+        response: 'A longer line loses nobody.',
         reply: 'It loses people later, after work for others who had left already.',
       },
-      { said: 'Add machines.', reply: 'Yes, and until they run? A line grows within seconds.' },
+      { response: 'Add machines.', reply: 'Yes, and until they run? A line grows within seconds.' },
     ],
     sources: { 'beyer-2016': 'chapters 21 and 22' },
     summary:
@@ -126,15 +129,16 @@ export const english = {
   },
   'circuit-breaker': {
     idea: ['After many failures, stop calling for a while.', 'Then let one call through as a test.'],
-    say: 'This helps two sides. Your customers do not wait for nothing, and the sick service gets time to recover.',
+    speakerNotes:
+      'This helps two sides. Your customers do not wait for nothing, and the sick service gets time to recover.',
     ask: 'You have stopped calling. What do your customers get now?',
     answer:
       'Something at once: an older value, the page without that part, or “not now”. Choose it before the failure.',
     vote: null,
     heard: [
-      { said: 'Open means that calls pass.', reply: 'As with electricity, an open circuit lets nothing pass.' },
+      { response: 'Open means that calls pass.', reply: 'As with electricity, an open circuit lets nothing pass.' },
       {
-        said: 'Trying again is cheaper.',
+        response: 'Trying again is cheaper.',
         reply:
           'One try is. A thousand callers that try three times each send three thousand calls to a service that cannot serve one thousand.',
       },

@@ -3,7 +3,8 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   ladder: {
     idea: ['Unir, permiso o acuerdo: cada paso cuesta más.', 'Toma el más bajo que cumpla tu promesa.'],
-    say: 'Une cuando cualquier orden de los cambios dé un buen resultado. Usa un permiso cuando el trabajo deba hacerlo un solo nodo cada vez. Acuerda cuando dos respuestas romperían una promesa para siempre.',
+    speakerNotes:
+      'Une cuando cualquier orden de los cambios dé un buen resultado. Usa un permiso cuando el trabajo deba hacerlo un solo nodo cada vez. Acuerda cuando dos respuestas romperían una promesa para siempre.',
     ask: 'Una tarea nocturna, un nombre único, los «me gusta». ¿Qué paso usas?',
     answer:
       'La tarea: permiso, con número de barrera si dos ejecuciones harían daño. El nombre: acuerdo. Los «me gusta»: unir.',
@@ -13,11 +14,11 @@ export const spanish: typeof english = {
     },
     heard: [
       {
-        said: 'Acordemos todo, por si acaso.',
+        response: 'Acordemos todo, por si acaso.',
         reply: 'Entonces cada escritura espera a una mayoría, y el lado que no la tiene se para.',
       },
       {
-        said: 'No acordemos nunca, es lento.',
+        response: 'No acordemos nunca, es lento.',
         reply: 'Entonces dos personas reciben el mismo nombre, y ninguna unión lo repara sin quitárselo a una.',
       },
     ],
@@ -28,17 +29,18 @@ export const spanish: typeof english = {
   },
   quorum: {
     idea: ['Cada lectura y escritura comparten una copia.', 'Esa copia sabe la última escritura acabada.'],
-    say: 'Con N copias, una lectura pregunta a R y una escritura espera a W. Los grupos siempre se tocan si R + W es mayor que N.',
+    speakerNotes:
+      'Con N copias, una lectura pregunta a R y una escritura espera a W. Los grupos siempre se tocan si R + W es mayor que N.',
     ask: 'Cinco copias. Una escritura espera a 4. ¿Cuántas hay que leer?',
     answer: '2. Con R + W > N cada lectura toca la última escritura acabada, y 2 + 4 > 5.',
     vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], right: 1 },
     heard: [
       {
-        said: 'Un quórum es una mayoría.',
+        response: 'Un quórum es una mayoría.',
         reply: 'A menudo, porque 3 y 3 tratan igual a las dos. 2 y 4 también se tocan.',
       },
       {
-        said: 'Entonces toda lectura es correcta.',
+        response: 'Entonces toda lectura es correcta.',
         reply:
           'Aún no. Durante una escritura, una lectura puede ver el valor nuevo y la siguiente el antiguo, así que quien lee reescribe antes lo que encontró.',
       },
@@ -50,7 +52,8 @@ export const spanish: typeof english = {
   },
   lease: {
     idea: ['Un permiso se acaba solo.', 'Nadie tiene que alcanzar a quien lo tiene.'],
-    say: 'Quien lo tiene cuenta desde que lo pidió. Quien lo da cuenta desde que lo dio. Así quien lo tiene para primero. Un semáforo en verde también es un permiso.',
+    speakerNotes:
+      'Quien lo tiene cuenta desde que lo pidió. Quien lo da cuenta desde que lo dio. Así quien lo tiene para primero. Un semáforo en verde también es un permiso.',
     ask: 'Quien lo tiene está aislado. ¿Cuándo puede otro tomar el cerrojo?',
     answer:
       'Cuando el permiso acaba según el reloj de quien lo dio, y un poco después: los dos relojes pueden ir a distinto ritmo.',
@@ -64,9 +67,9 @@ export const spanish: typeof english = {
       right: 2,
     },
     heard: [
-      { said: 'Dile que pare.', reply: 'Está aislado y no oye nada.' },
+      { response: 'Dile que pare.', reply: 'Está aislado y no oye nada.' },
       {
-        said: 'Que mire su permiso y luego escriba.',
+        response: 'Que mire su permiso y luego escriba.',
         reply: 'Puede detenerse entre las dos cosas. De eso trata la tarjeta de los números de barrera.',
       },
     ],
@@ -77,14 +80,17 @@ export const spanish: typeof english = {
   },
   fencing: {
     idea: ['Cada permiso nuevo tiene un número mayor.', 'El almacén rechaza los menores que el ya visto.'],
-    say: 'Quien tuvo el permiso puede no saber que ya no lo tiene. Así que debe saberlo el almacén.',
+    speakerNotes: 'Quien tuvo el permiso puede no saber que ya no lo tiene. Así que debe saberlo el almacén.',
     ask: 'B tiene el 34, pero aún no lo ha usado. ¿Se acepta la escritura de A?',
     answer:
       'Sí, porque el almacén no ha visto el 34. No hace daño si B muestra su 34 al leer: B ve entonces la escritura de A, y desde ahí el 33 se rechaza.',
     vote: { options: ['Sí', 'No: 33 es menor que 34', 'No: el permiso de A se acabó'], right: 0 },
     heard: [
-      { said: 'El servidor de cerrojos puede rechazar a A.', reply: 'La escritura de A no va allí, solo al almacén.' },
-      { said: 'A puede mirar su permiso otra vez.', reply: 'Y detenerse después de mirarlo.' },
+      {
+        response: 'El servidor de cerrojos puede rechazar a A.',
+        reply: 'La escritura de A no va allí, solo al almacén.',
+      },
+      { response: 'A puede mirar su permiso otra vez.', reply: 'Y detenerse después de mirarlo.' },
     ],
     sources: { 'kleppmann-2016': '', 'burrows-2006': 'allí se llama sequencer' },
     summary:
@@ -99,18 +105,18 @@ export const spanish: typeof english = {
   },
   idempotency: {
     idea: ['Si hacerlo dos veces es como hacerlo una,', 'puedes reintentar sin miedo.'],
-    say: 'Sin respuesta no quiere decir «no hecho». Así que decide pronto qué peticiones se pueden repetir.',
+    speakerNotes: 'Sin respuesta no quiere decir «no hecho». Así que decide pronto qué peticiones se pueden repetir.',
     ask: '«Pon el precio a 20» o «suma 20»: ¿cuál puedes enviar dos veces?',
     answer:
       '«Pon», si nadie más lo cambia entre medias. «Suma» necesita una clave, y el banco anota cada clave una vez.',
     vote: { options: ['«Pon el precio a 20»', '«Suma 20»', 'Los dos', 'Ninguno'], right: 0 },
     heard: [
       {
-        said: 'No hay respuesta, así que falló.',
+        response: 'No hay respuesta, así que falló.',
         reply: 'Puede que la respuesta se perdiera, y el dinero ya no esté.',
       },
       {
-        said: 'Un intento nuevo lleva una clave nueva.',
+        response: 'Un intento nuevo lleva una clave nueva.',
         reply: 'Entonces el banco anota los dos. La clave es de la compra, no del intento.',
       },
     ],
@@ -121,17 +127,18 @@ export const spanish: typeof english = {
   },
   backpressure: {
     idea: ['El trabajo que llega tarde no ayuda a nadie.', 'Di «ocupado» pronto, para que envíen menos.'],
-    say: 'Rechazar trabajo es descarte de carga. Hacer que quien envía frene es contrapresión. Necesitas las dos cosas.',
+    speakerNotes:
+      'Rechazar trabajo es descarte de carga. Hacer que quien envía frene es contrapresión. Necesitas las dos cosas.',
     ask: 'Una petición tarda 3 s. Los clientes se van a los 30 s. ¿Cuánta cola?',
     answer:
       'Diez como mucho, contando al que está siendo atendido: el undécimo acabaría a los 33 s. Mejor menos, porque los mensajes también tardan.',
     vote: { options: ['3 como mucho', '10 como mucho', '30 como mucho', 'Tanta como quepa en memoria'], right: 1 },
     heard: [
       {
-        said: 'Con una cola más larga no se pierde a nadie.',
+        response: 'Con una cola más larga no se pierde a nadie.',
         reply: 'Se pierden más tarde, tras trabajar para otros que ya se habían ido.',
       },
-      { said: 'Añade máquinas.', reply: 'Sí, ¿y hasta que arranquen? Una cola crece en segundos.' },
+      { response: 'Añade máquinas.', reply: 'Sí, ¿y hasta que arranquen? Una cola crece en segundos.' },
     ],
     sources: { 'beyer-2016': 'capítulos 21 y 22' },
     summary:
@@ -140,17 +147,18 @@ export const spanish: typeof english = {
   },
   'circuit-breaker': {
     idea: ['Tras muchos fallos, deja de llamar un rato.', 'Luego deja pasar una llamada de prueba.'],
-    say: 'Ayuda a los dos lados. Tus clientes no esperan en vano, y el servicio enfermo tiene tiempo de recuperarse.',
+    speakerNotes:
+      'Ayuda a los dos lados. Tus clientes no esperan en vano, y el servicio enfermo tiene tiempo de recuperarse.',
     ask: 'Has dejado de llamar. ¿Qué reciben ahora tus clientes?',
     answer: 'Algo al instante: un valor más antiguo, la página sin esa parte, o «ahora no». Elígelo antes del fallo.',
     vote: null,
     heard: [
       {
-        said: 'Abierto quiere decir que las llamadas pasan.',
+        response: 'Abierto quiere decir que las llamadas pasan.',
         reply: 'Como en la electricidad, un circuito abierto no deja pasar nada.',
       },
       {
-        said: 'Reintentar es más barato.',
+        response: 'Reintentar es más barato.',
         reply:
           'Un intento, sí. Mil clientes que prueban tres veces envían tres mil llamadas a un servicio que no puede con mil.',
       },

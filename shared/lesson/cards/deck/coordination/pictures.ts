@@ -56,7 +56,7 @@ const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: N
 ]
 
 export const pictures: Pictures<typeof english> = {
-  ladder: say => [
+  ladder: labels => [
     line(
       [
         [LEFT, 330],
@@ -76,19 +76,19 @@ export const pictures: Pictures<typeof english> = {
     ...arrow([242, 204], [122, 204]),
     packet([162, 168], 'beat', 'L', 28),
     packet([202, 204], 'beat', 'L', 28),
-    ...step(LEFT, 236, say.merge, 20),
+    ...step(LEFT, 236, labels.merge, 20),
     node([475, 118], 'A', { radius: 36, ring: 0.7 }),
-    ...step(330, 180, say.lease, 100),
+    ...step(330, 180, labels.lease, 100),
     ...five(653, 50, 60, 25),
-    ...labelled([628, 84], 170, 28, 'told', say.majority, { sizePx: 18 }),
-    ...step(620, 124, say.agree, 236),
+    ...labelled([628, 84], 170, 28, 'told', labels.majority, { sizePx: 18 }),
+    ...step(620, 124, labels.agree, 236),
   ],
 
-  quorum: say => [
-    heading([330, 40], say.copies),
+  quorum: labels => [
+    heading([330, 40], labels.copies),
     bracket(LEFT, 626, 66, 'below'),
     ...five(LEFT + 46, 146, 125, 46),
-    ...labelled([LEFT, 220], 467, 60, 'told', say.write, { sizePx: 28 }),
+    ...labelled([LEFT, 220], 467, 60, 'told', labels.write, { sizePx: 28 }),
     line(
       [
         [860, 220],
@@ -107,53 +107,53 @@ export const pictures: Pictures<typeof english> = {
         { ink: 'strong', dash: 'dashed' },
       ),
     ),
-    heading([712, 250], say.read, { anchor: 'start', sizePx: 28 }),
+    heading([712, 250], labels.read, { anchor: 'start', sizePx: 28 }),
   ],
 
-  lease: say => [
+  lease: labels => [
     tearRing([186, 168], 138),
     node([186, 162], 'A', { radius: 42, leads: true, ring: 1 / 3 }),
-    note([186, 242], say.left),
+    note([186, 242], labels.left),
     node([500, 72], 'B', { radius: 34 }),
     node([414, 170], 'C', { radius: 34 }),
     node([500, 268], 'D', { radius: 34 }),
     node([586, 170], 'E', { radius: 34 }),
     ...arrow([668, 170], [628, 170]),
-    slip([801, 170], 250, 'customer', say.who),
+    slip([801, 170], 250, 'customer', labels.who),
   ],
 
-  fencing(say) {
+  fencing(labels) {
     const [a, b, store] = [66, 170, 280]
     return [
       ...lane(a, 'A'),
       ...lane(b, 'B'),
       ...timeLine(store),
       icon([LEFT + 26, store], 'disk', 50),
-      note([LEFT + 66, store + 22], say.store, { anchor: 'start' }),
-      slip([196, a], 150, 'answer', say.first),
+      note([LEFT + 66, store + 22], labels.store, { anchor: 'start' }),
+      slip([196, a], 150, 'answer', labels.first),
       hatch([296, a - 16], 320, 32),
-      label([456, a - 36], say.paused),
-      slip([490, b], 150, 'answer', say.second),
+      label([456, a - 36], labels.paused),
+      slip([490, b], 150, 'answer', labels.second),
       event([650, a]),
       ...arrow([650, a], [850, store], 14),
-      slip([704, 120], 160, 'order', say.write),
+      slip([704, 120], 160, 'order', labels.write),
       heading([850, store + 26], '?', { sizePx: 28 }),
     ]
   },
 
-  idempotency(say) {
+  idempotency(labels) {
     const [till, bank] = [56, 270]
     const order = (x: number): CardMark[] => [
       event([x, till]),
       ...arrow([x, till], [x + 110, bank], 12),
-      slip(between([x, till], [x + 110, bank]), 216, 'order', say.order, { height: 44 }),
+      slip(between([x, till], [x + 110, bank]), 216, 'order', labels.order, { height: 44 }),
     ]
     return [
       ...lane(till, 'A'),
-      note([LEFT + 26, till + 44], say.till),
+      note([LEFT + 26, till + 44], labels.till),
       ...lane(bank, 'B'),
-      note([LEFT + 26, bank + 44], say.bank),
-      slip([176, till], 124, 'customer', say.pay),
+      note([LEFT + 26, bank + 44], labels.bank),
+      slip([176, till], 124, 'customer', labels.pay),
       ...order(270),
       event([380, bank]),
       event([450, bank]),
@@ -166,34 +166,34 @@ export const pictures: Pictures<typeof english> = {
       ),
       packet([497, 210], 'answer', 'K', 34),
       lost([550, 140]),
-      note([550, 104], say.lost),
+      note([550, 104], labels.lost),
       ...order(740),
     ]
   },
 
-  backpressure(say) {
+  backpressure(labels) {
     const y = 262
     const client = (x: number, secondsLeft: number): CardMark[] => [
       box([x - 16, y - 30 - secondsLeft * 7], 32, secondsLeft * 7, 'quiet'),
       slip([x, y], 72, 'customer', `${secondsLeft} s`),
     ]
     return [
-      heading([LEFT, 40], say.left, { anchor: 'start' }),
+      heading([LEFT, 40], labels.left, { anchor: 'start' }),
       node([LEFT + 46, y - 6], 'A', { radius: 38 }),
-      note([LEFT + 46, y + 50], say.each),
+      note([LEFT + 46, y + 50], labels.each),
       ...[2, 5, 8, 12, 15, 19, 22, 26].flatMap((secondsLeft, place) => client(176 + place * 80, secondsLeft)),
       ...arrow([846, y], [782, y]),
       ...client(890, 30),
-      note([890, y + 50], say.arrives),
+      note([890, y + 50], labels.arrives),
     ]
   },
 
-  'circuit-breaker': say => [
-    ...rowName(58, say.closed, say.all),
+  'circuit-breaker': labels => [
+    ...rowName(58, labels.closed, labels.all),
     ...breaker(58, false, [600, 690, 780], {}),
-    ...rowName(170, say.open, say.none),
+    ...rowName(170, labels.open, labels.none),
     ...breaker(170, true, [], { state: 'crashed' }),
-    ...rowName(282, say.half, say.one),
+    ...rowName(282, labels.half, labels.one),
     ...breaker(282, false, [690], { state: 'suspected' }),
   ],
 }

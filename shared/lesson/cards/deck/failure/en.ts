@@ -3,7 +3,7 @@ import type { DeckPartText } from '../../card.ts'
 export const english = {
   silence: {
     idea: ['A silent node is dead, or slow,', 'or its messages do not arrive.'],
-    say: 'From where you stand, all three look the same.',
+    speakerNotes: 'From where you stand, all three look the same.',
     ask: 'You call a friend. No answer. What do you know for sure?',
     answer:
       'Only that no answer has reached you so far. A lost call, a busy friend and a lost answer all look the same from here.',
@@ -17,9 +17,9 @@ export const english = {
       right: 2,
     },
     heard: [
-      { said: 'Call again.', reply: 'Good, but more silence has the same three causes.' },
+      { response: 'Call again.', reply: 'Good, but more silence has the same three causes.' },
       {
-        said: 'Ask somebody else to call.',
+        response: 'Ask somebody else to call.',
         reply: 'Better. If the other one gets an answer, your friend lives. If not, you still do not know.',
       },
     ],
@@ -30,17 +30,17 @@ export const english = {
   },
   'slow-or-dead': {
     idea: ['Wait too short, and you suspect the living.', 'Wait too long, and you trust the dead.'],
-    say: 'No timeout avoids both errors. Choose the error that costs you less.',
+    speakerNotes: 'No timeout avoids both errors. Choose the error that costs you less.',
     ask: 'Beats come every 6 s, one took 14 s. How long do you wait?',
     answer:
       'More than 14 s, for example 18 s. A false alarm that costs much asks for more; a dead node that costs much asks for less.',
     vote: { options: ['7 s', '12 s', '18 s', '5 min'], right: 2 },
     heard: [
       {
-        said: 'Then find the right number.',
+        response: 'Then find the right number.',
         reply: 'It changes with the network, so measure the gaps and follow them.',
       },
-      { said: 'Suspected means dead.', reply: 'It is a belief, so your node must be able to take it back.' },
+      { response: 'Suspected means dead.', reply: 'It is a belief, so your node must be able to take it back.' },
     ],
     sources: { 'chen-2002': '' },
     summary:
@@ -49,14 +49,15 @@ export const english = {
   },
   failures: {
     idea: ['Name a failure by what the others see:', 'silence, gaps, late answers, or wrong answers.'],
-    say: 'The four names are crash, omission, timing and Byzantine failure. The name says nothing about the cause.',
+    speakerNotes:
+      'The four names are crash, omission, timing and Byzantine failure. The name says nothing about the cause.',
     ask: 'A node stands still for 45 s, then goes on. Which kind is it?',
     answer: 'Timing: its answers come, but too late. While the pause lasts, the others cannot tell it from a crash.',
     vote: { options: ['Crash', 'Omission', 'Timing', 'Byzantine'], right: 2 },
     heard: [
-      { said: 'Byzantine means an attack.', reply: 'A broken memory chip or a bug can do it too.' },
+      { response: 'Byzantine means an attack.', reply: 'A broken memory chip or a bug can do it too.' },
       {
-        said: 'Our nodes never lie.',
+        response: 'Our nodes never lie.',
         reply:
           'A message that was damaged on its way looks like a lie. A checksum finds nearly all of these, and then they are only lost.',
       },

@@ -3,7 +3,7 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   silence: {
     idea: ['Un nodo callado está muerto, o va lento,', 'o sus mensajes no llegan.'],
-    say: 'Desde donde estás, los tres casos se ven igual.',
+    speakerNotes: 'Desde donde estás, los tres casos se ven igual.',
     ask: 'Llamas a una amiga. No contesta. ¿Qué sabes con certeza?',
     answer:
       'Solo que hasta ahora no te ha llegado ninguna respuesta. Una llamada perdida, un amigo ocupado y una respuesta perdida se ven igual desde aquí.',
@@ -17,9 +17,9 @@ export const spanish: typeof english = {
       right: 2,
     },
     heard: [
-      { said: 'Vuelve a llamar.', reply: 'Bien, pero más silencio tiene las mismas tres causas.' },
+      { response: 'Vuelve a llamar.', reply: 'Bien, pero más silencio tiene las mismas tres causas.' },
       {
-        said: 'Pide a otro que llame.',
+        response: 'Pide a otro que llame.',
         reply: 'Mejor. Si al otro le contesta, tu amiga vive. Si no, sigues sin saberlo.',
       },
     ],
@@ -30,13 +30,13 @@ export const spanish: typeof english = {
   },
   'slow-or-dead': {
     idea: ['Si esperas poco, sospechas de los vivos.', 'Si esperas mucho, confías en los muertos.'],
-    say: 'Ninguna espera evita los dos errores. Elige el que te cueste menos.',
+    speakerNotes: 'Ninguna espera evita los dos errores. Elige el que te cueste menos.',
     ask: 'Hay un latido cada 6 s, y uno tardó 14 s. ¿Cuánto esperas?',
     answer: 'Más de 14 s, por ejemplo 18 s. Una falsa alarma cara pide más; un nodo muerto que sale caro pide menos.',
     vote: { options: ['7 s', '12 s', '18 s', '5 min'], right: 2 },
     heard: [
-      { said: 'Pues busca el número correcto.', reply: 'Cambia con la red, así que mide los huecos y síguelos.' },
-      { said: 'Sospechoso quiere decir muerto.', reply: 'Es una creencia, así que tu nodo debe poder retirarla.' },
+      { response: 'Pues busca el número correcto.', reply: 'Cambia con la red, así que mide los huecos y síguelos.' },
+      { response: 'Sospechoso quiere decir muerto.', reply: 'Es una creencia, así que tu nodo debe poder retirarla.' },
     ],
     sources: { 'chen-2002': '' },
     summary:
@@ -45,18 +45,19 @@ export const spanish: typeof english = {
   },
   failures: {
     idea: ['Nombra un fallo por lo que ven los demás:', 'silencio, huecos, retrasos o respuestas falsas.'],
-    say: 'Los cuatro nombres son fallo por caída, por omisión, de tiempo y bizantino. El nombre no dice nada de la causa.',
+    speakerNotes:
+      'Los cuatro nombres son fallo por caída, por omisión, de tiempo y bizantino. El nombre no dice nada de la causa.',
     ask: 'Un nodo se detiene 45 s y luego sigue. ¿Qué clase de fallo es?',
     answer:
       'De tiempo: sus respuestas llegan, pero tarde. Mientras dura la pausa, los demás no la distinguen de una caída.',
     vote: { options: ['Caída', 'Omisión', 'Tiempo', 'Bizantino'], right: 2 },
     heard: [
       {
-        said: 'Bizantino quiere decir un ataque.',
+        response: 'Bizantino quiere decir un ataque.',
         reply: 'También puede ser un chip de memoria roto o un error del programa.',
       },
       {
-        said: 'Nuestros nodos nunca mienten.',
+        response: 'Nuestros nodos nunca mienten.',
         reply:
           'Un mensaje dañado por el camino parece una mentira. Una suma de control los descubre casi todos, y entonces solo se pierden.',
       },

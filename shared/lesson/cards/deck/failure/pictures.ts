@@ -31,16 +31,16 @@ const silent = (y: number, look: NodeLook, cause: string): CardMark[] => [
 const sevens = (y: number, xs: readonly number[]): CardMark[] => xs.map(x => packet([x, y], 'answer', '7', 36))
 
 export const pictures: Pictures<typeof english> = {
-  silence: say => [
-    note([110, 22], say.waits),
-    note([678, 22], say.behind, { anchor: 'start' }),
-    ...silent(88, { state: 'crashed' }, say.dead),
-    ...silent(186, { state: 'paused' }, say.slow),
-    ...silent(284, {}, say.cut),
+  silence: labels => [
+    note([110, 22], labels.waits),
+    note([678, 22], labels.behind, { anchor: 'start' }),
+    ...silent(88, { state: 'crashed' }, labels.dead),
+    ...silent(186, { state: 'paused' }, labels.slow),
+    ...silent(284, {}, labels.cut),
     tear(630, 236, 328),
   ],
 
-  'slow-or-dead'(say) {
+  'slow-or-dead'(labels) {
     const y = 180
     const xAt = (seconds: number): number => 140 + seconds * 15
     const beats = [0, 6, 20, 26]
@@ -57,8 +57,8 @@ export const pictures: Pictures<typeof english> = {
     return [
       fog([xAt(28), 100], RIGHT - xAt(28), 160),
       ...lane(y, 'A'),
-      note([xAt(0) - 26, 128], say.heard, { anchor: 'start' }),
-      note([RIGHT, 286], say.time, { anchor: 'end' }),
+      note([xAt(0) - 26, 128], labels.heard, { anchor: 'start' }),
+      note([RIGHT, 286], labels.time, { anchor: 'end' }),
       ...beats.map(seconds => packet([xAt(seconds), y], 'beat', 'H', 42)),
       ...beats.slice(1).flatMap((seconds, index) => {
         const before = beats[index] ?? 0
@@ -67,22 +67,22 @@ export const pictures: Pictures<typeof english> = {
           heading([xAt((before + seconds) / 2), 254], `${seconds - before} s`),
         ]
       }),
-      ...timeout(34, say.short),
-      ...timeout(47, say.long),
+      ...timeout(34, labels.short),
+      ...timeout(47, labels.long),
     ]
   },
 
-  failures(say) {
+  failures(labels) {
     const [crash, omission, timing, byzantine] = [76, 144, 212, 286]
     const rows = [
-      [crash, say.crash],
-      [omission, say.omission],
-      [timing, say.timing],
-      [byzantine, say.byzantine],
+      [crash, labels.crash],
+      [omission, labels.omission],
+      [timing, labels.timing],
+      [byzantine, labels.byzantine],
     ] as const
     return [
-      note([256, 22], say.should, { anchor: 'start' }),
-      label([650, 22], say.deadline),
+      note([256, 22], labels.should, { anchor: 'start' }),
+      label([650, 22], labels.deadline),
       line(
         [
           [650, 40],
@@ -101,8 +101,8 @@ export const pictures: Pictures<typeof english> = {
       lost([374, omission]),
       ...sevens(timing, [690, 750, 810, 870]),
       ...sevens(byzantine, [280, 376, 472]),
-      slip([584, byzantine - 19], 100, 'answer', say.toB, { height: 32 }),
-      slip([584, byzantine + 19], 100, 'answer', say.toC, { height: 32 }),
+      slip([584, byzantine - 19], 100, 'answer', labels.toB, { height: 32 }),
+      slip([584, byzantine + 19], 100, 'answer', labels.toC, { height: 32 }),
     ]
   },
 }

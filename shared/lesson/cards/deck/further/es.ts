@@ -3,7 +3,8 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   truetime: {
     idea: ['Un reloj que conoce su error máximo', 'puede esperar a que pase la duda.'],
-    say: 'Tres preguntas para quien venda «orden exacto, mundial, en 5 ms»: ¿qué reloj, qué mayoría, y qué pasa en un corte? La luz en una fibra necesita al menos 57 ms para ir de París a Nueva York y volver.',
+    speakerNotes:
+      'Tres preguntas para quien venda «orden exacto, mundial, en 5 ms»: ¿qué reloj, qué mayoría, y qué pasa en un corte? La luz en una fibra necesita al menos 57 ms para ir de París a Nueva York y volver.',
     ask: 'Tu reloj falla en 4 ms como mucho. ¿Cuándo pasaron seguro las 12:00?',
     answer:
       'Cuando marca más de 4 ms después de las 12:00. Spanner sella una escritura con la hora más tardía que puede ser ahora, así que espera cerca del doble del error antes de responder.',
@@ -17,9 +18,9 @@ export const spanish: typeof english = {
       right: 1,
     },
     heard: [
-      { said: 'Los relojes atómicos lo resuelven.', reply: 'Hacen pequeña la duda. La espera hace el resto.' },
+      { response: 'Los relojes atómicos lo resuelven.', reply: 'Hacen pequeña la duda. La espera hace el resto.' },
       {
-        said: 'Entonces Spanner vence a CAP.',
+        response: 'Entonces Spanner vence a CAP.',
         reply: 'No, en un corte el lado sin mayoría no puede escribir. La red propia de Google hace raros los cortes.',
       },
     ],
@@ -38,15 +39,15 @@ export const spanish: typeof english = {
   },
   crdt: {
     idea: ['Elige datos que se unan en cualquier orden,', 'con el mismo resultado para todos.'],
-    say: 'Nadie espera a nadie. El precio se paga en el diseño de los datos.',
+    speakerNotes: 'Nadie espera a nadie. El precio se paga en el diseño de los datos.',
     ask: 'Solo una lista tiene leche. ¿Se quitó aquí, o se añadió allí?',
     answer:
       'Las dos listas solas no lo dicen. Cada cosa añadida necesita un nombre propio, y cada lado debe recordar qué nombres ha conocido.',
     vote: { options: ['A la añadió', 'B la quitó', 'Las dos listas no lo dicen'], right: 2 },
     heard: [
-      { said: 'Figma funciona así.', reply: 'Toma ideas de los CRDT, pero un servidor decide el orden.' },
+      { response: 'Figma funciona así.', reply: 'Toma ideas de los CRDT, pero un servidor decide el orden.' },
       {
-        said: 'Entonces nunca hace falta una mayoría.',
+        response: 'Entonces nunca hace falta una mayoría.',
         reply: 'Una unión sola no puede cumplir «solo uno» ni «nunca bajo cero».',
       },
     ],
@@ -57,19 +58,20 @@ export const spanish: typeof english = {
   },
   kafka: {
     idea: ['Un mensaje puede llegar dos veces.', 'Aun así, su efecto puede contar una.'],
-    say: 'Aquí no hay magia. Cada mensaje tiene un número. Un mensaje cuyo número ya se vio se descarta. Los mensajes que van juntos se escriben juntos, o no se escriben.',
+    speakerNotes:
+      'Aquí no hay magia. Cada mensaje tiene un número. Un mensaje cuyo número ya se vio se descarta. Los mensajes que van juntos se escriben juntos, o no se escriben.',
     ask: 'Un programa de Kafka manda un correo por compra. ¿Pueden llegar dos?',
     answer:
       'Sí. Kafka hace que el efecto cuente una vez cuando la entrada y la salida están en Kafka, en una transacción. Un correo queda fuera, y necesita su propia clave.',
     vote: { options: ['Sí', 'No: Kafka dice exactamente una vez', 'Solo si Kafka tiene un error'], right: 0 },
     heard: [
       {
-        said: 'Exactamente una vez es imposible.',
+        response: 'Exactamente una vez es imposible.',
         reply:
           'Nadie que envíe puede estar seguro de que un mensaje llega exactamente una vez. Quien recibe puede asegurar que cuenta una.',
       },
       {
-        said: 'El programa viejo ya no está.',
+        response: 'El programa viejo ya no está.',
         reply:
           'Quizá solo se detuvo. El nuevo recibe un número mayor, y Kafka rechaza al viejo. Eso es un número de barrera.',
       },
@@ -81,17 +83,21 @@ export const spanish: typeof english = {
   },
   dynamo: {
     idea: ['Acepta cada escritura, incluso en un corte.', 'Junta las versiones cuando alguien lea.'],
-    say: 'Amazon quería un carrito que siempre aceptara una cosa más. Cassandra heredó gran parte del diseño, pero guarda el valor con la hora más tardía.',
+    speakerNotes:
+      'Amazon quería un carrito que siempre aceptara una cosa más. Cassandra heredó gran parte del diseño, pero guarda el valor con la hora más tardía.',
     ask: 'Sacaste un libro de tu carrito. Más tarde ha vuelto. ¿Por qué?',
     answer:
       'Se unieron dos versiones, y la unión conservó lo que había en cualquiera de ellas. Amazon lo aceptó para no perder nada añadido.',
     vote: null,
     heard: [
       {
-        said: 'Con R + W mayor que N es exacto.',
+        response: 'Con R + W mayor que N es exacto.',
         reply: 'En Dynamo otros nodos sustituyen a los que no se alcanzan, así que los grupos pueden no tocarse.',
       },
-      { said: 'Eso es DynamoDB.', reply: 'No, DynamoDB tiene un líder por cada grupo de copias, elegido con Paxos.' },
+      {
+        response: 'Eso es DynamoDB.',
+        reply: 'No, DynamoDB tiene un líder por cada grupo de copias, elegido con Paxos.',
+      },
     ],
     sources: { 'decandia-2007': 'secciones 4.4 a 4.6', cassandra: '', 'elhemali-2022': '' },
     summary:

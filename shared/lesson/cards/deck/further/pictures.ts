@@ -31,11 +31,11 @@ const version = (y: number, nodeId: string, cart: string, vector: readonly numbe
 ]
 
 export const pictures: Pictures<typeof english> = {
-  truetime: say => [
-    ...rowName(104, say.overlap, say.doubt),
+  truetime: labels => [
+    ...rowName(104, labels.overlap, labels.doubt),
     ...timeLine(104, 240),
-    note([280, 30], say.earliest),
-    note([540, 30], say.latest),
+    note([280, 30], labels.earliest),
+    note([540, 30], labels.latest),
     ...[280, 540].map(x =>
       line(
         [
@@ -47,7 +47,7 @@ export const pictures: Pictures<typeof english> = {
     ),
     ...doubt([280, 62], 'x'),
     ...doubt([440, 110], 'y'),
-    ...rowName(256, say.gap, say.sure),
+    ...rowName(256, labels.gap, labels.sure),
     ...timeLine(256, 240),
     ...doubt([280, 214], 'x'),
     ...doubt([620, 262], 'y'),
@@ -60,18 +60,18 @@ export const pictures: Pictures<typeof english> = {
         { dash: 'dashed' },
       ),
     ),
-    label([580, 188], say.wait),
+    label([580, 188], labels.wait),
   ],
 
-  crdt: say => [
+  crdt: labels => [
     tear(480),
-    ...list(LEFT, say.list, [say.milk, say.eggs, say.bread]),
+    ...list(LEFT, labels.list, [labels.milk, labels.eggs, labels.bread]),
     node([356, 170], 'A', { radius: 40 }),
     node([604, 170], 'B', { radius: 40 }),
-    ...list(676, say.list, [say.eggs, say.bread]),
+    ...list(676, labels.list, [labels.eggs, labels.bread]),
   ],
 
-  kafka: say => [
+  kafka: labels => [
     node([LEFT + 40, 170], 'A', { radius: 40 }),
     ...[76, 264].flatMap(y => {
       const nearY = 170 + (y - 170) / 3
@@ -97,21 +97,21 @@ export const pictures: Pictures<typeof english> = {
     ),
     heading([296, 170], '×2', { anchor: 'start', sizePx: 28 }),
     node([486, 170], 'B', { radius: 40 }),
-    heading([554, 110], say.log, { anchor: 'start' }),
+    heading([554, 110], labels.log, { anchor: 'start' }),
     ...[0, 1, 2, 3, 4].flatMap(place => {
       const at = [554 + place * 76, 136] as const
       return place < 3 ? labelled(at, 68, 68, 'told', String(place + 1), { sizePx: 28 }) : box(at, 68, 68, 'empty')
     }),
   ],
 
-  dynamo: say => [
-    slip([LEFT + 95, 180], 190, 'customer', say.cart, { height: 56 }),
+  dynamo: labels => [
+    slip([LEFT + 95, 180], 190, 'customer', labels.cart, { height: 56 }),
     ...arrow([344, 108], [236, 160]),
     ...arrow([344, 252], [236, 200]),
-    note([685, 30], say.vector),
+    note([685, 30], labels.vector),
     note([654, 56], 'A'),
     note([716, 56], 'B'),
-    ...version(102, 'A', say.first, [2, 1]),
-    ...version(258, 'B', say.second, [1, 2]),
+    ...version(102, 'A', labels.first, [2, 1]),
+    ...version(258, 'B', labels.second, [1, 2]),
   ],
 }

@@ -3,15 +3,15 @@ import type { DeckPartText } from '../../card.ts'
 export const english = {
   tail: {
     idea: ['A page that needs 100 answers', 'is as slow as the slowest of them.'],
-    say: 'Look at p99, the time within which 99 of 100 requests are answered. An average hides the slow ones.',
+    speakerNotes: 'Look at p99, the time within which 99 of 100 requests are answered. An average hides the slow ones.',
     ask: 'Each answer is slow once in 100 times. How many pages are slow?',
     answer:
       '63 in 100, if the slow ones do not come together: 0.99 to the power of 100 is 0.37, and only those pages are fast.',
     vote: { options: ['1 in 100', 'About 10 in 100', 'About 63 in 100', 'All of them'], right: 2 },
     heard: [
-      { said: 'One in 100 is rare.', reply: 'After 69 requests, half of your customers have met one.' },
+      { response: 'One in 100 is rare.', reply: 'After 69 requests, half of your customers have met one.' },
       {
-        said: 'Ask two nodes, take the first answer.',
+        response: 'Ask two nodes, take the first answer.',
         reply: 'Good, but ask the second only when the first is late. Else you double the work.',
       },
     ],
@@ -21,7 +21,8 @@ export const english = {
   },
   'measure-first': {
     idea: ['First measure what customers get.', 'Then measure what can explain it.'],
-    say: 'What explains it: errors by cause, how far copies are behind, waiting requests, missed heartbeats, clocks that differ.',
+    speakerNotes:
+      'What explains it: errors by cause, how far copies are behind, waiting requests, missed heartbeats, clocks that differ.',
     ask: 'You may measure one thing on the first day. Which one?',
     answer:
       'The share of requests that were answered rightly and in time. A time alone is not enough: “failed” is a very fast answer.',
@@ -36,10 +37,10 @@ export const english = {
     },
     heard: [
       {
-        said: 'The load of the processors.',
+        response: 'The load of the processors.',
         reply: 'Customers do not feel it, and idle nodes can still answer nobody.',
       },
-      { said: 'The average time.', reply: 'One very slow answer in 100 hardly moves it.' },
+      { response: 'The average time.', reply: 'One very slow answer in 100 hardly moves it.' },
     ],
     sources: { 'beyer-2016': 'chapters 4 and 6' },
     summary:
@@ -48,17 +49,18 @@ export const english = {
   },
   loop: {
     idea: ['Detect, decide, converge, recover.', 'Look for these four steps in each protocol.'],
-    say: 'Somebody notices. Enough nodes decide. All nodes come to the same state. What was broken comes back and catches up. Your body does the same when it is too hot.',
+    speakerNotes:
+      'Somebody notices. Enough nodes decide. All nodes come to the same state. What was broken comes back and catches up. Your body does the same when it is too hot.',
     ask: 'In our election a leader crashes. Which of the four steps takes longest?',
     answer:
       'Mostly “detect”: nodes wait 18 to 40 s before they stand, and a vote needs about two messages. Check it in the replay.',
     vote: { options: ['Detect', 'Decide', 'Converge', 'Recover'], right: 0 },
     heard: [
       {
-        said: 'It is over when the network is back.',
+        response: 'It is over when the network is back.',
         reply: 'In 2018 GitHub lost a link between two sites for 43 seconds, and the repair took more than 24 hours.',
       },
-      { said: 'Decide at once, do not wait.', reply: 'Then each slow leader costs you an election.' },
+      { response: 'Decide at once, do not wait.', reply: 'Then each slow leader costs you an election.' },
     ],
     sources: { 'github-2018': '' },
     summary:

@@ -3,14 +3,14 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   tail: {
     idea: ['Una página que necesita 100 respuestas', 'es tan lenta como la más lenta de ellas.'],
-    say: 'Mira el p99, el tiempo en que se responden 99 de 100 peticiones. Un promedio esconde las lentas.',
+    speakerNotes: 'Mira el p99, el tiempo en que se responden 99 de 100 peticiones. Un promedio esconde las lentas.',
     ask: 'Cada respuesta es lenta 1 vez de 100. ¿Cuántas páginas son lentas?',
     answer: '63 de 100, si las lentas no vienen juntas: 0,99 elevado a 100 es 0,37, y solo esas páginas son rápidas.',
     vote: { options: ['1 de 100', 'Unas 10 de 100', 'Unas 63 de 100', 'Todas'], right: 2 },
     heard: [
-      { said: 'Una de 100 es poco.', reply: 'Tras 69 peticiones, la mitad de tus clientes se ha topado con una.' },
+      { response: 'Una de 100 es poco.', reply: 'Tras 69 peticiones, la mitad de tus clientes se ha topado con una.' },
       {
-        said: 'Pregunta a dos nodos y toma la primera respuesta.',
+        response: 'Pregunta a dos nodos y toma la primera respuesta.',
         reply: 'Bien, pero pregunta al segundo solo si el primero tarda. Si no, duplicas el trabajo.',
       },
     ],
@@ -20,7 +20,8 @@ export const spanish: typeof english = {
   },
   'measure-first': {
     idea: ['Mide primero lo que reciben los clientes.', 'Luego mide lo que puede explicarlo.'],
-    say: 'Lo que lo explica: errores por causa, el retraso de las copias, peticiones en cola, latidos perdidos, relojes que difieren.',
+    speakerNotes:
+      'Lo que lo explica: errores por causa, el retraso de las copias, peticiones en cola, latidos perdidos, relojes que difieren.',
     ask: 'El primer día puedes medir una sola cosa. ¿Cuál?',
     answer:
       'La parte de las peticiones respondidas bien y a tiempo. Un tiempo solo no basta: «falló» es una respuesta muy rápida.',
@@ -35,10 +36,10 @@ export const spanish: typeof english = {
     },
     heard: [
       {
-        said: 'La carga de los procesadores.',
+        response: 'La carga de los procesadores.',
         reply: 'Los clientes no la notan, y unos nodos ociosos pueden no responder a nadie.',
       },
-      { said: 'El tiempo medio.', reply: 'Una respuesta muy lenta de cada 100 apenas lo mueve.' },
+      { response: 'El tiempo medio.', reply: 'Una respuesta muy lenta de cada 100 apenas lo mueve.' },
     ],
     sources: { 'beyer-2016': 'capítulos 4 y 6' },
     summary:
@@ -47,18 +48,19 @@ export const spanish: typeof english = {
   },
   loop: {
     idea: ['Detectar, decidir, converger, recuperarse.', 'Busca estos cuatro pasos en cada protocolo.'],
-    say: 'Alguien lo nota. Deciden bastantes nodos. Todos llegan al mismo estado. Lo que se rompió vuelve y se pone al día. Tu cuerpo hace lo mismo cuando tiene calor.',
+    speakerNotes:
+      'Alguien lo nota. Deciden bastantes nodos. Todos llegan al mismo estado. Lo que se rompió vuelve y se pone al día. Tu cuerpo hace lo mismo cuando tiene calor.',
     ask: 'En nuestra elección cae un líder. ¿Cuál de los cuatro pasos dura más?',
     answer:
       'Casi siempre «detectar»: los nodos esperan de 18 a 40 s antes de presentarse, y un voto necesita unos dos mensajes. Compruébalo en la repetición.',
     vote: { options: ['Detectar', 'Decidir', 'Converger', 'Recuperarse'], right: 0 },
     heard: [
       {
-        said: 'Se acaba cuando vuelve la red.',
+        response: 'Se acaba cuando vuelve la red.',
         reply:
           'En 2018 GitHub perdió un enlace entre dos sedes durante 43 segundos, y la reparación duró más de 24 horas.',
       },
-      { said: 'Decide ya, no esperes.', reply: 'Entonces cada líder lento te cuesta una elección.' },
+      { response: 'Decide ya, no esperes.', reply: 'Entonces cada líder lento te cuesta una elección.' },
     ],
     sources: { 'github-2018': '' },
     summary:

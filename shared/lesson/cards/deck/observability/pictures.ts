@@ -35,24 +35,24 @@ function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): C
 }
 
 export const pictures: Pictures<typeof english> = {
-  tail(say) {
+  tail(labels) {
     const spot = (column: number, row: number): Point => [420 + column * 44, 26 + row * 32]
     return [
       fan(
         [214, 170],
         TEN.flatMap(row => TEN.map(column => spot(column, row))),
       ),
-      slip([LEFT + 90, 170], 180, 'customer', say.page, { height: 52 }),
+      slip([LEFT + 90, 170], 180, 'customer', labels.page, { height: 52 }),
       ...TEN.flatMap(row =>
         TEN.map(column =>
           node(spot(column, row), '', row === 6 && column === 9 ? { radius: 17, state: 'paused' } : { radius: 11 }),
         ),
       ),
-      heading([842, spot(9, 6)[1]], say.slow, { anchor: 'start' }),
+      heading([842, spot(9, 6)[1]], labels.slow, { anchor: 'start' }),
     ]
   },
 
-  'measure-first'(say) {
+  'measure-first'(labels) {
     const [beginX, endX, never] = [380, 700, [RIGHT, RIGHT]] as const
     const risen: readonly Point[] = [[530, 740], never, [beginX, endX], [600, 800], never, [480, 720]]
     return [
@@ -74,12 +74,12 @@ export const pictures: Pictures<typeof english> = {
       }),
       ...timeLine(304),
       hatch([beginX, 290], endX - beginX, 28),
-      label([beginX - 12, 320], say.fault, { anchor: 'end' }),
-      note([RIGHT - 18, 320], say.time, { anchor: 'end' }),
+      label([beginX - 12, 320], labels.fault, { anchor: 'end' }),
+      note([RIGHT - 18, 320], labels.time, { anchor: 'end' }),
     ]
   },
 
-  loop(say) {
+  loop(labels) {
     const [a, b, c] = [40, 130, 220]
     const edges = [200, 375, 550, 725, 900] as const
     const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat', glyph: string): CardMark[] => [
@@ -90,18 +90,18 @@ export const pictures: Pictures<typeof english> = {
       ...lane(a, 'A'),
       ...lane(b, 'B'),
       ...lane(c, 'C'),
-      ...labelled([104, a - 15], edges[0] - 104, 30, 'told', say.leads, { sizePx: 18 }),
+      ...labelled([104, a - 15], edges[0] - 104, 30, 'told', labels.leads, { sizePx: 18 }),
       hatch([edges[0], a - 15], edges[3] - edges[0], 30),
-      label([edges[0] + 4, a + 32], say.crashed, { anchor: 'start' }),
+      label([edges[0] + 4, a + 32], labels.crashed, { anchor: 'start' }),
       ...message([edges[1], b], [455, c], 'ask', 'R'),
       ...message([468, c], [edges[2] - 2, b + 14], 'answer', 'Y'),
-      ...labelled([edges[2], b - 15], edges[4] - edges[2], 30, 'told', say.leads, { sizePx: 18 }),
+      ...labelled([edges[2], b - 15], edges[4] - edges[2], 30, 'told', labels.leads, { sizePx: 18 }),
       ...message([610, b + 14], [700, c], 'beat', 'H'),
       ...message([780, b - 14], [870, a], 'beat', 'H'),
       ...edges
         .slice(0, -1)
         .flatMap(x => [bracket(x + 4, x + 171, 268, 'above'), heading([x + 87, 298], '?', { sizePx: 28 })]),
-      note([LEFT, 298], say.scale, { anchor: 'start' }),
+      note([LEFT, 298], labels.scale, { anchor: 'start' }),
     ]
   },
 }

@@ -3,7 +3,7 @@ import type { DeckPartText } from '../../card.ts'
 export const english = {
   'replication-sharding': {
     idea: ['Replication copies the same keys.', 'Sharding splits them.'],
-    say: 'Copy, because nodes die. Split, because data grows.',
+    speakerNotes: 'Copy, because nodes die. Split, because data grows.',
     ask: 'B dies. Which keys can nobody read?',
     answer: 'Left: none, because A and C hold every key too. Right: 3 and 4, because only B held them.',
     vote: {
@@ -17,10 +17,10 @@ export const english = {
     },
     heard: [
       {
-        said: 'Then copying is better.',
+        response: 'Then copying is better.',
         reply: 'Look at the empty places. Where would key 7 go on the left, if every node is full?',
       },
-      { said: 'A copy is a backup.', reply: 'No, a copy repeats a wrong delete at once.' },
+      { response: 'A copy is a backup.', reply: 'No, a copy repeats a wrong delete at once.' },
     ],
     sources: { 'kleppmann-2017': 'chapters 5 and 6' },
     summary:
@@ -29,15 +29,16 @@ export const english = {
   },
   'copy-or-split': {
     idea: ['Copy first, because nodes die.', 'Split when one machine is too small.'],
-    say: 'A split costs at once: requests must find their shard, data must move, and one popular key can still fill one machine. Most large systems do both: they split, and copy each part.',
+    speakerNotes:
+      'A split costs at once: requests must find their shard, data must move, and one popular key can still fill one machine. Most large systems do both: they split, and copy each part.',
     ask: 'A shop has 10 GB, many readers, few writers. Copy or split?',
     answer:
       'Copy. The data fits on one machine, and the copies share the reads. Split when the data or the writes are too much for one machine.',
     vote: { options: ['Copy', 'Split', 'Both'], right: 0 },
     heard: [
-      { said: 'More copies make writes faster.', reply: 'No, every copy must do every write.' },
+      { response: 'More copies make writes faster.', reply: 'No, every copy must do every write.' },
       {
-        said: 'Each copy shows the newest value.',
+        response: 'Each copy shows the newest value.',
         reply: 'Not if it is updated after the answer. Then a read can be old.',
       },
     ],

@@ -3,7 +3,7 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   'replication-sharding': {
     idea: ['La replicación copia las mismas claves.', 'La fragmentación las reparte.'],
-    say: 'Copia, porque los nodos mueren. Parte, porque los datos crecen.',
+    speakerNotes: 'Copia, porque los nodos mueren. Parte, porque los datos crecen.',
     ask: 'B muere. ¿Qué claves no puede leer nadie?',
     answer: 'Izquierda: ninguna, porque A y C también tienen todas. Derecha: 3 y 4, porque solo las tenía B.',
     vote: {
@@ -17,11 +17,11 @@ export const spanish: typeof english = {
     },
     heard: [
       {
-        said: 'Entonces copiar es mejor.',
+        response: 'Entonces copiar es mejor.',
         reply: 'Mira los huecos. ¿Dónde iría la clave 7 a la izquierda, si todos los nodos están llenos?',
       },
       {
-        said: 'Una réplica es una copia de seguridad.',
+        response: 'Una réplica es una copia de seguridad.',
         reply: 'No, una réplica repite al instante un borrado por error.',
       },
     ],
@@ -32,15 +32,16 @@ export const spanish: typeof english = {
   },
   'copy-or-split': {
     idea: ['Copia primero, porque los nodos mueren.', 'Parte cuando una máquina se quede pequeña.'],
-    say: 'Partir cuesta desde el principio: las peticiones deben hallar su fragmento, los datos deben moverse, y una clave popular aún puede llenar una máquina. Casi todos los sistemas grandes parten, y copian cada parte.',
+    speakerNotes:
+      'Partir cuesta desde el principio: las peticiones deben hallar su fragmento, los datos deben moverse, y una clave popular aún puede llenar una máquina. Casi todos los sistemas grandes parten, y copian cada parte.',
     ask: 'Una tienda: 10 GB, muchos leen, pocos escriben. ¿Copiar o partir?',
     answer:
       'Copiar. Los datos caben en una máquina, y las copias se reparten las lecturas. Parte cuando los datos o las escrituras sean demasiado para una máquina.',
     vote: { options: ['Copiar', 'Partir', 'Las dos cosas'], right: 0 },
     heard: [
-      { said: 'Con más copias se escribe más rápido.', reply: 'No, cada copia debe hacer cada escritura.' },
+      { response: 'Con más copias se escribe más rápido.', reply: 'No, cada copia debe hacer cada escritura.' },
       {
-        said: 'Cada copia muestra el valor más nuevo.',
+        response: 'Cada copia muestra el valor más nuevo.',
         reply: 'No si se actualiza después de la respuesta. Entonces una lectura puede ser antigua.',
       },
     ],

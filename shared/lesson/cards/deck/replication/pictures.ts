@@ -25,19 +25,19 @@ const shelves = (x: number, nodeIds: string, placesOf: (row: number) => readonly
 const KEYS = [1, 2, 3, 4, 5, 6]
 
 export const pictures: Pictures<typeof english> = {
-  'replication-sharding': say => [
-    heading([LEFT, 42], say.replication, { anchor: 'start' }),
+  'replication-sharding': labels => [
+    heading([LEFT, 42], labels.replication, { anchor: 'start' }),
     ...shelves(LEFT, 'ABC', () => KEYS),
-    heading([533, 42], say.sharding, { anchor: 'start' }),
+    heading([533, 42], labels.sharding, { anchor: 'start' }),
     ...shelves(533, 'ABC', row => KEYS.map(key => (Math.ceil(key / 2) === row + 1 ? key : null))),
   ],
 
-  'copy-or-split': say => [
-    heading([LEFT, 42], say.copies, { anchor: 'start' }),
+  'copy-or-split': labels => [
+    heading([LEFT, 42], labels.copies, { anchor: 'start' }),
     ...shelves(LEFT, 'ABC', () => [1, 2, 3]),
     ...labelled([302, 164], PLACE, PLACE, 'told', '4', { sizePx: 28 }),
-    note([326, 232], say.full),
-    heading([434, 42], say.both, { anchor: 'start' }),
+    note([326, 232], labels.full),
+    heading([434, 42], labels.both, { anchor: 'start' }),
     ...shelves(434, 'ABC', () => [1, 2, null]),
     ...shelves(698, 'DEF', () => [3, 4, null]),
   ],

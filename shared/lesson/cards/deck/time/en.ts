@@ -3,7 +3,7 @@ import type { DeckPartText } from '../../card.ts'
 export const english = {
   clocks: {
     idea: ['No two clocks agree exactly.', 'So times alone cannot prove what came first.'],
-    say: 'A clock is good for people and for timeouts. For order, use a counter.',
+    speakerNotes: 'A clock is good for people and for timeouts. For order, use a counter.',
     ask: 'The store keeps the later time. Which colour stays? Is that right?',
     answer: 'Red stays. That is wrong: B knew of red when it wrote blue.',
     vote: {
@@ -17,11 +17,11 @@ export const english = {
     },
     heard: [
       {
-        said: 'Set the clocks by the network.',
+        response: 'Set the clocks by the network.',
         reply: 'That makes the difference small, not zero, and a machine can write many times in a millisecond.',
       },
       {
-        said: 'Let one server tell the time.',
+        response: 'Let one server tell the time.',
         reply: 'Its answer is old when it arrives, and you do not know exactly how old.',
       },
     ],
@@ -38,18 +38,18 @@ export const english = {
   },
   lamport: {
     idea: ['Count your events. If a message brings', 'a higher count, go on from there.'],
-    say: 'So an effect always has a higher number than its cause.',
+    speakerNotes: 'So an effect always has a higher number than its cause.',
     ask: 'One event has 3, another has 5. Did the first cause the second?',
     answer:
       'The numbers alone do not tell. The boxes are A 3, B 3 and 4, C 1 and 5: B’s 3 led to the 5, A’s 3 did not. Sure is only that the event with 5 caused neither.',
     vote: { options: ['Yes', 'No', 'The numbers alone do not tell'], right: 2 },
     heard: [
       {
-        said: 'Lower means earlier.',
+        response: 'Lower means earlier.',
         reply: 'Two nodes that never talk both count from 1. The numbers say nothing about their hours.',
       },
       {
-        said: 'Then it is useless.',
+        response: 'Then it is useless.',
         reply: 'All nodes can sort by it, with the node’s name for ties, and no effect comes before its cause.',
       },
     ],
@@ -60,7 +60,8 @@ export const english = {
   },
   vectors: {
     idea: ['Keep one count for each node.', 'Then you see if one event knew of the other.'],
-    say: 'Compare place by place. If each stamp is higher somewhere, neither event knew of the other: they are concurrent.',
+    speakerNotes:
+      'Compare place by place. If each stamp is higher somewhere, neither event knew of the other: they are concurrent.',
     ask: '(2 1 0) and (1 1 3): did one of the two know of the other?',
     answer: 'No. The first is higher for A, the second for C. They are concurrent.',
     vote: {
@@ -74,11 +75,11 @@ export const english = {
     },
     heard: [
       {
-        said: 'So use vectors everywhere.',
+        response: 'So use vectors everywhere.',
         reply:
           'A vector has a number for each node that writes, and in general no shorter one will do. Dynamo drops the oldest entries of a long one, and may then see a conflict where none was.',
       },
-      { said: 'Which of the two is later?', reply: 'Neither. You need a rule or a merge.' },
+      { response: 'Which of the two is later?', reply: 'Neither. You need a rule or a merge.' },
     ],
     sources: {
       'fidge-1988': '',

@@ -3,17 +3,17 @@ import type { english } from './en.ts'
 export const spanish: typeof english = {
   clocks: {
     idea: ['No hay dos relojes que coincidan del todo.', 'La hora sola no prueba qué fue primero.'],
-    say: 'Un reloj sirve para las personas y para las esperas. Para el orden, usa un contador.',
+    speakerNotes: 'Un reloj sirve para las personas y para las esperas. Para el orden, usa un contador.',
     ask: 'El almacén guarda la hora más tardía. ¿Qué color queda? ¿Está bien?',
     answer: 'Queda el rojo. Está mal: B sabía del rojo cuando escribió azul.',
     vote: { options: ['Rojo, y está bien', 'Rojo, y está mal', 'Azul, y está bien', 'Azul, y está mal'], right: 1 },
     heard: [
       {
-        said: 'Ajusta los relojes por la red.',
+        response: 'Ajusta los relojes por la red.',
         reply: 'Eso hace la diferencia pequeña, no cero, y una máquina puede escribir muchas veces en un milisegundo.',
       },
       {
-        said: 'Que un servidor diga la hora.',
+        response: 'Que un servidor diga la hora.',
         reply: 'Su respuesta es antigua cuando llega, y no sabes exactamente cuánto.',
       },
     ],
@@ -30,18 +30,18 @@ export const spanish: typeof english = {
   },
   lamport: {
     idea: ['Cuenta tus sucesos. Si un mensaje trae', 'una cuenta mayor, sigue desde ahí.'],
-    say: 'Así un efecto siempre tiene un número mayor que su causa.',
+    speakerNotes: 'Así un efecto siempre tiene un número mayor que su causa.',
     ask: 'Un suceso tiene el 3 y otro el 5. ¿Causó el primero al segundo?',
     answer:
       'Los números solos no lo dicen. Las casillas son A 3, B 3 y 4, C 1 y 5: el 3 de B llevó al 5; el de A, no. Solo es seguro que el suceso con el 5 no causó ninguno de los dos.',
     vote: { options: ['Sí', 'No', 'Los números solos no lo dicen'], right: 2 },
     heard: [
       {
-        said: 'Menor quiere decir antes.',
+        response: 'Menor quiere decir antes.',
         reply: 'Dos nodos que nunca hablan cuentan los dos desde 1. Los números no dicen nada de sus horas.',
       },
       {
-        said: 'Entonces no sirve.',
+        response: 'Entonces no sirve.',
         reply:
           'Todos los nodos pueden ordenar por él, con el nombre del nodo para los empates, y ningún efecto va antes que su causa.',
       },
@@ -53,7 +53,8 @@ export const spanish: typeof english = {
   },
   vectors: {
     idea: ['Lleva una cuenta por cada nodo.', 'Así ves si un suceso sabía del otro.'],
-    say: 'Compara sitio por sitio. Si cada sello es mayor en alguno, ningún suceso sabía del otro: son concurrentes.',
+    speakerNotes:
+      'Compara sitio por sitio. Si cada sello es mayor en alguno, ningún suceso sabía del otro: son concurrentes.',
     ask: '(2 1 0) y (1 1 3): ¿sabía alguno de los dos del otro?',
     answer: 'No. El primero es mayor en A; el segundo, en C. Son concurrentes.',
     vote: {
@@ -67,11 +68,11 @@ export const spanish: typeof english = {
     },
     heard: [
       {
-        said: 'Pues usemos vectores en todo.',
+        response: 'Pues usemos vectores en todo.',
         reply:
           'Un vector tiene un número por cada nodo que escribe, y en general no vale uno más corto. Dynamo descarta las entradas más viejas de uno largo, y entonces puede ver un conflicto donde no lo hubo.',
       },
-      { said: '¿Cuál de los dos es posterior?', reply: 'Ninguno. Necesitas una regla, o unirlos.' },
+      { response: '¿Cuál de los dos es posterior?', reply: 'Ninguno. Necesitas una regla, o unirlos.' },
     ],
     sources: {
       'fidge-1988': '',

@@ -26,17 +26,17 @@ const stamp = (y: number, nodeId: string, where: string, counts: readonly number
 ]
 
 export const pictures: Pictures<typeof english> = {
-  clocks: say => [
+  clocks: labels => [
     ...lane(96, 'A'),
     ...lane(244, 'B'),
-    slip([220, 96], 180, 'customer', say.red, { height: 46 }),
-    ...reading([182, 42], '12:05', say.byA),
+    slip([220, 96], 180, 'customer', labels.red, { height: 46 }),
+    ...reading([182, 42], '12:05', labels.byA),
     event([360, 96]),
     ...arrow([360, 96], [490, 244], 11),
     event([490, 244]),
-    note([442, 162], say.tells, { anchor: 'start' }),
-    slip([650, 244], 180, 'customer', say.blue, { height: 46 }),
-    ...reading([612, 298], '12:03', say.byB),
+    note([442, 162], labels.tells, { anchor: 'start' }),
+    slip([650, 244], 180, 'customer', labels.blue, { height: 46 }),
+    ...reading([612, 298], '12:03', labels.byB),
   ],
 
   lamport() {
@@ -61,11 +61,11 @@ export const pictures: Pictures<typeof english> = {
     ]
   },
 
-  vectors: say => [
-    note([COLUMNS[0], 26], say.ofA),
-    note([COLUMNS[1], 26], say.ofB),
-    note([COLUMNS[2], 26], say.ofC),
-    ...stamp(110, 'A', say.atA, [2, 1, 0]),
-    ...stamp(252, 'C', say.atC, [1, 1, 3]),
+  vectors: labels => [
+    note([COLUMNS[0], 26], labels.ofA),
+    note([COLUMNS[1], 26], labels.ofB),
+    note([COLUMNS[2], 26], labels.ofC),
+    ...stamp(110, 'A', labels.atA, [2, 1, 0]),
+    ...stamp(252, 'C', labels.atC, [1, 1, 3]),
   ],
 }
