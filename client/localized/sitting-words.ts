@@ -1,9 +1,9 @@
 import { SURVEY_STUDENTS_MIN } from '#shared/lesson/survey/questions.ts'
-import type { SittingTold } from '#shared/wire/survey.ts'
+import type { SurveySummary } from '#shared/wire/survey.ts'
 import { texts } from '../texts/survey.ts'
 
 /** Describes the status of a pre- or post-survey for the instructor. Null means that it has not started. */
-export function describeSurveyStatus(sitting: SittingTold | null): string {
+export function describeSurveyStatus(sitting: SurveySummary | null): string {
   const { instructor } = texts
   if (sitting === null) return instructor.notBegun
   const state = (sitting.open ? instructor.open : instructor.closed)(sitting.answered)

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { headerOf } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { toldAt, watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { qualitySummaryAt, watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { roundAlone } from '#shared/recording/round-alone.ts'
 import type { AloneChoice } from '#shared/recording/round-alone.ts'
@@ -13,7 +13,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
-import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
+import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
 import { texts } from '../texts/solo.ts'
 import { localGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
@@ -46,7 +46,7 @@ export interface Solo extends Readonly<LocalGame> {
   score(): Score
   readonly violations: readonly FactOf<'breached'>[]
   /** Returns the student's decision quality. */
-  quality(): QualityTold | null
+  quality(): QualitySummary | null
   /** Returns the recording so far. It has no digests, so it needs no replay. */
   soFar(): Recording
   recording(): Recording
@@ -130,7 +130,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     over,
     violations,
     score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs), trials.isSafetyTried()),
-    quality: () => toldAt(watch, seat),
+    quality: () => qualitySummaryAt(watch, seat),
     soFar: () => ({
       header: headerOf(mission, seed, settings, 'Practice', 1),
       entries: own.link.inputs.map(input => ({ t: 'input', input })),

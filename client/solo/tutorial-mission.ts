@@ -224,8 +224,8 @@ export const tutorialMission: Mission<Hello> = {
     why: null,
     stale: false,
   }),
-  tellRequest: () => ({ command: '', hold: '' }),
-  tellReply: () => '',
+  describeRequest: () => ({ command: '', hold: '' }),
+  describeReply: () => '',
   badge: () => ({ fill: 'empty', pennant: false, tab: '', summary: '' }),
   allows: () => true,
 }

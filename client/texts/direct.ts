@@ -72,7 +72,7 @@ export const english = {
     idle: 'idle',
     bot: 'a bot plays',
     all: 'Tell everybody',
-    tell: (name: string): string => `Tell ${name}`,
+    messageTo: (name: string): string => `Tell ${name}`,
     message: 'Message',
     send: 'Send',
     sent: 'Sent.',

@@ -100,7 +100,7 @@ export const english = {
   dock: 'What you can do',
   round: (n: number) => `round ${n}`,
   cluster: (name: string) => `Cluster ${name}`,
-  peersTell: 'Peers tell you',
+  inboxTitle: 'Peers tell you',
   waitsFirst: 'what waits comes first',
   inboxEmpty: 'Nothing has arrived. That tells you little.',
   inboxDown: 'Whatever is sent to you now is lost.',

@@ -50,7 +50,7 @@ async function answer(asked: Extract<ToWorker, { kind: 'run' }>): Promise<FromWo
 
 addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   if (data.kind === 'run') {
-    void answer(data).then(told => postMessage(told))
+    void answer(data).then(response => postMessage(response))
     return
   }
   round = { round: data.round, mission: missionNamed(data.round.recording.header.scenario) }

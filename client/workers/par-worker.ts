@@ -8,7 +8,7 @@ export interface ParAsked {
   text: string
 }
 /** `par` is null if it cannot be computed. */
-export interface ParTold {
+export interface ParResponse {
   id: string
   par: Par | null
 }
@@ -21,5 +21,5 @@ addEventListener('message', ({ data: { id, text } }: MessageEvent<ParAsked>) => 
       console.error(error)
       return null
     })
-    .then(par => postMessage({ id, par } satisfies ParTold))
+    .then(par => postMessage({ id, par } satisfies ParResponse))
 })

@@ -15,12 +15,12 @@ export interface TermAsked {
 }
 
 /** A field is null if it was not requested or cannot be computed. */
-export interface TermTold {
+export interface TermResponse {
   metrics: RoundMetrics | null
   par: Range | null
 }
 
-async function answer({ want, text, keptFacts }: TermAsked): Promise<TermTold> {
+async function answer({ want, text, keptFacts }: TermAsked): Promise<TermResponse> {
   // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
   // lost.
   const { clusterPar, computeRoundMetrics } = await import('#shared/lesson/term/figures.ts')
@@ -31,9 +31,9 @@ async function answer({ want, text, keptFacts }: TermAsked): Promise<TermTold> {
 
 addEventListener('message', ({ data }: MessageEvent<TermAsked>) => {
   void answer(data)
-    .catch((error: unknown): TermTold => {
+    .catch((error: unknown): TermResponse => {
       console.error(error)
       return { metrics: null, par: null }
     })
-    .then(told => postMessage(told))
+    .then(response => postMessage(response))
 })

@@ -158,7 +158,7 @@ export class ClassSession implements Commandable {
     return this.connections.isEmpty
   }
   changed(): void {
-    this.#sessionTeller.tellNews()
+    this.#sessionTeller.sendIfChanged()
     this.events.changed()
   }
   newSeed(): Seed {
@@ -249,13 +249,13 @@ export class ClassSession implements Commandable {
     })
     this.#sendInstructorCount()
     page.send('plan', { plan: this.record.plan ?? null })
-    this.#sessionTeller.tell(page)
-    this.connections.tellNews()
+    this.#sessionTeller.sendTo(page)
+    this.connections.flushNotices()
     this.round?.subscribeInstructor(page)
     this.questions.sendToInstructor(page)
     this.survey.sendToInstructor(page)
-    page.send('idle', this.idle.told)
-    this.#rounds.tellRecordings()
+    page.send('idle', this.idle.report)
+    this.#rounds.sendRecordings()
   }
 
   #sendInstructorCount(): void {
@@ -288,8 +288,8 @@ export class ClassSession implements Commandable {
     this.seats.show(id)
     if (this.record.question !== undefined) this.questions.enter(id)
     this.survey.enter(page, token)
-    this.scores.tellAnew(id)
-    this.#rounds.tellRecordings()
+    this.scores.resendTo(id)
+    this.#rounds.sendRecordings()
     this.changed()
     this.seats.enter(id, isNewcomer || !hadSeat)
   }

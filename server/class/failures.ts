@@ -24,7 +24,7 @@ export class Failures {
     logger.error({ class: this.#context.id }, `The log cannot be written: ${why}`)
     const text = 'The server cannot write to its disk. The round stands still; what was confirmed is kept.'
     this.#freeze(text)
-    this.#context.connections.tellStudents({ text, kind: 'warning' })
+    this.#context.connections.notifyStudents({ text, kind: 'warning' })
   }
 
   /**

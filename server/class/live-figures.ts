@@ -53,9 +53,9 @@ type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'>
 export class LiveMetrics {
   readonly #context: Needs
   #clusters: readonly MetricsSource[] = []
-  #toldMs = -Infinity
+  #lastSentMs = -Infinity
   /** The last update sent to each student, as JSON. */
-  readonly #told = new Map<string, string>()
+  readonly #lastSent = new Map<string, string>()
 
   constructor(context: Needs) {
     this.#context = context
@@ -72,23 +72,23 @@ export class LiveMetrics {
   /** Switches to the clusters of another round. */
   follow(clusters: readonly MetricsSource[]): void {
     this.#clusters = clusters
-    this.#toldMs = -Infinity
-    this.#told.clear()
+    this.#lastSentMs = -Infinity
+    this.#lastSent.clear()
   }
 
   /** Like `sendToAll`, but throttled while the round is running. Once it stops, the latest values are sent at once. */
-  tellAll(wallMs: number): void {
+  sendThrottled(wallMs: number): void {
     const { round } = this.#context
-    if (round === null || (round.running && wallMs - this.#toldMs < UPDATE_INTERVAL_MS)) return
-    this.#toldMs = wallMs
-    this.tellNow()
+    if (round === null || (round.running && wallMs - this.#lastSentMs < UPDATE_INTERVAL_MS)) return
+    this.#lastSentMs = wallMs
+    this.sendToAll()
   }
 
   /** Sends each student the metrics of their own cluster, if these are visible to them and have changed. */
-  tellNow(): void {
-    if (!this.#clusters.some(cluster => this.#isTold(cluster))) return
+  sendToAll(): void {
+    if (!this.#clusters.some(cluster => this.#isVisible(cluster))) return
     const known = new Map<number, MetricsUpdate>()
-    for (const id of this.#context.connections.students.keys()) this.#tell(id, known)
+    for (const id of this.#context.connections.students.keys()) this.#sendTo(id, known)
   }
 
   /** Returns the current metrics of a cluster, or null if it has none. */
@@ -97,28 +97,28 @@ export class LiveMetrics {
   }
 
   /** Resends the visible metrics to a student who has connected from a new page. */
-  tellAnew(id: string): void {
-    this.#told.delete(id)
-    this.#tell(id, new Map())
+  resendTo(id: string): void {
+    this.#lastSent.delete(id)
+    this.#sendTo(id, new Map())
   }
 
   /** Returns whether a cluster's students may see its metrics now. */
-  #isTold({ areOpen }: MetricsSource): boolean {
+  #isVisible({ areOpen }: MetricsSource): boolean {
     const { phase } = this.#context.record
     return phase === 'debrief' || (phase === 'round' && areOpen)
   }
 
   /** Sends one student their metrics. `cache` holds the computed metrics by cluster. */
-  #tell(id: string, known: Map<number, MetricsUpdate>): void {
+  #sendTo(id: string, known: Map<number, MetricsUpdate>): void {
     const { record, connections } = this.#context
     const at = seatOf(record, id)
     const cluster = at === null ? undefined : this.#clusters[at.cluster]
-    if (at === null || cluster === undefined || !this.#isTold(cluster)) return
+    if (at === null || cluster === undefined || !this.#isVisible(cluster)) return
     const metrics = known.get(at.cluster) ?? cluster.now()
     const text = JSON.stringify(metrics)
     known.set(at.cluster, metrics)
-    if (this.#told.get(id) === text) return
-    this.#told.set(id, text)
+    if (this.#lastSent.get(id) === text) return
+    this.#lastSent.set(id, text)
     connections.students.get(id)?.send('figures', metrics)
   }
 }

@@ -50,7 +50,7 @@ export function lobbyFields({ id, record, round, here, residency: { readback } }
  * Interval between updates when only the elapsed time has changed, in wall-clock ms. Pages advance the time locally, so
  * these updates only correct drift.
  */
-const TIME_TOLD_EVERY_MS = 10_000
+const TIME_SYNC_INTERVAL_MS = 10_000
 
 /**
  * Writes the public state of a class into the room's Colyseus schema. Only changed fields are assigned, so only those
@@ -63,7 +63,7 @@ export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
   const isTimeAlone =
     !others.paused &&
     passedMs >= 0 &&
-    passedMs < TIME_TOLD_EVERY_MS * others.speed &&
+    passedMs < TIME_SYNC_INTERVAL_MS * others.speed &&
     Object.entries(others).every(([name, value]) => lobby[name as keyof typeof others] === value)
   assign(lobby, isTimeAlone && !isRead ? others : { ...others, elapsedMs })
   const clusters = lobbyClusters(context)

@@ -38,7 +38,7 @@ export class Questions {
   readonly #context: ClassContext
   /** Answers to the current in-round question, keyed by `cluster.seat`. */
   readonly #answers = new Map<string, Answer>()
-  #telling: NodeJS.Timeout | null = null
+  #tallyTimer: NodeJS.Timeout | null = null
   /**
    * Queued answers by student id. A later answer replaces the queued one, so that one student cannot flood the write
    * queue.
@@ -70,7 +70,7 @@ export class Questions {
         this.#answers.clear()
       },
     )
-    if (refusal === null) this.tellAll()
+    if (refusal === null) this.sendToAll()
     return refusal
   }
 
@@ -109,11 +109,11 @@ export class Questions {
   async clear(): Promise<void> {
     if (this.#context.record.question === undefined) return
     const kept = await this.#context.recordStore.change(dismissQuestion)
-    if (kept.ok) this.tellAll()
+    if (kept.ok) this.sendToAll()
   }
 
   #changed(refusal: string | null): string | null {
-    if (refusal === null) this.tellAll()
+    if (refusal === null) this.sendToAll()
     return refusal
   }
 
@@ -155,7 +155,7 @@ export class Questions {
     )
     if (context.record.question?.n !== question.n) return null
     this.#answers.set(`${at.cluster}.${at.seat}`, { option: given.option, confidence: given.confidence })
-    this.tellStudent(id)
+    this.sendToStudent(id)
     this.#scheduleTallyUpdate()
     return null
   }
@@ -167,7 +167,7 @@ export class Questions {
     turn.given = given
     const kept = await turn.kept
     if (!kept.ok) return kept.reason
-    this.tellStudent(id)
+    this.sendToStudent(id)
     this.#scheduleTallyUpdate()
     return null
   }
@@ -198,8 +198,8 @@ export class Questions {
     const cluster = round?.clusters[at?.cluster ?? -1]
     if (at === null || round === null || cluster === undefined || cluster.ended)
       return 'You have no seat in this round.'
-    const told = round.seatPages.toldAt(at.cluster, at.seat)
-    const input = told === null ? null : foreseen(cluster, at.seat, told, given)
+    const nodeState = round.seatPages.lastSentState(at.cluster, at.seat)
+    const input = nodeState === null ? null : foreseen(cluster, at.seat, nodeState, given)
     if (input === null) return 'This question is closed.'
     await round.enter([cluster], atMs => ({ ...input, atMs }), asked)
     return null
@@ -261,9 +261,9 @@ export class Questions {
     }
   }
 
-  tellAll(): void {
+  sendToAll(): void {
     this.#sendToInstructors()
-    for (const id of this.#context.connections.students.keys()) this.tellStudent(id)
+    for (const id of this.#context.connections.students.keys()) this.sendToStudent(id)
   }
 
   sendToInstructor(page: Page): void {
@@ -272,11 +272,11 @@ export class Questions {
 
   /** Sends the question to a student who has joined, and updates the instructors' counts. */
   enter(id: string): void {
-    this.tellStudent(id)
+    this.sendToStudent(id)
     this.#scheduleTallyUpdate()
   }
 
-  tellStudent(id: string): void {
+  sendToStudent(id: string): void {
     this.#context.connections.students.get(id)?.send('question', { question: this.seenBy({ role: 'student', id }) })
   }
 
@@ -285,16 +285,16 @@ export class Questions {
   }
 
   #scheduleTallyUpdate(): void {
-    this.#telling ??= setTimeout(() => {
-      this.#telling = null
+    this.#tallyTimer ??= setTimeout(() => {
+      this.#tallyTimer = null
       this.#sendToInstructors()
     }, TALLY_WALL_MS)
   }
 
   /** Cancels the pending tally update. */
   dispose(): void {
-    if (this.#telling !== null) clearTimeout(this.#telling)
-    this.#telling = null
+    if (this.#tallyTimer !== null) clearTimeout(this.#tallyTimer)
+    this.#tallyTimer = null
   }
 }
 

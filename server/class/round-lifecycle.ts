@@ -60,7 +60,7 @@ export class RoundLifecycle {
         ports.passed()
       },
       passed: () => {
-        this.#class.scores.tellLive(this.#now())
+        this.#class.scores.sendLive(this.#now())
         this.#class.idle.look(this.#now())
       },
       handed: (cluster, seat, to) =>
@@ -103,8 +103,8 @@ export class RoundLifecycle {
     const { record, connections, questions, scores, seats } = this.#class
     this.takeUp(round)
     questions.recall(logged)
-    if (record.question !== undefined) questions.tellAll()
-    scores.tellAll()
+    if (record.question !== undefined) questions.sendToAll()
+    scores.sendToAll()
     if (record.phase !== 'round') return
     round.closeEnded()
     for (const [cluster, seated] of record.clusters.entries()) {
@@ -138,7 +138,7 @@ export class RoundLifecycle {
       ended.then(
         () => {
           connections.notifyInstructors({ text, kind: 'warning' })
-          connections.tellStudents({ text, kind: 'warning' })
+          connections.notifyStudents({ text, kind: 'warning' })
         },
         (error: unknown) => {
           this.#cutShort.delete(round)
@@ -163,21 +163,21 @@ export class RoundLifecycle {
     this.#class.changed()
     if (this.current !== null) await keepFacts(this.#class.store, this.#class.record.playing, this.current.clusters)
     if (this.current !== null) await runInSlices(this.#class.scores.foldAhead(this.current))
-    this.tellRecordings()
-    this.#class.scores.tellAll()
-    if (wasAsked) this.#class.questions.tellAll()
+    this.sendRecordings()
+    this.#class.scores.sendToAll()
+    if (wasAsked) this.#class.questions.sendToAll()
     this.#class.changed()
   }
 
   /** Notifies all pages that the round was ended while it was not in memory. */
-  tellEnded(): void {
-    this.tellRecordings()
-    this.#class.questions.tellAll()
+  notifyEnded(): void {
+    this.sendRecordings()
+    this.#class.questions.sendToAll()
     this.#class.changed()
   }
 
   /** Sends the ids of the finished round's recordings. A student receives only the id for their own cluster. */
-  tellRecordings(): void {
+  sendRecordings(): void {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))

@@ -1,4 +1,4 @@
-import { toldAt } from '#shared/analysis/decisions/decision-quality.ts'
+import { qualitySummaryAt } from '#shared/analysis/decisions/decision-quality.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import type { EarnedWatch } from '#shared/analysis/earned.ts'
 import { foldScore, newScore, publicScoreOf, serves } from '#shared/analysis/score.ts'
@@ -12,7 +12,7 @@ import type { Commanded } from '#shared/classroom/class-record.ts'
 import { showScores } from '#shared/classroom/asking/questions.ts'
 import type { Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { RequestId } from '#shared/sim/model/types.ts'
-import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
+import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import { change } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
@@ -90,8 +90,8 @@ class Tally {
   }
 
   /** Returns the decision quality of a seat, or null if no student ever played it. */
-  quality(seat: number): QualityTold | null {
-    return toldAt(this.#cluster.quality, seat)
+  quality(seat: number): QualitySummary | null {
+    return qualitySummaryAt(this.#cluster.quality, seat)
   }
 
   /**
@@ -118,7 +118,7 @@ function finalOf(tally: Results): Results {
   const score = tally.score()
   const open = tally.projectorView(true)
   const closed = tally.projectorView(false)
-  const qualities: (QualityTold | null)[] = []
+  const qualities: (QualitySummary | null)[] = []
   // A callback that captured `tally` would share its scope with the closures below and keep the cluster in memory.
   for (let seat = 0; seat < CLUSTER_SIZE_MAX; seat++) qualities.push(tally.quality(seat))
   return {
@@ -136,9 +136,9 @@ export class Scores {
   #tallies: readonly Results[] = []
   readonly #folds = new WeakMap<Cluster, { tally: Tally; metrics: ClusterMetrics }>()
   readonly #metrics: LiveMetrics
-  #toldMs = -Infinity
+  #lastSentMs = -Infinity
   /** The last update sent to each student, as JSON. */
-  readonly #told = new Map<string, string>()
+  readonly #lastSent = new Map<string, string>()
 
   constructor(context: Needs) {
     this.#context = context
@@ -172,7 +172,7 @@ export class Scores {
   follow(round: Round | null): void {
     const folds = round?.clusters.map(cluster => this.#foldsOf(cluster)) ?? []
     this.#tallies = folds.map(({ tally }) => tally)
-    this.#told.clear()
+    this.#lastSent.clear()
     this.#metrics.follow(folds.map(({ metrics }) => metrics))
   }
 
@@ -184,7 +184,7 @@ export class Scores {
 
   async setLive(by: Commanded, live: boolean): Promise<string | null> {
     const refusal = await change(this.#context, by, record => showScores(record, live))
-    if (refusal === null && live) this.tellAll()
+    if (refusal === null && live) this.sendToAll()
     return refusal
   }
 
@@ -192,24 +192,24 @@ export class Scores {
    * Sends throttled updates during a round: each student's cluster score if live scores are enabled, and the mission's
    * metrics at help level L3.
    */
-  tellLive(wallMs: number): void {
-    this.#metrics.tellAll(wallMs)
+  sendLive(wallMs: number): void {
+    this.#metrics.sendThrottled(wallMs)
     const { record } = this.#context
-    if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#toldMs < UPDATE_INTERVAL_MS) return
-    this.#toldMs = wallMs
-    this.tellAll()
+    if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#lastSentMs < UPDATE_INTERVAL_MS) return
+    this.#lastSentMs = wallMs
+    this.sendToAll()
   }
 
   /**
    * Sends each student the score and mission metrics of their own cluster, if these are visible to them and have
    * changed.
    */
-  tellAll(): void {
-    for (const id of this.#context.connections.students.keys()) this.tell(id)
-    this.#metrics.tellNow()
+  sendToAll(): void {
+    for (const id of this.#context.connections.students.keys()) this.sendTo(id)
+    this.#metrics.sendToAll()
   }
 
-  tell(id: string): void {
+  sendTo(id: string): void {
     const { record, connections } = this.#context
     const at = seatOf(record, id)
     const tally = this.#tallies[at?.cluster ?? -1]
@@ -217,17 +217,17 @@ export class Scores {
     const quality = record.phase === 'debrief' && at !== null ? tally.quality(at.seat) : null
     const score = tally.score()
     const text = JSON.stringify([score, quality])
-    if (this.#told.get(id) === text) return
-    this.#told.set(id, text)
+    if (this.#lastSent.get(id) === text) return
+    this.#lastSent.set(id, text)
     connections.students.get(id)?.send('score', score)
     if (quality !== null) connections.students.get(id)?.send('quality', quality)
   }
 
   /** Resends all visible results to a student who has connected from a new page. */
-  tellAnew(id: string): void {
-    this.#told.delete(id)
-    this.tell(id)
-    this.#metrics.tellAnew(id)
+  resendTo(id: string): void {
+    this.#lastSent.delete(id)
+    this.sendTo(id)
+    this.#metrics.resendTo(id)
   }
 
   /** Whether safety and p99 latency are public: in the debrief, or during a round if live scores are enabled. */

@@ -29,7 +29,7 @@ export class Survey {
   async setOpen(by: Commanded, time: SurveyTime, open: boolean): Promise<string | null> {
     const refusal = await changeUnseen(this.#context, by, record => (open ? openSurvey : closeSurvey)(record, time))
     if (refusal !== null) return refusal
-    for (const page of this.#context.connections.students.values()) this.#tellStudent(page)
+    for (const page of this.#context.connections.students.values()) this.#sendToStudent(page)
     this.#sendToInstructors()
     return null
   }
@@ -45,14 +45,14 @@ export class Survey {
       () => this.#sendToInstructors(),
     )
     if (!kept.ok) return kept.reason
-    this.#tellStudent(page)
+    this.#sendToStudent(page)
     return null
   }
 
   /** Registers a student's page with its token and sends it the survey state. */
   enter(page: Page, token: string): void {
     this.#tokens.set(page, token)
-    if (this.#context.record.survey !== undefined) this.#tellStudent(page)
+    if (this.#context.record.survey !== undefined) this.#sendToStudent(page)
   }
 
   /** Sends the totals to an instructor's page that has just joined. */
@@ -64,7 +64,7 @@ export class Survey {
     this.#context.connections.sendToInstructors('sittings', sittingsOf(this.#context.record))
   }
 
-  #tellStudent(page: Page): void {
+  #sendToStudent(page: Page): void {
     page.send('survey', { survey: surveyFor(this.#context.record, time => this.#receiptOf(page, time)) })
   }
 

@@ -18,11 +18,11 @@ export function roundRoutes(web: Express, ports: RecordingPorts): void {
    * Registers a route that responds with `buildResponse` of the finished rounds' recordings if `isAllowed` accepts the
    * requester.
    */
-  const tell = (
+  const addRoute = (
     what: 'recordings' | 'seatings',
     may: (asker: Asker) => boolean,
     refusal: string,
-    told: (played: NewRecording[], record: ClassRecord | null, asker: Asker) => PlayedRounds | SeatedRounds,
+    buildResponse: (played: NewRecording[], record: ClassRecord | null, asker: Asker) => PlayedRounds | SeatedRounds,
   ): void => {
     web.get(`/api/classes/:code/${what}`, async (request, response) => {
       response.setHeader('Cache-Control', 'no-store')
@@ -34,16 +34,16 @@ export function roundRoutes(web: Express, ports: RecordingPorts): void {
       const played = (await store.listRecordings(row.classId)).filter(
         ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? recordOf(row), round),
       )
-      response.json(told(played, recordOf(row), asker))
+      response.json(buildResponse(played, recordOf(row), asker))
     })
   }
-  tell(
+  addRoute(
     'recordings',
     ({ role }) => role !== 'anyone',
     'Only who belongs to a class is told what it played.',
     (played, record, asker) => ({ rounds: roundsFor(played, record, asker) }),
   )
-  tell(
+  addRoute(
     'seatings',
     ({ role }) => role === 'instructor',
     'Only an instructor of the class can do this.',

@@ -29,7 +29,7 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
 
   web.get('/api/classes/:code/keeping', async (request, response) => {
     const row = await requirePrimaryInstructor(ports, request, response, 'binned too')
-    if (row !== null) await tell(row, response)
+    if (row !== null) await sendRetention(row, response)
   })
 
   web.post('/api/classes/:code/back', async (request, response) => {
@@ -46,7 +46,7 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
         if ((await requirePrimaryInstructor(ports, request, response)) === null) return
       }
     }
-    await tell(row, response)
+    await sendRetention(row, response)
   })
 
   web.put('/api/classes/:code/keeping', json, async (request, response) => {
@@ -64,7 +64,7 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
       always: WITHOUT_END_MS,
     } satisfies { [K in Keep]: number | null }
     await store.keepClass(row.classId, untilMs[wanted.value.keep])
-    await tell(row, response)
+    await sendRetention(row, response)
   })
 
   for (const [path, erase] of [
@@ -85,7 +85,7 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
     })
   }
 
-  async function tell(row: ClassRow, response: Response): Promise<void> {
+  async function sendRetention(row: ClassRow, response: Response): Promise<void> {
     const keeping = await store.readKeeping(row.classId)
     const untilMs = keeping?.keepUntilMs ?? null
     // A date this near is reported as the default: it was set only for a share link or homework, or a chosen year has

@@ -11,7 +11,7 @@ import { keepUntil } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import type { NewRecording, Share } from '../store/types.ts'
 
-const tell = ({ shareId, names, untilMs }: Share): RecordingShare => ({ id: shareId, names, untilMs })
+const toShareResponse = ({ shareId, names, untilMs }: Share): RecordingShare => ({ id: shareId, names, untilMs })
 
 /**
  * Registers the routes with which an instructor creates, lists and revokes share links to a recording. A link cannot be
@@ -25,7 +25,7 @@ export function shareRoutes(web: Express, ports: RecordingPorts): void {
   web.get('/api/recordings/:id/shares', async (request, response) => {
     const stored = await instructorsOwn(ports, request, response)
     if (stored !== null)
-      response.setHeader('Cache-Control', 'no-store').json({ shares: (await living(stored)).map(tell) })
+      response.setHeader('Cache-Control', 'no-store').json({ shares: (await living(stored)).map(toShareResponse) })
   })
 
   web.post('/api/recordings/:id/shares', json, async (request, response) => {
@@ -44,7 +44,7 @@ export function shareRoutes(web: Express, ports: RecordingPorts): void {
     // Recordings are deleted with their class, so retain the class until the link expires.
     await keepUntil(store, stored.classId, share.untilMs)
     await store.createShare(share)
-    response.status(201).setHeader('Cache-Control', 'no-store').json(tell(share))
+    response.status(201).setHeader('Cache-Control', 'no-store').json(toShareResponse(share))
   })
 
   web.delete('/api/recordings/:id/shares/:shareId', async (request, response) => {

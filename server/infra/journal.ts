@@ -23,12 +23,12 @@ export interface About {
   err?: unknown
 }
 
-type Tell = (about: About, sentence: string) => void
+type LogMethod = (about: About, sentence: string) => void
 export interface Logger {
-  readonly debug: Tell
-  readonly info: Tell
-  readonly warn: Tell
-  readonly error: Tell
+  readonly debug: LogMethod
+  readonly info: LogMethod
+  readonly warn: LogMethod
+  readonly error: LogMethod
 }
 
 const LEVELS: readonly string[] = ['debug', 'info', 'warn', 'error', 'silent']

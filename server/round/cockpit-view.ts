@@ -23,7 +23,7 @@ const SHOW_EVERY_MS = 5_000
 type Named = Omit<ToClient['cockpit'], 'clusters'>
 
 /** An instructor's page, and what it has been sent so far for each cluster. */
-interface Told {
+interface Subscription {
   readonly page: Page
   readonly shownAtMs: number
   again: NodeJS.Timeout | null
@@ -42,7 +42,7 @@ const packed = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
 export class InstructorFeed {
   readonly #clusters: readonly Cluster[]
   readonly #round: Named
-  readonly #told = new Map<Page, Told>()
+  readonly #subscriptions = new Map<Page, Subscription>()
   readonly #due = new Set<Cluster>()
 
   constructor(clusters: readonly Cluster[], round: Named) {
@@ -52,16 +52,16 @@ export class InstructorFeed {
 
   /** Sends a full snapshot to a page that has connected or requested one. A repeat that comes too soon is deferred. */
   show(page: Page, wallMs: number): void {
-    const before = this.#told.get(page)
+    const before = this.#subscriptions.get(page)
     const restMs = before === undefined ? 0 : before.shownAtMs + SHOW_EVERY_MS - wallMs
     if (before !== undefined && restMs > 0) {
       before.again ??= setTimeout(() => {
-        if (this.#told.get(page) === before) this.show(page, wallMs + restMs)
+        if (this.#subscriptions.get(page) === before) this.show(page, wallMs + restMs)
       }, restMs).unref()
       return
     }
     const packers = this.#clusters.map(() => new FactPacker())
-    const told: Told = {
+    const subscription: Subscription = {
       page,
       shownAtMs: wallMs,
       again: null,
@@ -70,19 +70,23 @@ export class InstructorFeed {
       plans: this.#clusters.map(({ plans }) => plans),
       marks: this.#clusters.map(({ marks }) => marks),
     }
-    this.#told.set(page, told)
+    this.#subscriptions.set(page, subscription)
     page.send('cockpit', {
       ...this.#round,
       clusters: this.#clusters.map((cluster, index) =>
-        this.#cluster(cluster, packed(cluster.facts.slice(0, told.next[index]), packers[index] as FactPacker), wallMs),
+        this.#cluster(
+          cluster,
+          packed(cluster.facts.slice(0, subscription.next[index]), packers[index] as FactPacker),
+          wallMs,
+        ),
       ),
     })
-    for (const cluster of this.#clusters) this.#flush(cluster, told)
+    for (const cluster of this.#clusters) this.#flush(cluster, subscription)
   }
 
   /** Stops sending to a page. */
   forget(page: Page): void {
-    this.#told.delete(page)
+    this.#subscriptions.delete(page)
   }
 
   #cluster(cluster: Cluster, facts: PackedFact[], wallMs: number): InstructorCluster {
@@ -106,7 +110,7 @@ export class InstructorFeed {
    * instant, are served first.
    */
   flushSoon(cluster: Cluster): void {
-    if (this.#told.size === 0) return
+    if (this.#subscriptions.size === 0) return
     this.#due.add(cluster)
     if (this.#due.size > 1) return
     setImmediate(() => this.#flushDue())
@@ -115,12 +119,12 @@ export class InstructorFeed {
   #flushDue(): void {
     const due = [...this.#due]
     this.#due.clear()
-    for (const one of due) for (const told of this.#told.values()) this.#flush(one, told)
+    for (const one of due) for (const subscription of this.#subscriptions.values()) this.#flush(one, subscription)
   }
 
   /** Sends a cluster's updates to one page. If they exceed one message, schedules the rest. */
-  #flush(cluster: Cluster, told: Told): void {
-    const { page, next, plans, marks } = told
+  #flush(cluster: Cluster, subscription: Subscription): void {
+    const { page, next, plans, marks } = subscription
     if (plans[cluster.index] !== cluster.plans) {
       plans[cluster.index] = cluster.plans
       page.send('plans', { cluster: cluster.index, plans: cluster.plans })
@@ -142,7 +146,7 @@ export class InstructorFeed {
     page.send('facts', {
       cluster: cluster.index,
       nowMs: isLast ? cluster.nowMs : last.atMs,
-      facts: packed(facts, told.packers[cluster.index] as FactPacker),
+      facts: packed(facts, subscription.packers[cluster.index] as FactPacker),
       badges: Object.fromEntries(badges),
     })
     if (!isLast) this.flushSoon(cluster)
@@ -152,7 +156,7 @@ export class InstructorFeed {
   tick(wallMs: number): void {
     this.#flushDue()
     const nowMs = this.#clusters.map(cluster => cluster.shownMs(wallMs))
-    for (const page of this.#told.keys()) page.send('times', { nowMs })
+    for (const page of this.#subscriptions.keys()) page.send('times', { nowMs })
   }
 }
 

@@ -103,7 +103,7 @@ export class Round {
       now: () => ports.now(),
       mayMove: () => this.#state.is === 'running' || this.#state.is === 'still',
       ran: cluster => {
-        this.#tellReseated()
+        this.#notifySeatChange()
         this.#instructorFeed.flushSoon(cluster)
       },
       ended: cluster => this.#close(cluster),
@@ -322,7 +322,7 @@ export class Round {
   }
 
   /** Notifies the lobby of seat changes. In a running round, an input is applied slightly after it is persisted. */
-  #tellReseated(): void {
+  #notifySeatChange(): void {
     if (!this.#reseated) return
     this.#reseated = false
     this.#ports.changed()

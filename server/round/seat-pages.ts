@@ -41,7 +41,7 @@ export class SeatPages {
 
   /** Sends a page the full state of its node. */
   show(cluster: number, seat: number, page: Page): void {
-    this.#views[cluster]?.[seat]?.tellAll(page)
+    this.#views[cluster]?.[seat]?.sendSnapshot(page)
   }
 
   /** Resets a seat's view after its student has disconnected or moved to another seat. */
@@ -55,7 +55,7 @@ export class SeatPages {
   }
 
   /** Returns the node's state as last sent to its student, or null if none is connected. */
-  toldAt(cluster: number, seat: number): Self | null {
-    return this.#views[cluster]?.[seat]?.told ?? null
+  lastSentState(cluster: number, seat: number): Self | null {
+    return this.#views[cluster]?.[seat]?.sentState ?? null
   }
 }

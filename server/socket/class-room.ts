@@ -122,7 +122,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     this.#session?.leave(joined.who, joined.page)
     // The replaced page echoed the close code, so it was still alive and the new page gets a warning. A laptop that
     // wakes from sleep replaces only its own dead connection, and gets none.
-    if (code === CLOSED.replaced) this.#session?.connections.tellOfOther(joined.who)
+    if (code === CLOSED.replaced) this.#session?.connections.notifyOfReplacement(joined.who)
   }
 
   override async onDispose(): Promise<void> {

@@ -15,12 +15,12 @@ const REASONS = {
 export type CutFor = keyof typeof REASONS
 
 /** Burst size and rate for logging these disconnects, so that an attacker cannot fill the disk with log lines. */
-const TOLD_AT_ONCE = 20
-const TOLD_PER_SECOND = 0.2
-const told = new TokenBucket(TOLD_AT_ONCE, TOLD_PER_SECOND, performance.now())
+const LOG_BURST = 20
+const LOGS_PER_SECOND = 0.2
+const logLimiter = new TokenBucket(LOG_BURST, LOGS_PER_SECOND, performance.now())
 
 /** Counts a connection that the server closed, and logs it subject to the rate limit. */
 export function noteCut(why: CutFor, about: About = {}): void {
   linesCut.inc({ why })
-  if (told.take(performance.now())) logger.info(about, `A line was ended: ${REASONS[why]}.`)
+  if (logLimiter.take(performance.now())) logger.info(about, `A line was ended: ${REASONS[why]}.`)
 }

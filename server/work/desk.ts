@@ -40,9 +40,9 @@ function textOf({ kind }: Item, content: Json): string {
  * whether there is a draft.
  */
 export function handedPiece(piece: Piece): HandedPiece {
-  const told = forInstructor(piece.student, piece)
-  if (told === null) throw new WorkRefused(UNFIT, 'Nothing was handed in for this.')
-  return told
+  const submission = forInstructor(piece.student, piece)
+  if (submission === null) throw new WorkRefused(UNFIT, 'Nothing was handed in for this.')
+  return submission
 }
 
 /**
@@ -120,8 +120,8 @@ export class Desk {
   mark(visit: Visit, student: string, item: Item, { of, level, line }: WantedMark): Promise<Marked> {
     return this.#inTurn(visit.code, student, async () => {
       const before = await this.read(visit.code, student, item)
-      const told = handedPiece(before)
-      if (told.handed.n !== of) return { outcome: 'changed', piece: told }
+      const submission = handedPiece(before)
+      if (submission.handed.n !== of) return { outcome: 'changed', piece: submission }
       const piece = marked(before, level === null ? null : { level, line, of, atMs: this.#nowMs })
       // Grades are exempt from the quota, so that a student who has used it up can still be graded.
       await this.#keep(visit, piece, 'free')

@@ -19,13 +19,13 @@ export interface Score {
 }
 
 /** A student's decisions: how many there were, how many a correct node could have made, and the first few others. */
-export interface QualityTold {
+export interface QualitySummary {
   offered: number
   agreed: number
   missed: readonly Decision[]
 }
 
-export const MISSED_TOLD = 12
+export const MISTAKES_LISTED_MAX = 12
 
 /** The breakdown of a cluster's points. */
 export interface EarnedSum {

@@ -56,7 +56,7 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
       for (const [place, { id, metric, state }] of folds.entries())
         if (metric.sums !== undefined)
           recent[id] = metric.sums.value(less(metric.sums.at(state, nowMs), marks[0]?.[place]))
-      return chart === undefined ? { values, recent } : { values, recent, chart: chart.told(charted) }
+      return chart === undefined ? { values, recent } : { values, recent, chart: chart.data(charted) }
     },
   }
 }

@@ -1,7 +1,7 @@
 import { decideCausal, reasonsOf, suspectsOf } from './causal/decide.ts'
 import type { CausalBreak } from './causal/decide.ts'
 import type { Level } from './causal/patterns.ts'
-import { tellCausal } from './causal/words.ts'
+import { describeCausalViolation } from './causal/words.ts'
 import type { History, Operation } from './history.ts'
 import { ofOneClient } from './linearizable/order.ts'
 import { fewest } from './register-witness.ts'
@@ -31,7 +31,7 @@ function witnessOf(
     from: [model.init],
     edges: reasonsOf(registers, found),
     shape: found.kind,
-    sentence: tellCausal(registers, found, promised),
+    sentence: describeCausalViolation(registers, found, promised),
   }
 }
 

@@ -8,14 +8,14 @@ import { inTime } from './linearizable/order.ts'
 import { unanswered } from './linearizable/relax.ts'
 import { found, leaves, rulesFor } from './linearizable/useless.ts'
 import { models } from './models/index.ts'
-import { tell } from './tell.ts'
+import { describeWithClient } from './tell.ts'
 import { Meter } from './verdict.ts'
 import type { Witness } from './verdict.ts'
 
 /** Limits on the failed operations considered (the latest), the steps per attempt, and the operations named. */
 const TRIED_MAX = 50
 const STEPS_TRY = 10_000
-const TOLD_MAX = 3
+const LISTED_MAX = 3
 
 /** Anomaly names that the checks use for a read of a value that was never written. */
 const THIN_AIR: readonly string[] = ['thin-air', 'thin-air-read']
@@ -68,17 +68,21 @@ export function withFailed(witness: Witness, history: History): Witness {
   const failed = explaining(witness, answered, history)
   if (failed.length === 0) return witness
   const operations = [...witness.operations, ...failed].sort((a, b) => a.call - b.call)
-  const told = [
-    ...failed.slice(0, TOLD_MAX).map(one => `${tell(one)}${formatCallTime(one)}, and was told that it failed`),
-    ...(failed.length > TOLD_MAX ? [`and ${failed.length - TOLD_MAX} more`] : []),
+  const failuresText = [
+    ...failed
+      .slice(0, LISTED_MAX)
+      .map(one => `${describeWithClient(one)}${formatCallTime(one)}, and was told that it failed`),
+    ...(failed.length > LISTED_MAX ? [`and ${failed.length - LISTED_MAX} more`] : []),
   ].join('; ')
   if (!THIN_AIR.includes(witness.shape))
-    return { ...witness, operations, sentence: `${witness.sentence} What failed would explain it: ${told}.` }
+    return { ...witness, operations, sentence: `${witness.sentence} What failed would explain it: ${failuresText}.` }
   const read = answered[0]!
   return {
     ...witness,
     operations,
     shape: 'aborted-read',
-    sentence: capital(`${tell(read)}${formatCallTime(read)}, but only what failed can explain that: ${told}.`),
+    sentence: capital(
+      `${describeWithClient(read)}${formatCallTime(read)}, but only what failed can explain that: ${failuresText}.`,
+    ),
   }
 }

@@ -1,7 +1,7 @@
 import { decideCausal, reasonsOf, suspectsOf } from './causal/decide.ts'
 import type { CausalBreak, CausalVerdict } from './causal/decide.ts'
 import type { Level } from './causal/patterns.ts'
-import { tellCausal } from './causal/words.ts'
+import { describeCausalViolation } from './causal/words.ts'
 import { grouped } from './grouped.ts'
 import type { History, Operation } from './history.ts'
 import { inTime, ofOneClient } from './linearizable/order.ts'
@@ -15,7 +15,7 @@ import { models } from './models/index.ts'
 import { refuseRegisters } from './registers.ts'
 import type { Registers } from './registers.ts'
 import { isSequential } from './sequential/search.ts'
-import { tellClients } from './tell.ts'
+import { describeByClient } from './tell.ts'
 import { spendOf } from './verdict.ts'
 import type { Budget, Check, Spend, Verdict, Witness } from './verdict.ts'
 
@@ -76,13 +76,13 @@ function witness(here: Case, operations: readonly Operation[]): Witness {
       ...whole,
       edges: [],
       shape: 'no-order',
-      sentence: `No one order of all operations explains their answers and keeps each client's own: ${tellClients(few)}.`,
+      sentence: `No one order of all operations explains their answers and keeps each client's own: ${describeByClient(few)}.`,
     }
   return {
     ...whole,
     edges: reasonsOf(known.registers, known.found),
     shape: known.found.kind,
-    sentence: tellCausal(known.registers, known.found, 'sequential consistency'),
+    sentence: describeCausalViolation(known.registers, known.found, 'sequential consistency'),
   }
 }
 

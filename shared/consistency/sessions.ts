@@ -7,7 +7,7 @@ import { decideSessions } from './sessions/decide.ts'
 import type { SessionBreak } from './sessions/decide.ts'
 import { GUARANTEES } from './sessions/edges.ts'
 import type { Guarantee, VersionEdge } from './sessions/edges.ts'
-import { tellSessions } from './sessions/words.ts'
+import { describeSessionViolation } from './sessions/words.ts'
 import { Meter } from './verdict.ts'
 import type { Budget, Check, Edge, Verdict, Witness } from './verdict.ts'
 
@@ -81,7 +81,7 @@ function witnessOf(
     from: [init],
     edges: reasonsOf(registers, found),
     shape: found.kind,
-    sentence: tellSessions(registers, found, promised),
+    sentence: describeSessionViolation(registers, found, promised),
   }
 }
 

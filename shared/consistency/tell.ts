@@ -5,17 +5,18 @@ import { valueOf } from './registers.ts'
 const LISTED_MAX = 8
 
 /** Describes an operation with its client, such as `client 3 read 4 from x`. */
-export const tell = (operation: Operation): string => describeOperation(operation, defaultNaming)
+export const describeWithClient = (operation: Operation): string => describeOperation(operation, defaultNaming)
 
 /** Describes an operation without its client, such as `read 4 from x`. */
-export const tellDone = (operation: Operation): string => describeOperation(operation, { client: () => '' }).slice(1)
+export const describeWithoutClient = (operation: Operation): string =>
+  describeOperation(operation, { client: () => '' }).slice(1)
 
 /** Formats the value written or read. */
-export const tellValue = (operation: Operation): string => formatValue(valueOf(operation))
+export const formatAccessValue = (operation: Operation): string => formatValue(valueOf(operation))
 
 /** Describes a write as a noun phrase, such as `the 4 of client 3`. */
-export const tellWrite = (operation: Operation): string =>
-  `the ${tellValue(operation)} of ${defaultNaming.client(operation.client)}`
+export const describeWrite = (operation: Operation): string =>
+  `the ${formatAccessValue(operation)} of ${defaultNaming.client(operation.client)}`
 
 /** Formats the operation's key after a preposition such as `of`. Returns an empty string in a single-object history. */
 export const objectOf = (operation: Operation, word: string): string => place(word, operation)
@@ -24,31 +25,31 @@ export const objectOf = (operation: Operation, word: string): string => place(wo
  * Describes a sequence of operations, joining consecutive ones of the same client: `client 1 wrote 2 to x and then
  * wrote 3 to y; client 2 read 3 from y`.
  */
-export function tellRow(operations: readonly Operation[]): string {
+export function describeSequence(operations: readonly Operation[]): string {
   return operations
     .map((one, at) => {
       const before = operations[at - 1]
       return before === undefined
-        ? tell(one)
+        ? describeWithClient(one)
         : before.client === one.client
-          ? ` and then ${tellDone(one)}`
-          : `; ${tell(one)}`
+          ? ` and then ${describeWithoutClient(one)}`
+          : `; ${describeWithClient(one)}`
     })
     .join('')
 }
 
 /** Describes the operations client by client, in program order. Truncates long lists. */
-export function tellClients(operations: readonly Operation[]): string {
-  const told = operations.slice(0, LISTED_MAX)
-  const more = operations.length - told.length
-  const clients = [...new Set(told.map(({ client }) => client))]
+export function describeByClient(operations: readonly Operation[]): string {
+  const listed = operations.slice(0, LISTED_MAX)
+  const more = operations.length - listed.length
+  const clients = [...new Set(listed.map(({ client }) => client))]
   // An indeterminate operation precedes nothing, so joining it with "and then" would imply an order.
   const rows = clients.flatMap(client => {
-    const own = told.filter(one => one.client === client)
+    const own = listed.filter(one => one.client === client)
     return [
       own.filter(({ status }) => status === 'ok'),
       ...own.filter(({ status }) => status !== 'ok').map(one => [one]),
     ].filter(row => row.length > 0)
   })
-  return rows.map(tellRow).join('; ') + (more > 0 ? `; and ${more} more` : '')
+  return rows.map(describeSequence).join('; ') + (more > 0 ? `; and ${more} more` : '')
 }

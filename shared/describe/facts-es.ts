@@ -1,5 +1,5 @@
 import { inSpanish } from '../faults/spanish.ts'
-import { tellingIn } from './facts.ts'
+import { createFactDescriber } from './facts.ts'
 import type { FactCatalogue } from './facts.ts'
 import { capital, secondsText } from '../i18n/format.ts'
 import * as refusals from './refusals-es.ts'
@@ -65,4 +65,4 @@ const spanish: FactCatalogue = {
 }
 
 /** Describes facts in Spanish. */
-export const { describeFact, describeViolation, faultTitle } = tellingIn(spanish, inSpanish, refusals)
+export const { describeFact, describeViolation, faultTitle } = createFactDescriber(spanish, inSpanish, refusals)

@@ -97,7 +97,7 @@ const english = {
 export type FactCatalogue = Translation<typeof english>
 
 /** Formatters for facts in one language. */
-export interface Telling {
+export interface FactDescriber {
   /** Describes a fact with the mission's own text if it has any, otherwise with the generic text. */
   describeFact(fact: Fact, mission: Mission, violation?: FactOf<'breached'>): string
   /** Explains a violation, using the values recorded in the fact. */
@@ -114,13 +114,13 @@ const formatParameters = (values: FactOf<'chosen'>['values'], { choices }: Missi
     .map(([name, value]) => `${choices?.[name]?.label ?? name} ${value}`)
     .join(', ')
 const describeOperation = (mission: Mission, operation: FactOf<'requested'>['operation']): string =>
-  mission.tellOperation?.(operation as never) ?? formatBody(operation)
+  mission.describeOperation?.(operation as never) ?? formatBody(operation)
 
 /** Creates the formatters for a catalogue. `registry` and `refusalDescriber` must be in the same language. */
-export function tellingIn(t: FactCatalogue, registry: FaultRegistry, refusing: Refusing): Telling {
+export function createFactDescriber(t: FactCatalogue, registry: FaultRegistry, refusing: Refusing): FactDescriber {
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
-  const describeViolation: Telling['describeViolation'] = (fact, mission) =>
+  const describeViolation: FactDescriber['describeViolation'] = (fact, mission) =>
     mission.invariants[fact.claim]?.sentence(fact.values) ?? t.broke(fact.claim)
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ?? t.faultBegins(type)
@@ -158,7 +158,7 @@ export function tellingIn(t: FactCatalogue, registry: FaultRegistry, refusing: R
       case 'timer':
         return t.timer(fact.node, fact.name.replaceAll('-', ' '))
       case 'replied':
-        return t.answers(fact.node, t.client(fact.customer), t.seconds(fact.tookMs), mission.tellReply(fact.reply))
+        return t.answers(fact.node, t.client(fact.customer), t.seconds(fact.tookMs), mission.describeReply(fact.reply))
       case 'redirected':
         return t.redirects(fact.node, t.client(fact.customer), fact.to)
       case 'expired':
@@ -206,7 +206,7 @@ export function tellingIn(t: FactCatalogue, registry: FaultRegistry, refusing: R
     faultTitle,
     describeViolation,
     describeFact(fact, mission, violation) {
-      const sentence = mission.tellFact?.(fact, violation) ?? general(fact, mission)
+      const sentence = mission.describeFact?.(fact, violation) ?? general(fact, mission)
       return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
     },
   }
@@ -217,4 +217,4 @@ export function tellingIn(t: FactCatalogue, registry: FaultRegistry, refusing: R
  *
  * @public The client loads this module as a whole, which knip cannot follow.
  */
-export const { describeFact, describeViolation, faultTitle } = tellingIn(english, faults, refusals)
+export const { describeFact, describeViolation, faultTitle } = createFactDescriber(english, faults, refusals)

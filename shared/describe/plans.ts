@@ -26,8 +26,12 @@ export const SELECTOR_LABELS: { readonly [W in TargetWord]: string } = {
   file: 'the file',
   holder: 'the holder of the lock',
 }
-const told = (value: Json): Json =>
-  Array.isArray(value) ? (value as readonly Json[]).map(told) : isTargetWord(value) ? SELECTOR_LABELS[value] : value
+const labelSelectors = (value: Json): Json =>
+  Array.isArray(value)
+    ? (value as readonly Json[]).map(labelSelectors)
+    : isTargetWord(value)
+      ? SELECTOR_LABELS[value]
+      : value
 
 /** Describes a step, using the sentence that its fault type defines. */
 export function stepSentence(step: PlanStep): string {
@@ -36,7 +40,9 @@ export function stepSentence(step: PlanStep): string {
   return fault === undefined
     ? `A fault begins: ${step.type}.`
     : capital(
-        fault.sentence(Object.fromEntries(Object.entries(step.params).map(([name, value]) => [name, told(value)]))),
+        fault.sentence(
+          Object.fromEntries(Object.entries(step.params).map(([name, value]) => [name, labelSelectors(value)])),
+        ),
       )
 }
 

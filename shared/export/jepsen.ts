@@ -77,16 +77,16 @@ function objectReading(
     call({ operation }): EdnCall | null {
       const { f, key, arg } = spec.call(operation)
       if (chosen !== null && key !== chosen) return null
-      const told = namedOf(f, arg)
-      return { f: keyword(told.f), value: valueOf(key, told.value) }
+      const jepsenOp = namedOf(f, arg)
+      return { f: keyword(jepsenOp.f), value: valueOf(key, jepsenOp.value) }
     },
     answer({ operation }, { reply }): EdnAnswer {
       const { f, key, arg } = spec.call(operation)
       const { status, result } = spec.answer(operation, reply)
       const type = status === 'ok' ? typeOf(f, result) : status
-      const told = namedOf(f, arg)
+      const jepsenOp = namedOf(f, arg)
       return type === 'ok'
-        ? { type, value: valueOf(key, told.answers && result !== undefined ? dataOf(result) : told.value) }
+        ? { type, value: valueOf(key, jepsenOp.answers && result !== undefined ? dataOf(result) : jepsenOp.value) }
         : { type }
     },
   }

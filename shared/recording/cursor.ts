@@ -29,7 +29,7 @@ export interface Cursor {
  * Creates an independent cursor over `replayed`. Times outside the round are clamped. `badgeSource` supplies localised
  * badges and defaults to the recording's mission.
  */
-export function cursorOf(replayed: Replayed, told?: Pick<Mission, 'badge'>): Cursor {
+export function cursorOf(replayed: Replayed, badgeSource?: Pick<Mission, 'badge'>): Cursor {
   if (replayed.fromCache) return cacheCursor(replayed)
   const mission = missionOf(replayed.recording.header)
   const runner = new Runner(replayed)
@@ -42,7 +42,7 @@ export function cursorOf(replayed: Replayed, told?: Pick<Mission, 'badge'>): Cur
       const sim = runner.to(ms)
       const { world } = sim
       if (badgesOfWorld !== world || badgesFacts !== world.facts) {
-        badges = allBadges(told ?? mission, world)
+        badges = allBadges(badgeSource ?? mission, world)
         badgesOfWorld = world
         badgesFacts = world.facts
       }

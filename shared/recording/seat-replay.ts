@@ -107,7 +107,7 @@ export class SeatReplay {
     const view = new SeatView({ header, mission: missionOf(header), sim }, this.#seat, seen)
     page.at(Math.max(0, fromMs))
     // A snapshot has only the latest facts. Substitute all that a continuously connected student would have seen.
-    view.tellAll({
+    view.sendSnapshot({
       send: (_type, body) =>
         page.anew({ snapshot: { ...(body as SelfSnapshot), seen }, selfAt: this.#selvesOf(past), clockMinMs }),
     })

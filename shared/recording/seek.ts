@@ -24,7 +24,7 @@ export class Runner {
   readonly #inputs: readonly Input[]
   readonly #sink: (fact: Fact) => void
   #place: Place | null = null
-  #told = false
+  #isForwarding = false
 
   /** `sink` receives facts only during `advanceTo`. */
   constructor(replayed: Replayed, sink: (fact: Fact) => void = () => undefined) {
@@ -45,11 +45,11 @@ export class Runner {
   /** Advances from the current position to `ms` without skipping, and passes each fact to the sink. */
   through(ms: SimMs): Simulation {
     if (this.#place === null) this.rewind()
-    this.#told = true
+    this.#isForwarding = true
     try {
       return this.#on(this.#place as Place, this.#within(ms))
     } finally {
-      this.#told = false
+      this.#isForwarding = false
     }
   }
 
@@ -70,7 +70,7 @@ export class Runner {
       faults,
       undigested: true as const,
       sink: (fact: Fact) => {
-        if (this.#told) this.#sink(fact)
+        if (this.#isForwarding) this.#sink(fact)
       },
     }
     return { sim: resume(parts, JSON.parse(checkpoint.world) as World), inputs: checkpoint.inputs }

@@ -1,7 +1,7 @@
 import { describeViolation } from '../describe/facts.ts'
-import type { Telling } from '../describe/facts.ts'
+import type { FactDescriber } from '../describe/facts.ts'
 import { createMetricFolds, foldMissionMetrics, meets } from '../analysis/figures.ts'
-import { qualitySteps, toldOf } from '../analysis/decisions/decision-quality.ts'
+import { qualitySteps, summarizeQuality } from '../analysis/decisions/decision-quality.ts'
 import { versionsOf } from '../recording/replay.ts'
 import type { Replayed } from '../recording/replay.ts'
 import { watchEarned } from '../analysis/earned.ts'
@@ -22,7 +22,7 @@ import { watchSkew } from './skew.ts'
 const FACTS_PER_SLICE = 2_000
 
 /** Formats violations. The default is English. */
-type ViolationFormatter = Pick<Telling, 'describeViolation'>
+type ViolationFormatter = Pick<FactDescriber, 'describeViolation'>
 
 /**
  * Builds the report of a replayed round incrementally. `missionMetrics` must be localised to the report's language. A replay
@@ -117,7 +117,7 @@ export function* reportSteps(
               node,
               seat,
               ...did,
-              quality: own === undefined ? null : toldOf(own),
+              quality: own === undefined ? null : summarizeQuality(own),
               ...at,
               ...ran,
               ...load,

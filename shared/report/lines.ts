@@ -29,12 +29,12 @@ const percentOf = (share: number | null): number | null => (share === null ? nul
 
 /** Sums the decision counts of all students. Returns null if no decisions could be evaluated. */
 export function qualityTogether(reports: readonly Report[]): { offered: number; agreed: number } | null {
-  const told = reports.flatMap(({ seats }) => seats.flatMap(({ quality }) => (quality === null ? [] : [quality])))
-  return told.length === 0
+  const summaries = reports.flatMap(({ seats }) => seats.flatMap(({ quality }) => (quality === null ? [] : [quality])))
+  return summaries.length === 0
     ? null
     : {
-        offered: told.reduce((sum, one) => sum + one.offered, 0),
-        agreed: told.reduce((sum, one) => sum + one.agreed, 0),
+        offered: summaries.reduce((sum, one) => sum + one.offered, 0),
+        agreed: summaries.reduce((sum, one) => sum + one.agreed, 0),
       }
 }
 

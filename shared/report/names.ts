@@ -20,14 +20,14 @@ export interface NamedSeat {
  * only their own, and others none. This applies even if the server sent more.
  */
 export function nameOf(about: RecordingAbout | null, node: NodeId): string | null {
-  const told = about?.seats.find(one => one.node === node)
-  if (about === null || told === undefined) return null
+  const seatInfo = about?.seats.find(one => one.node === node)
+  if (about === null || seatInfo === undefined) return null
   switch (about.viewer) {
     case 'instructor':
     case 'link with names':
-      return told.name
+      return seatInfo.name
     case 'student':
-      return told.own ? told.name : null
+      return seatInfo.own ? seatInfo.name : null
     case 'anyone':
       return null
   }

@@ -6,7 +6,7 @@ import type { Standing } from '../analysis/trials.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import type { Metric } from '../sim/model/figure.ts'
 import type { FactNo, Level, NodeId, PlayedBy, SimMs } from '../sim/model/types.ts'
-import type { QualityTold } from '../analysis/public-figures.ts'
+import type { QualitySummary } from '../analysis/public-figures.ts'
 
 /**
  * The report of a round, as plain JSON with exact values over the whole round. Durations are simulated ms, shares are
@@ -131,7 +131,7 @@ export interface SeatReport {
   /** The number of actions that the simulation rejected. */
   refused: number
   /** Null if no student played the seat, or if the report is based on cached facts. */
-  quality: QualityTold | null
+  quality: QualitySummary | null
   messages: { received: number; handled: number }
   /** Requests to this node and their outcomes here. `unreachable` counts those that found it crashed or full. */
   requests: {

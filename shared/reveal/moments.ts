@@ -67,7 +67,7 @@ const verdictOf = (isSound: boolean, { fitted }: Review): Verdict =>
  * Returns true if the same omission was reported in the last 30 s, so that five ignored heartbeats of one peer count
  * once.
  */
-const isTold = (moments: readonly Moment[], what: string, atMs: SimMs): boolean =>
+const isAlreadyReported = (moments: readonly Moment[], what: string, atMs: SimMs): boolean =>
   moments.some(one => one.kind === 'passed' && one.what === what && atMs - one.atMs < 30_000)
 
 /** Returns the label of an action's button. For a choice, it is the label of the chosen option. */
@@ -81,7 +81,7 @@ function keyOf({ actions }: Mission, self: Self, action: Shape['action']): strin
 function watchLeft(
   mission: Mission,
   seat: number,
-  tell: (moment: Moment) => void,
+  emit: (moment: Moment) => void,
 ): Required<Pick<Onlooker, 'take' | 'look'>> {
   /** By request: its text at the last sample, and since when its button has been available. */
   const tickets = new Map<number, { command: string; hold: string; key: string | null; sinceMs: SimMs }>()
@@ -97,7 +97,7 @@ function watchLeft(
         const key = action !== undefined && node.pausedAtMs === null ? keyOf(mission, self, action) : null
         const before = tickets.get(request.n)
         tickets.set(request.n, {
-          ...mission.tellRequest(self, request),
+          ...mission.describeRequest(self, request),
           key,
           sinceMs: before?.key === key ? before.sinceMs : sim.world.nowMs,
         })
@@ -108,7 +108,7 @@ function watchLeft(
       if (ticket === undefined) return
       const key = fact.atMs - ticket.sinceMs >= REACTION_MS ? ticket.key : null
       const hold = sim.world.nodes[seat]?.pausedAtMs === null ? ticket.hold : null
-      tell({
+      emit({
         kind: 'left',
         atMs: fact.atMs,
         verdict: key === null ? null : 'mistake',
@@ -230,7 +230,7 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
         const moment = decided.get(fact)
         const asked = prompts.get(fact)
         if (moment !== undefined) moment.verdict = moment.broke === null ? verdictOf(false, moment.review) : 'mistake'
-        else if (choice === 'nothing' && asked !== undefined && !isTold(others, asked.what, atMs))
+        else if (choice === 'nothing' && asked !== undefined && !isAlreadyReported(others, asked.what, atMs))
           others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...asked })
       }
       return [...decided.values(), ...restraint.result(doubtful()), ...others].toSorted((a, b) => a.atMs - b.atMs)
@@ -248,7 +248,7 @@ function askedBy(mission: Mission, level: Level, self: Self, fact: Fact): { what
   if (action === undefined) return null
   const key = keyOf(mission, self, action)
   const request = self.requests.find(({ n }) => n === action.request)
-  if (request !== undefined) return { what: mission.tellRequest(self, request).command, key }
+  if (request !== undefined) return { what: mission.describeRequest(self, request).command, key }
   return {
     what: event.on === 'message' ? mission.describeMessage(self, event.letter).text : (mission.view(self).now ?? key),
     key,

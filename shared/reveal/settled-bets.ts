@@ -28,23 +28,23 @@ export function watchSettled(
     const bet = betOf(mission, input)
     const askedMs = Math.max(0, input.atMs - input.agoMs)
     if (bet === null) return []
-    const told: SettledBet = {
+    const settled: SettledBet = {
       askedMs,
       question: bet.question(input.values),
       answer: bet.answers[input.answer] ?? '',
       outcome: null,
     }
-    return [{ input, bet, told, dueMs: Math.max(0, askedMs + (bet.offsetMs?.(input.values) ?? 0)) }]
+    return [{ input, bet, settled, dueMs: Math.max(0, askedMs + (bet.offsetMs?.(input.values) ?? 0)) }]
   })
   return {
     alsoAtMs: placed.map(({ dueMs }) => dueMs),
     look(sim) {
-      for (const { input, bet, told, dueMs } of placed) {
+      for (const { input, bet, settled, dueMs } of placed) {
         if (dueMs !== sim.world.nowMs) continue
         const { right, was } = bet.settle(truthOf(sim), sim.self(seat), input.values)
-        told.outcome = { isWon: right === input.answer, right: bet.answers[right] ?? '', was }
+        settled.outcome = { isWon: right === input.answer, right: bet.answers[right] ?? '', was }
       }
     },
-    result: () => placed.map(({ told }) => told),
+    result: () => placed.map(({ settled }) => settled),
   }
 }

@@ -41,19 +41,19 @@ export const CRASH_QUESTIONS_FROM = 1_000
 export function foreseen(
   { mission, sim }: { mission: Mission; sim: Simulation },
   seat: number,
-  told: Self,
+  lastState: Self,
   { option, confidence }: { option: number; confidence: number },
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
   if (node === undefined || node.up) return null
-  const asked = predictionOf(mission.view(told).plate)
+  const asked = predictionOf(mission.view(lastState).plate)
   const answer = asked?.options[option]
   if (asked === null || answer === undefined) return null
   return {
     kind: 'prediction',
     seat,
     n: CRASH_QUESTIONS_FROM + node.boots * NODES_MAX + seat,
-    question: `${told.id} has crashed. Which of these will be ${asked.asks}?`,
+    question: `${lastState.id} has crashed. Which of these will be ${asked.asks}?`,
     answer,
     confidence,
   }

@@ -41,10 +41,10 @@ export class SeatView {
   /** Whether the node has taken a step since the last flush. */
   #stepped = false
   /** The state that the page holds, or null if it needs a full snapshot. */
-  #told: Self | null = null
-  #toldBoots = 0
-  #toldFrozen = false
-  #toldDown = false
+  #sentState: Self | null = null
+  #sentRestartCount = 0
+  #sentFrozen = false
+  #sentDown = false
 
   /** `visibleFacts` holds the node's earlier facts, for a view that is created in the middle of a round. */
   constructor(cluster: Played, seat: number, seen: readonly Seen[] = []) {
@@ -54,8 +54,8 @@ export class SeatView {
   }
 
   /** The state that the page holds, or null if there is no page. After a crash, it is the state from before. */
-  get told(): Self | null {
-    return this.#told
+  get sentState(): Self | null {
+    return this.#sentState
   }
 
   /** Whether the node has taken a step since the last `flush`. */
@@ -85,26 +85,26 @@ export class SeatView {
     const seen = this.#fresh
     this.#stepped = false
     this.#fresh = []
-    if (page === null || this.#told === null) {
-      this.#told = null
+    if (page === null || this.#sentState === null) {
+      this.#sentState = null
       return
     }
     const node = this.#node
     if (!node.up) {
       // A node that restarted and crashed again between two flushes has a new restart time.
-      if (!this.#toldDown || node.boots !== this.#toldBoots) page.send('crashed', { backInMs: this.#backInMs() })
-      this.#toldDown = true
-      this.#toldBoots = node.boots
+      if (!this.#sentDown || node.boots !== this.#sentRestartCount) page.send('crashed', { backInMs: this.#backInMs() })
+      this.#sentDown = true
+      this.#sentRestartCount = node.boots
       return
     }
-    if (this.#toldDown || node.boots !== this.#toldBoots) return this.tellAll(page)
+    if (this.#sentDown || node.boots !== this.#sentRestartCount) return this.sendSnapshot(page)
     const frozen = node.pausedAtMs !== null
     // A paused node sends no steps, except for the facts from just before the pause.
     if (!frozen || seen.length > 0) {
-      this.#tellStep(page, this.#told, seen)
+      this.#sendStep(page, this.#sentState, seen)
     }
-    if (frozen !== this.#toldFrozen) page.send('frozen', { frozen })
-    this.#toldFrozen = frozen
+    if (frozen !== this.#sentFrozen) page.send('frozen', { frozen })
+    this.#sentFrozen = frozen
   }
 
   /**
@@ -113,25 +113,25 @@ export class SeatView {
    */
   leapt(page: SeatPage | null): void {
     const node = this.#node
-    if (page === null || this.#told === null) return
+    if (page === null || this.#sentState === null) return
     if (!node.up) return page.send('crashed', { backInMs: this.#backInMs() })
-    if (node.pausedAtMs !== null) return this.tellAll(page)
-    this.#tellStep(page, this.#told, [])
+    if (node.pausedAtMs !== null) return this.sendSnapshot(page)
+    this.#sendStep(page, this.#sentState, [])
   }
 
-  #tellStep(page: SeatPage, told: Self, seen: Seen[]): void {
-    const { patch, self } = patchOf(told, this.#node.self, kept => this.#selfNow(kept))
+  #sendStep(page: SeatPage, sentState: Self, seen: Seen[]): void {
+    const { patch, self } = patchOf(sentState, this.#node.self, kept => this.#selfNow(kept))
     page.send('step', { patch, seen, clockMs: self.clockMs })
-    this.#told = self
+    this.#sentState = self
   }
 
   /** Sends a full snapshot. Used at the start of a round, after a gap in the updates, and after the node restarts. */
-  tellAll(page: SeatPage): void {
+  sendSnapshot(page: SeatPage): void {
     const snapshot = this.snapshot()
-    this.#told = snapshot.self
-    this.#toldBoots = this.#node.boots
-    this.#toldFrozen = snapshot.frozen
-    this.#toldDown = snapshot.crashed !== null
+    this.#sentState = snapshot.self
+    this.#sentRestartCount = this.#node.boots
+    this.#sentFrozen = snapshot.frozen
+    this.#sentDown = snapshot.crashed !== null
     this.#stepped = false
     this.#fresh = []
     page.send('self', snapshot)
@@ -139,7 +139,7 @@ export class SeatView {
 
   /** Marks the page as disconnected, so that the next one needs a full snapshot. */
   forget(): void {
-    this.#told = null
+    this.#sentState = null
   }
 
   snapshot(): SelfSnapshot {
@@ -164,17 +164,17 @@ export class SeatView {
    * requests, message bodies and the entries of immutable lists. Unchanged values are shared with `sentState`, so that
    * the diff can skip them by identity, however long a log is.
    */
-  #copyOf(self: Self, told: Self | null): Self {
+  #copyOf(self: Self, sentState: Self | null): Self {
     const copyMessage = (one: InboxMessage, at: number): InboxMessage => {
-      const before = told?.inbox[at]
+      const before = sentState?.inbox[at]
       return before !== undefined && before.n === one.n && before.handled === one.handled ? before : { ...one }
     }
     return {
       ...self,
-      disk: copyDisk(self.disk as Disk, (told?.disk ?? {}) as Disk, this.#cluster.mission.settled),
-      memory: copyDisk(self.memory as Disk, (told?.memory ?? {}) as Disk),
-      inbox: copyList(self.inbox.map(copyMessage), told?.inbox),
-      requests: copyList(self.requests, told?.requests),
+      disk: copyDisk(self.disk as Disk, (sentState?.disk ?? {}) as Disk, this.#cluster.mission.settled),
+      memory: copyDisk(self.memory as Disk, (sentState?.memory ?? {}) as Disk),
+      inbox: copyList(self.inbox.map(copyMessage), sentState?.inbox),
+      requests: copyList(self.requests, sentState?.requests),
     }
   }
 
@@ -221,7 +221,7 @@ function pressedAt(node: NodeWorld): Shape['action'][] {
  * are gone are removed first, because a diff by index would report all later ones as changed. `copy` receives
  * `sentState` without them and may share values with it.
  */
-export function patchOf(told: Self, now: Self, copy: (left: Self) => Self): { patch: Operation[]; self: Self } {
+export function patchOf(sentState: Self, now: Self, copy: (left: Self) => Self): { patch: Operation[]; self: Self } {
   const removed: Operation[] = []
   const left = <T extends { readonly n: number }>(name: string, before: T[], after: readonly T[]): T[] => {
     // Items are appended in order and never return. If the first and the last are in place, so are all in between.
@@ -233,9 +233,9 @@ export function patchOf(told: Self, now: Self, copy: (left: Self) => Self): { pa
     return before.filter(({ n }) => there.has(n))
   }
   const kept = {
-    ...told,
-    inbox: left('inbox', told.inbox, now.inbox),
-    requests: left('requests', told.requests, now.requests),
+    ...sentState,
+    inbox: left('inbox', sentState.inbox, now.inbox),
+    requests: left('requests', sentState.requests, now.requests),
   }
   const self = copy(kept)
   return { patch: [...removed, ...patchBetween(kept, self)], self }

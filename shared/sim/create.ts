@@ -159,7 +159,7 @@ export function createWorld(mission: Mission, seed: Seed, settings: Settings): W
       pausedAtMs: null,
       runsSinceMs: 0,
       syncedDisk: cloneJson(disk),
-      toldDisk: {},
+      lastReportedDisk: {},
       barriers: [],
       workMs: 0,
       workAtMs: null,

@@ -152,7 +152,7 @@ function dispatch(run: Run, event: ScheduledEvent): void {
         handOver(run, event.flight.to, { kind: 'deliver', flight: event.flight })
       return
     case 'start':
-      if (run.world.settings.position !== undefined) tellStart(run, event.seat)
+      if (run.world.settings.position !== undefined) emitInitialDisk(run, event.seat)
       handOver(run, event.seat, { kind: 'start', restarted: false })
       return
     case 'synced': {
@@ -192,7 +192,7 @@ function dispatch(run: Run, event: ScheduledEvent): void {
 }
 
 /** Emits a `stored` fact for the disk contents that a node has in a start position. */
-function tellStart(run: Run, seat: number): void {
+function emitInitialDisk(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   const { id, disk } = node.self
   emitAt(

@@ -1,4 +1,4 @@
-import type { QualityTold, Score } from '../analysis/public-figures.ts'
+import type { QualitySummary, Score } from '../analysis/public-figures.ts'
 import type { Phase, Readback } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/compact-facts.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
@@ -10,9 +10,9 @@ import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, RightAnswer } from '../classroom/asking/question.ts'
 import type { SurveyTime } from '../classroom/asking/sittings.ts'
 import type { AskedQuestion } from './question.ts'
-import type { SittingsTold, SurveyTold } from './survey.ts'
+import type { SurveySummaries, StudentSurveyView } from './survey.ts'
 import type { Shown } from '../classroom/session/shown.ts'
-import type { SessionCommand, SessionTold } from './session/messages.ts'
+import type { SessionCommand, SessionUpdate } from './session/messages.ts'
 import type { Refused } from './refused.ts'
 
 /**
@@ -174,7 +174,7 @@ export interface ToClient extends ToSeat {
    */
   plan: { plan: ChaosPlan | null }
   /** To instructors, on joining and on change: the session plan that the class follows. */
-  session: SessionTold
+  session: SessionUpdate
   /** To instructors: the full state and history of every cluster in the round. */
   cockpit: { round: number; mission: string; level: Level; clusters: InstructorCluster[] }
   /**
@@ -204,9 +204,9 @@ export interface ToClient extends ToSeat {
   /** To everyone, on joining and on change: the current question, or null. */
   question: { question: AskedQuestion | null }
   /** To a student, on joining and on change, once a survey has been opened. */
-  survey: { survey: SurveyTold | null }
+  survey: { survey: StudentSurveyView | null }
   /** To instructors, at the same times as `survey`. */
-  sittings: SittingsTold
+  sittings: SurveySummaries
   /** To a student, while scores are live and after a round: their cluster's score. */
   score: Score
   /**
@@ -216,7 +216,7 @@ export interface ToClient extends ToSeat {
    */
   figures: MetricsUpdate
   /** To a student, after a round: their decision quality. */
-  quality: QualityTold
+  quality: QualitySummary
   /** A one-line notice, e.g. that another tab has taken over the seat. `from` is set if an instructor wrote it. */
   notice: { text: string; kind: 'info' | 'warning'; from?: 'instructor' }
 }

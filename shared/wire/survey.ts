@@ -1,20 +1,20 @@
 import type { Sitting, SurveyTime } from '../classroom/asking/sittings.ts'
 
 /** A student's view of the pre- or post-course survey, whichever was opened last. */
-export type SurveyTold =
+export type StudentSurveyView =
   | { stage: 'open'; time: SurveyTime; hasAnswered: boolean }
   /** The post-course survey is closed. `correctOptions` has one entry for each question. */
   | { stage: 'solved'; right: readonly number[] }
 
 /** An instructor's view of one survey. `counts` is null while it is open, or if too few students answered. */
-export interface SittingTold {
+export interface SurveySummary {
   open: boolean
   answered: number
   sums: Sitting['sums'] | null
 }
 
 /** Both surveys, with null for one that was never opened. Also the response to `GET /api/classes/CODE/survey`. */
-export type SittingsTold = { readonly [Time in SurveyTime]: SittingTold | null }
+export type SurveySummaries = { readonly [Time in SurveyTime]: SurveySummary | null }
 
 /** Maximum number of questions in a survey, and of options in a question. */
 export const SURVEY_SIZE_MAX = 20

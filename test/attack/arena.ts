@@ -1,6 +1,6 @@
 import type { Attack } from './attack.ts'
 import { Others } from './others.ts'
-import type { Told } from './others.ts'
+import type { BystanderStats } from './others.ts'
 import { Victim } from './victim.ts'
 
 /** The result of an attack. */
@@ -8,7 +8,7 @@ export interface Outcome {
   held: boolean
   happened: string
   /** Statistics of the class that played during the attack. */
-  others: Told
+  others: BystanderStats
 }
 
 /**
@@ -42,7 +42,7 @@ export class Arena {
       return one
     }
     try {
-      await this.#others.tell()
+      await this.#others.collectStats()
       let happened = ''
       let held = true
       try {
@@ -52,7 +52,7 @@ export class Arena {
         held = false
         happened = error instanceof Error ? error.message : String(error)
       }
-      const others = await this.#others.tell()
+      const others = await this.#others.collectStats()
       if (held && others.lost > 0)
         return { held: false, happened: `${others.lost} pages of another class lost their line`, others }
       if (held && others.waitedMs > WAIT_MS_MAX)

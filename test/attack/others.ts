@@ -3,7 +3,7 @@ import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
-import { told } from '../bench/served.ts'
+import { nextMessage } from '../bench/served.ts'
 
 /**
  * A bystander class that plays on the same server during every attack. It runs in its own process, so that a busy
@@ -11,7 +11,7 @@ import { told } from '../bench/served.ts'
  */
 
 /** Statistics since the last collection. The latencies include pings that are still unanswered. */
-export interface Told {
+export interface BystanderStats {
   asked: number
   waitedMs: number
   p99Ms: number
@@ -30,12 +30,12 @@ export class Others {
 
   static async join(url: string): Promise<Others> {
     const child = fork(fileURLToPath(import.meta.url), [PLAY, url], { execArgv: [] })
-    await told(child)
+    await nextMessage(child)
     return new Others(child)
   }
 
-  async tell(): Promise<Told> {
-    const answer = told<Told>(this.#child)
+  async collectStats(): Promise<BystanderStats> {
+    const answer = nextMessage<BystanderStats>(this.#child)
     this.#child.send('tell')
     return answer
   }
@@ -83,7 +83,7 @@ async function play(url: string): Promise<void> {
       waitedMs: all.at(-1) ?? 0,
       p99Ms: all[Math.ceil(all.length * 0.99) - 1] ?? 0,
       lost: pages.filter(({ closed }) => closed !== null).length,
-    } satisfies Told)
+    } satisfies BystanderStats)
   })
   process.send?.('playing')
 }

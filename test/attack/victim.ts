@@ -60,14 +60,14 @@ export class Victim {
   /** Returns resource usage after garbage collection. Throws if the server has exited or hangs. */
   async health(): Promise<Health> {
     if (!this.alive) throw new Error(`the server ended: ${this.printed.slice(-400)}`)
-    let told: Health | null = null
+    let stats: Health | null = null
     const hear = (message: unknown): void => {
-      told = message as Health
+      stats = message as Health
     }
     this.#child.once('message', hear)
     this.#child.send('health')
     try {
-      return await until('the server to answer', () => told, ANSWER_MS_MAX)
+      return await until('the server to answer', () => stats, ANSWER_MS_MAX)
     } finally {
       this.#child.off('message', hear)
     }

@@ -5,7 +5,7 @@ import type { Delivery } from './delay/match.ts'
 import { REFERENCE, refer, startReference } from './delay/reference.ts'
 import { School } from './delay/school.ts'
 import type { Plan, PlannedFault } from './delay/school.ts'
-import { otherSide, pause, percentile, serve, SERVE, told, usage, watchLoop } from './served.ts'
+import { otherSide, pause, percentile, serve, SERVE, nextMessage, usage, watchLoop } from './served.ts'
 import { jsonAsked, print } from './table.ts'
 
 /**
@@ -69,7 +69,7 @@ async function measure(): Promise<void> {
   const json = jsonAsked(process.argv.slice(2))
   const child = otherSide(import.meta.url)
   try {
-    const url = `http://127.0.0.1:${await told<number>(child)}`
+    const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const loadBefore = loadAverage()
     const schools = PLANS.map(plan => new School(plan))
     await Promise.all(schools.map(school => school.begin(url)))

@@ -4,7 +4,7 @@ import { loading } from './page/loading.ts'
 import { memory, playing } from './page/playing.ts'
 import type { Memory } from './page/playing.ts'
 import { stages } from './page/stage.ts'
-import { otherSide, serve, SERVE, told } from './served.ts'
+import { otherSide, serve, SERVE, nextMessage } from './served.ts'
 import { print } from './table.ts'
 
 /**
@@ -39,7 +39,7 @@ async function measure(args: readonly string[]): Promise<void> {
   const child = otherSide(import.meta.url)
   const browser = await launch()
   try {
-    const url = `http://127.0.0.1:${await told<number>(child)}`
+    const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const join = await loading(browser, url)
     const alone = await stages(browser)
     const played = await playing(browser, url)

@@ -5,7 +5,7 @@ import { launch } from './page/browser.ts'
 import { diagram } from './page/diagram.ts'
 import type { Moved } from './page/diagram.ts'
 import { futures, longRound } from './page/replaying.ts'
-import { otherSide, serve, SERVE, told } from './served.ts'
+import { otherSide, serve, SERVE, nextMessage } from './served.ts'
 import { hashLoop, jsonAsked, print, timed } from './table.ts'
 
 /**
@@ -39,7 +39,7 @@ async function measure(json: boolean): Promise<void> {
   const child = otherSide(import.meta.url)
   const browser = await launch()
   try {
-    const url = `http://127.0.0.1:${await told<number>(child)}`
+    const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const reference = timed(() => hashLoop(HASH_ITERATIONS)).ms
     const long = []
     const many = []

@@ -19,7 +19,7 @@ import { liftingTimes } from './page/lifting.ts'
 const { json, missions, rounds: ROUNDS } = missionsAsked(50)
 const PRINTED = 8
 
-function told(mission: Mission, seed: number, slips: number) {
+function measureDebrief(mission: Mission, seed: number, slips: number) {
   const seat = seed % 5
   const { recording } = sit(mission, { seed, seats: [seat], slips })
   const beganMs = performance.now()
@@ -36,7 +36,7 @@ function told(mission: Mission, seed: number, slips: number) {
 
 const results = missions.flatMap(mission =>
   [0, 4].map(slips => {
-    const rounds = Array.from({ length: ROUNDS }, (_, n) => told(mission, n + 1, slips))
+    const rounds = Array.from({ length: ROUNDS }, (_, n) => measureDebrief(mission, n + 1, slips))
     return {
       mission: mission.id,
       play: slips === 0 ? 'well' : 'with slips',

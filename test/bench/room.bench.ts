@@ -4,7 +4,7 @@ import { typeOf } from './delay/bare-page.ts'
 import { BARE, bareCpuMs, runBareServer } from './room/bare.ts'
 import type { Frames } from './room/bare.ts'
 import { hold } from './room/hold.ts'
-import { otherSide, pause, percentile, serve, SERVE, told, usage, watchLoop } from './served.ts'
+import { otherSide, pause, percentile, serve, SERVE, nextMessage, usage, watchLoop } from './served.ts'
 import { print } from './table.ts'
 
 /**
@@ -52,7 +52,7 @@ async function measure(args: readonly string[]): Promise<void> {
   if (!known || students % CLASS !== 0) usageError()
   const child = otherSide(import.meta.url)
   try {
-    const url = `http://127.0.0.1:${await told<number>(child)}`
+    const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const schools = Array.from(
       { length: students / CLASS },
       (_, n) =>

@@ -36,13 +36,13 @@ export function watchLoop(): () => LoopDelay {
   histogram.enable()
   const beyond = (ns: number): number => Math.max(0, ns / 1e6 - LOOP_RESOLUTION_MS)
   return () => {
-    const told = {
+    const delay = {
       p50Ms: beyond(histogram.percentile(50)),
       p99Ms: beyond(histogram.percentile(99)),
       worstMs: beyond(histogram.max),
     }
     histogram.reset()
-    return told
+    return delay
   }
 }
 
@@ -82,7 +82,7 @@ export function otherSide(url: string, side = SERVE): ChildProcess {
 }
 
 /** Resolves with the child's next message. Rejects if the child exits first. */
-export function told<T>(child: ChildProcess): Promise<T> {
+export function nextMessage<T>(child: ChildProcess): Promise<T> {
   return new Promise((resolve, reject) => {
     const ended = (code: number | null): void => reject(new Error(`the other side ended with ${code}`))
     child.once('exit', ended)
@@ -94,7 +94,7 @@ export function told<T>(child: ChildProcess): Promise<T> {
 }
 
 export function usage(child: ChildProcess): Promise<Usage> {
-  const answer = told<Usage>(child)
+  const answer = nextMessage<Usage>(child)
   child.send('usage')
   return answer
 }

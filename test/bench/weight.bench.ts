@@ -3,7 +3,7 @@ import { ensureBuilt } from '#server/tools/build.mjs'
 import { missions } from '#shared/missions/registry.ts'
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { launch, open } from './page/browser.ts'
-import { otherSide, serve, SERVE, told } from './served.ts'
+import { otherSide, serve, SERVE, nextMessage } from './served.ts'
 import { print } from './table.ts'
 
 /**
@@ -51,7 +51,7 @@ async function measure(): Promise<void> {
   const child = otherSide(import.meta.url)
   const browser = await launch()
   try {
-    const url = `http://127.0.0.1:${await told<number>(child)}`
+    const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const visits: { id: string; join: number; later: BytesByFile }[] = []
     for (const id of Object.keys(missions)) visits.push({ id, ...(await visit(browser, url, id)) })
     const isShared = ([file]: [string, number]): boolean => visits.filter(({ later }) => later.has(file)).length > 1

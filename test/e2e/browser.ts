@@ -86,9 +86,9 @@ async function serveAsBefore(options: Partial<StartOptions>): Promise<Served> {
 }
 
 const isFree = (port: number): Promise<boolean> =>
-  new Promise(tell => {
+  new Promise(resolve => {
     const trial = createServer()
-    trial.once('error', () => tell(false)).listen(port, '127.0.0.1', () => trial.close(() => tell(true)))
+    trial.once('error', () => resolve(false)).listen(port, '127.0.0.1', () => trial.close(() => resolve(true)))
   })
 
 /** Opens `url` in a fresh, unpooled page, for tests that change the page irreversibly. The caller closes it. */

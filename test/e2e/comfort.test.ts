@@ -155,13 +155,13 @@ describe.skipIf(needs('chromium'))('accessibility', () => {
       const page = await context.newPage()
       await page.route('**/*.js', route => route.abort())
       await page.goto(at.served.url)
-      const told = page.locator('.is-late')
-      expect(await told.isVisible()).toBe(false)
+      const warning = page.locator('.is-late')
+      expect(await warning.isVisible()).toBe(false)
       await page.evaluate(() => {
         for (const one of document.getAnimations()) one.finish()
       })
-      await expect.poll(() => told.locator('p:visible').count()).toBe(2)
-      expect(await told.textContent()).toContain('too old')
+      await expect.poll(() => warning.locator('p:visible').count()).toBe(2)
+      expect(await warning.textContent()).toContain('too old')
     } finally {
       await context.close()
     }

@@ -87,13 +87,13 @@ describe.skipIf(needs('chromium'))('page latency', () => {
     await startRound(instructor, 5, false, { level: 'L2' })
     await page.locator('.stage-label').nth(4).waitFor()
     await done(students[0]!.act({ kind: 'stand' }))
-    const told = page
+    const violationSeenAt = page
       .locator('.feed .breach', { hasText: 'quorum-to-lead' })
       .waitFor()
       .then(() => performance.now())
     const beganMs = performance.now()
     await done(students[0]!.act({ kind: 'lead' }))
-    expect((await told) - beganMs).toBeLessThan(VIOLATION_MS_MAX)
+    expect((await violationSeenAt) - beganMs).toBeLessThan(VIOLATION_MS_MAX)
   })
 
   test('replays a long round without blocking the main thread', async () => {

@@ -54,7 +54,7 @@ export function rounds(): Round[] {
 }
 
 /** Returns the digests stored in a recording. Throws if it is not closed. */
-function historyTold(recording: Recording): History {
+function recordedHistory(recording: Recording): History {
   const end = recording.entries.find(entry => entry.t === 'closed')
   if (end === undefined) throw new Error('the recording has no end')
   return {
@@ -73,7 +73,7 @@ export function record(played: readonly Round[]): { work: Given[]; expected: Exp
     work: recordings.map(recording => ({ seed: recording.header.seed, text: encodeRecording(recording) })),
     expected: {
       tables: tables(),
-      rounds: recordings.map(recording => ({ seed: recording.header.seed, history: historyTold(recording) })),
+      rounds: recordings.map(recording => ({ seed: recording.header.seed, history: recordedHistory(recording) })),
     },
   }
 }

@@ -39,9 +39,9 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
     setRefused(reason)
     setGone(isGone)
   }
-  const take = (told: Asked<Keeping>): void => {
-    if (!told.ok) return refuse(told)
-    setKeeping(told.value)
+  const take = (result: Asked<Keeping>): void => {
+    if (!result.ok) return refuse(result)
+    setKeeping(result.value)
     setRefused('')
   }
   useEffect(() => {
@@ -62,10 +62,10 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
   const back = async (): Promise<void> => {
     if (busy) return
     setBusy(true)
-    const told = await bringBack(code, secret)
+    const result = await bringBack(code, secret)
     setBusy(false)
-    take(told)
-    if (!told.ok) return
+    take(result)
+    if (!result.ok) return
     leave()
     onBack?.()
   }

@@ -28,8 +28,8 @@ export function RoundList({ code, secret, missionTitle, before = Infinity, head,
   const [tries, setTries] = useState(0)
   useEffect(() => {
     let gone = false
-    void askRounds(code, secret).then(told => {
-      if (!gone) setRounds(told)
+    void askRounds(code, secret).then(result => {
+      if (!gone) setRounds(result)
     })
     return () => {
       gone = true

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Par } from '#shared/report/par.ts'
-import type { ParAsked, ParTold } from '../../workers/par-worker.ts'
+import type { ParAsked, ParResponse } from '../../workers/par-worker.ts'
 import { recordingText } from '../../link/api/recording-text.ts'
 import { watchWorker } from '../../link/page/updates.ts'
 
@@ -24,7 +24,7 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
       if (text === null) void next()
       else worker.postMessage({ id, text } satisfies ParAsked)
     }
-    worker.addEventListener('message', ({ data: { id, par } }: MessageEvent<ParTold>) => {
+    worker.addEventListener('message', ({ data: { id, par } }: MessageEvent<ParResponse>) => {
       if (par !== null) setPars(before => new Map([...before, [id, par]]))
       void next()
     })

@@ -11,18 +11,18 @@ const answerMsMax = 10_000
 
 /** Creates a class. Throws an error whose message can be shown to the user. */
 export async function openClass(title: string): Promise<OpenedClass> {
-  const told = await askServer<OpenedClass>('/api/classes', { method: 'POST', body: { title }, answerMsMax })
-  if (!told.ok) throw new Error(told.reason)
-  if (typeof told.value.secret !== 'string') throw new Error(texts.link.noAnswerTry)
-  return told.value
+  const result = await askServer<OpenedClass>('/api/classes', { method: 'POST', body: { title }, answerMsMax })
+  if (!result.ok) throw new Error(result.reason)
+  if (typeof result.value.secret !== 'string') throw new Error(texts.link.noAnswerTry)
+  return result.value
 }
 
 /**
  * Returns a class's summary, or null if it does not exist. Other failures throw an error that can be shown to the user.
  */
 export async function glance(code: string): Promise<ClassGlance | null> {
-  const told = await askServer<ClassGlance>(`/api/classes/${encodeURIComponent(code)}`, { answerMsMax })
-  if (!told.ok && !told.gone) throw new Error(told.reason)
-  if (told.ok && !PHASES.includes(told.value.phase)) throw new Error(texts.link.noAnswerTry)
-  return told.ok ? told.value : null
+  const result = await askServer<ClassGlance>(`/api/classes/${encodeURIComponent(code)}`, { answerMsMax })
+  if (!result.ok && !result.gone) throw new Error(result.reason)
+  if (result.ok && !PHASES.includes(result.value.phase)) throw new Error(texts.link.noAnswerTry)
+  return result.ok ? result.value : null
 }

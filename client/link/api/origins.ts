@@ -24,8 +24,10 @@ export function followOrigins(): void {
   isFollowing = true
   const port = location.port === '' ? '' : `:${location.port}`
   const ask = async (): Promise<void> => {
-    const told = await askServer<{ addresses: string[] }>('/api/addresses', { answerMsMax: askEveryMs })
-    const found = told.ok ? told.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`) : origins.value
+    const result = await askServer<{ addresses: string[] }>('/api/addresses', { answerMsMax: askEveryMs })
+    const found = result.ok
+      ? result.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`)
+      : origins.value
     if (found.join() !== origins.value.join()) origins.value = found
     setTimeout(() => void ask(), askEveryMs)
   }

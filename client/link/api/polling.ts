@@ -20,24 +20,24 @@ export interface Polling {
  * Polls immediately, every `intervalMs` while the page is visible, and when it becomes visible again. Calls `onChange`
  * when the state changes. Pauses after a refusal, because the server counts wrong keys.
  */
-export function poll<T>(ask: () => Promise<Asked<T>>, everyMs: number, tell: (polled: Polled<T>) => void): Polling {
+export function poll<T>(ask: () => Promise<Asked<T>>, everyMs: number, onChange: (polled: Polled<T>) => void): Polling {
   let known: Polled<T> = { value: null, trouble: null }
   let begun = 0
   let shown = 0
   let isRefused = false
   async function refresh(): Promise<void> {
     const mine = ++begun
-    const told = await ask()
+    const result = await ask()
     // Ignore a response that a later one has overtaken.
     if (mine < shown) return
     shown = mine
-    isRefused = !told.ok && told.passing !== true
-    const isNews = told.ok && JSON.stringify(told.value) !== JSON.stringify(known.value)
-    const value = isRefused ? null : isNews ? told.value : known.value
-    const trouble = told.ok ? null : told.reason
+    isRefused = !result.ok && result.passing !== true
+    const isNews = result.ok && JSON.stringify(result.value) !== JSON.stringify(known.value)
+    const value = isRefused ? null : isNews ? result.value : known.value
+    const trouble = result.ok ? null : result.reason
     if (value === known.value && trouble === known.trouble) return
     known = { value, trouble }
-    tell(known)
+    onChange(known)
   }
   const again = (): void => {
     if (!document.hidden && !isRefused) void refresh()

@@ -10,8 +10,8 @@ const ask = (access: Access): Promise<Asked<PlayedRounds>> => askClass(access, '
  * longer exists and `silent` on any other failure.
  */
 export async function askRounds(code: string, key: string): Promise<readonly PlayedRound[] | 'silent' | 'deleted'> {
-  const told = await ask({ code, key })
-  return told.ok ? told.value.rounds : told.gone ? 'deleted' : 'silent'
+  const result = await ask({ code, key })
+  return result.ok ? result.value.rounds : result.gone ? 'deleted' : 'silent'
 }
 
 /** Fetches all finished rounds with their seat assignments. Needs an instructor key. */
@@ -22,6 +22,6 @@ export const askSeatings = (access: Access): Promise<Asked<SeatedRounds>> => ask
  * unreachable.
  */
 export async function isDeleted(code: string): Promise<boolean> {
-  const told = await ask({ code, key: '' })
-  return !told.ok && told.gone
+  const result = await ask({ code, key: '' })
+  return !result.ok && result.gone
 }

@@ -36,8 +36,8 @@ export const askWork = <T>(
 export async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_MS): Promise<Asked<T>> {
   const untilMs = performance.now() + forMs
   for (let waitMs = WAIT_MS_MIN; ; waitMs = Math.min(2 * waitMs, WAIT_MS_MAX)) {
-    const told = await asking()
-    if (told.ok || told.passing !== true || performance.now() + waitMs > untilMs) return told
+    const result = await asking()
+    if (result.ok || result.passing !== true || performance.now() + waitMs > untilMs) return result
     // Add jitter, so that pages that lost the server together do not retry together.
     await new Promise(wake => {
       setTimeout(wake, waitMs * (0.5 + Math.random() / 2))
@@ -76,9 +76,12 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
   function write(what: Pick<Write, 'content' | 'handIn'>, forMs: number): Promise<Asked<Written>> {
     const done = last.then(async () => {
       const body: Write = { ...what, base, writer, count: ++count }
-      const told = await insist(() => askWork<Written>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }), forMs)
-      if (told.ok && told.value.outcome === 'kept') base = told.value.piece.revision
-      return told
+      const result = await insist(
+        () => askWork<Written>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }),
+        forMs,
+      )
+      if (result.ok && result.value.outcome === 'kept') base = result.value.piece.revision
+      return result
     })
     last = done
     return done

@@ -29,13 +29,13 @@ function channelOf(
 }
 
 /** Creates the publisher for the class's tab. It resends the latest status to each new subscriber. */
-export function classTeller(code: string): { tell(news: ClassNews | null): void; close(): void } {
+export function classTeller(code: string): { publish(news: ClassNews | null): void; close(): void } {
   let latest: ClassNews | null = null
   const channel = channelOf(code, message => {
     if (message === 'ask' && latest !== null) channel?.post(latest)
   })
   return {
-    tell(news) {
+    publish(news) {
       if (JSON.stringify(news) !== JSON.stringify(latest)) channel?.post(news)
       latest = news
     },

@@ -141,7 +141,7 @@ export function localLink(
       },
     ],
   })
-  const tell = (): void => {
+  const publishLobby = (): void => {
     lobby.value = {
       ...lobby.value,
       paused: !pace.running,
@@ -165,8 +165,8 @@ export function localLink(
     if (!hasSlept) return
     pace.set(sim.world.nowMs, ranMs)
     // Resynchronise the page, whose clocks have run ahead.
-    view.tellAll(page)
-    tell()
+    view.sendSnapshot(page)
+    publishLobby()
   }
 
   /** Advances the simulation to the current time, applying the fault plan on the way. */
@@ -194,7 +194,7 @@ export function localLink(
     if (sim.world.ended) {
       if (lobby.value.phase === 'round') {
         pace.pause(now())
-        tell()
+        publishLobby()
       }
       return
     }
@@ -226,7 +226,7 @@ export function localLink(
   /** Answers the only question of a local round: the prediction about the node's own crash. */
   const answer = (given: { option: number; confidence: number }): Answer => {
     run()
-    const input = view.told === null ? null : foreseen({ mission, sim }, seat, view.told, given)
+    const input = view.sentState === null ? null : foreseen({ mission, sim }, seat, view.sentState, given)
     if (input === null) return { ok: false, reason: '' }
     submit(input)
     return { ok: true }
@@ -252,7 +252,7 @@ export function localLink(
     }
     pace.set(untilMs, now())
     run()
-    tell()
+    publishLobby()
   }
 
   if (round.played === undefined) pace.run(now())
@@ -260,7 +260,7 @@ export function localLink(
   queueMicrotask(() => {
     if (round.played !== undefined) playAgain(round.played)
     page.send('welcome', { token: '', student: '1', nextSeq: 1 })
-    view.tellAll(page)
+    view.sendSnapshot(page)
     pump()
   })
   return {
@@ -275,7 +275,7 @@ export function localLink(
     proxyFault: signal(null),
     rttMs: signal(null),
     request: (_type, body) => Promise.resolve(receive(body)),
-    resync: () => view.tellAll(page),
+    resync: () => view.sendSnapshot(page),
     look: () => undefined,
     askAlike: () => undefined,
     submit,
@@ -288,7 +288,7 @@ export function localLink(
         pace.run(ranMs)
       }
       pump()
-      tell()
+      publishLobby()
     },
     end() {
       submit({ kind: 'end' })

@@ -40,10 +40,12 @@ export class Outbox {
     const sent = this.last.then(() => post.send(piece, wanted))
     this.last = sent
     this.onTheirWay.value = new Map(this.onTheirWay.value).set(key, wanted)
-    const told = await sent
+    const result = await sent
     const others = this.unkept.value.filter(one => pieceKey(one.piece) !== key)
     this.unkept.value =
-      told.ok && told.value.outcome === 'kept' ? others : [...others, { piece, reason: told.ok ? null : told.reason }]
+      result.ok && result.value.outcome === 'kept'
+        ? others
+        : [...others, { piece, reason: result.ok ? null : result.reason }]
     await post.refresh()
     this.onTheirWay.value = new Map([...this.onTheirWay.value].filter(([, one]) => one !== wanted))
   }

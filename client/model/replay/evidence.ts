@@ -4,7 +4,7 @@ import type { ClusterSeen, MetricReading } from '../cluster/cockpit.ts'
 /** Most clusters listed under one question, highest values first. */
 export const LISTED_CLUSTERS_MAX = 3
 
-type Told = (metric: MetricReading) => string
+type MetricFormatter = (metric: MetricReading) => string
 
 /**
  * Summarises the round's evidence for a debrief question. `subjectId` is a metric, whose value in each cluster is
@@ -14,7 +14,7 @@ export function evidence(
   facts: string,
   clusters: readonly ClusterSeen[],
   nowMs: (cluster: ClusterSeen) => number,
-  told: Told,
+  format: MetricFormatter,
 ): string | null {
   const metrics = clusters.flatMap(one =>
     one
@@ -25,7 +25,7 @@ export function evidence(
   const first = metrics[0]
   if (first !== undefined) {
     const ranked = metrics.toSorted((a, b) => (b.metric.value ?? 0) - (a.metric.value ?? 0))
-    return `${first.metric.title}: ${listed(ranked.map(({ name, metric }) => texts.evidence.value(told(metric), name)))}.`
+    return `${first.metric.title}: ${listed(ranked.map(({ name, metric }) => texts.evidence.value(format(metric), name)))}.`
   }
   const lamps = clusters.flatMap(one =>
     one

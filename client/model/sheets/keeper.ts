@@ -107,8 +107,8 @@ export class SheetKeeper {
   /** Fetches the grade and any edits from other devices. Never rejects. */
   refresh(): Promise<void> {
     return this.inTurn(async () => {
-      const told = await this.remote?.ask()
-      if (told?.ok === true) this.meet(told.value)
+      const result = await this.remote?.ask()
+      if (result?.ok === true) this.meet(result.value)
     })
   }
 
@@ -190,19 +190,19 @@ export class SheetKeeper {
     const print = fingerprint(work)
     this.unanswered = [...this.unanswered.filter(one => one !== print), print].slice(-UNANSWERED_MAX)
     if (this.isAhead.value) this.store()
-    const told = await write((this.writer ??= this.remote.writerFrom(this.base)), work)
-    this.trouble.value = told.ok ? null : told.reason
-    if (!told.ok) {
-      if (told.passing === true) this.saveIn(RETRY_EVERY_MS)
+    const result = await write((this.writer ??= this.remote.writerFrom(this.base)), work)
+    this.trouble.value = result.ok ? null : result.reason
+    if (!result.ok) {
+      if (result.passing === true) this.saveIn(RETRY_EVERY_MS)
       return false
     }
-    if (told.value.outcome === 'newer') {
+    if (result.value.outcome === 'newer') {
       const before = this.base
-      this.meet(told.value.piece)
+      this.meet(result.value.piece)
       // Retry if the newer revision was our own earlier write. A write from elsewhere needs the student's review.
       return this.base !== before && this.work.value === work && this.send(write)
     }
-    const { piece } = told.value
+    const { piece } = result.value
     batch(() => {
       this.head.value = piece
       this.base = piece.revision

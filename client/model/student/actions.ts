@@ -1,7 +1,7 @@
 import type { Action, Asked, Choice, Picked, Desk, MessageCard, Ticket } from './desk.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
-import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
+import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
 import type { InboxMessage, Level, NodeId, OpenRequest, Self, Shape } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
@@ -138,18 +138,19 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
 
   const messages = latest(mission, self).map(({ letter: message, times }) => {
     const choices = offered('letter', message)
-    const told = tellCard(mission, self, message, choices)
+    const description = describeCard(mission, self, message, choices)
     return {
       letter: message,
       times,
-      told,
+      description,
       choices,
-      waits: choices.length > 0 && !told.stale && told.early !== true && self.clockMs - message.atMs < waitsMs,
+      waits:
+        choices.length > 0 && !description.stale && description.early !== true && self.clockMs - message.atMs < waitsMs,
     }
   })
   const requests = [...self.requests]
     .sort((a, b) => a.deadlineAtMs - b.deadlineAtMs)
-    .map(request => ({ request, choices: offered('request', request), ...mission.tellRequest(self, request) }))
+    .map(request => ({ request, choices: offered('request', request), ...mission.describeRequest(self, request) }))
   const dock = offered(null, null)
 
   const kept = messages.find(
@@ -172,7 +173,7 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
         ? 'hot'
         : waits
           ? 'new'
-          : rest.told.stale || self.clockMs - rest.letter.atMs > freshMs
+          : rest.description.stale || self.clockMs - rest.letter.atMs > freshMs
             ? 'old'
             : 'done'
     return { ...rest, state }
@@ -215,9 +216,14 @@ const dueChores = (mission: Mission, level: Level, self: Self): string[] =>
  * Describes a message for its card. For a handled message, `why` is dropped, because it would be computed from the
  * node's current state and not the state at the time. The reason why a message is stale remains valid.
  */
-function tellCard(mission: Mission, self: Self, message: InboxMessage, choices: readonly Choice[]): Told {
-  const told = mission.describeMessage(self, message)
-  return message.handled && choices.length === 0 && !told.stale ? { ...told, why: null } : told
+function describeCard(
+  mission: Mission,
+  self: Self,
+  message: InboxMessage,
+  choices: readonly Choice[],
+): MessageCardText {
+  const description = mission.describeMessage(self, message)
+  return message.handled && choices.length === 0 && !description.stale ? { ...description, why: null } : description
 }
 
 /** Returns the panel of a crashed node: no actions, and its last known state. */

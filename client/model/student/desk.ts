@@ -2,7 +2,7 @@
 
 import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
-import type { StudentView, Told } from '#shared/sim/model/shown/screen.ts'
+import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
 import type { Json, InboxMessage, NodeId, OpenRequest, Shape } from '#shared/sim/model/types.ts'
 import type { Did } from './known.ts'
 
@@ -99,7 +99,7 @@ export interface Choice {
 export interface MessageCard {
   letter: InboxMessage
   times: number
-  told: Told
+  description: MessageCardText
   state: 'hot' | 'new' | 'done' | 'old'
   choices: Choice[]
 }

@@ -1,5 +1,5 @@
 import type { ReadonlySignal, Signal } from '@preact/signals'
-import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
+import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
 import type { Moment } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Level, Self, Shape } from '#shared/sim/model/types.ts'
@@ -30,7 +30,7 @@ export interface StudentNotice {
 /** A crashed node. `backInMs` is the time until its restart as of page time `receivedAtMs`, or null if unknown. */
 export interface Crash {
   backInMs: number | null
-  toldAtMs: number
+  receivedAtMs: number
 }
 
 /**
@@ -53,7 +53,7 @@ export interface Student {
   /** The latest transient notice. */
   readonly notice: ReadonlySignal<StudentNotice | null>
   /** The instructor's announcement, until it is dismissed. */
-  readonly told: Signal<{ key: number; text: string } | null>
+  readonly announcement: Signal<{ key: number; text: string } | null>
   readonly question: ReadonlySignal<AskedQuestion | null>
   /** The pre- or post-course survey, if there is one to answer or view. */
   readonly survey: ReadonlySignal<ToClient['survey']['survey']>
@@ -66,7 +66,7 @@ export interface Student {
   /** Data for the mission's chart at L3. */
   readonly chart: ReadonlySignal<MetricsUpdate['chart']>
   /** The student's decision quality, after a round. */
-  readonly quality: ReadonlySignal<QualityTold | null>
+  readonly quality: ReadonlySignal<QualitySummary | null>
   readonly studentId: ReadonlySignal<string | null>
   /** Handlers for server messages. */
   readonly hear: {

@@ -6,7 +6,7 @@ import type { ClockMs } from '#shared/sim/model/types.ts'
  */
 export interface NodeClock {
   /** Records the clock value that the node reported. */
-  tell(clockMs: ClockMs, pageMs: number): void
+  sync(clockMs: ClockMs, pageMs: number): void
   /** Sets the speed from now on; 0 stops the clock. */
   pace(speed: number, pageMs: number): void
   /** Lets the clock go back, to no less than `minMs`, for a new round or a seek. */
@@ -15,19 +15,19 @@ export interface NodeClock {
 }
 
 export function nodeClock(): NodeClock {
-  let toldMs = 0
-  let toldAtMs = 0
+  let syncedMs = 0
+  let syncedAtPageMs = 0
   let speed = 0
   let shownMs = 0
-  const run = (pageMs: number): ClockMs => toldMs + Math.max(0, pageMs - toldAtMs) * speed
+  const run = (pageMs: number): ClockMs => syncedMs + Math.max(0, pageMs - syncedAtPageMs) * speed
   return {
-    tell(clockMs, pageMs) {
-      toldMs = clockMs
-      toldAtMs = pageMs
+    sync(clockMs, pageMs) {
+      syncedMs = clockMs
+      syncedAtPageMs = pageMs
     },
     pace(next, pageMs) {
-      toldMs = run(pageMs)
-      toldAtMs = pageMs
+      syncedMs = run(pageMs)
+      syncedAtPageMs = pageMs
       speed = next
     },
     reset(minMs) {

@@ -18,7 +18,7 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
   const add = (seen: string, spoken = seen, verbs: string[] = []): void => {
     parts.push({ seen: ended(seen), spoken: ended(spoken), verbs })
   }
-  if (card !== undefined) add(card.told.text)
+  if (card !== undefined) add(card.description.text)
   if (ticket !== undefined)
     add(
       ticket.countdown ??

@@ -1,4 +1,4 @@
-import type { QualityTold, Score } from '#shared/analysis/public-figures.ts'
+import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
 import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -9,7 +9,7 @@ import type { Moment } from '#shared/recording/seat-replay.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { AskedQuestion } from '#shared/wire/question.ts'
-import type { SurveyTold } from '#shared/wire/survey.ts'
+import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { texts } from '../../texts/play.ts'
 import { makeFlights } from './flights.ts'
@@ -40,14 +40,14 @@ export function makeStudent(
   const recording = signal<{ round: number; mission: string; name: string; id: string } | null>(null)
   const notice = signal<StudentNotice | null>(null)
   const studentId = signal<string | null>(null)
-  const told = signal<{ key: number; text: string } | null>(null)
+  const announcement = signal<{ key: number; text: string } | null>(null)
   const question = signal<AskedQuestion | null>(null)
-  const survey = signal<SurveyTold | null>(null)
+  const survey = signal<StudentSurveyView | null>(null)
   const score = signal<Score | null>(null)
   const metrics = signal<MetricsUpdate['values'] | null>(null)
   const chart = signal<MetricsUpdate['chart']>(undefined)
   const recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
-  const quality = signal<QualityTold | null>(null)
+  const quality = signal<QualitySummary | null>(null)
   const clock = nodeClock()
   /** Measures how long the node has been paused. */
   const stopwatch = nodeClock()
@@ -73,7 +73,7 @@ export function makeStudent(
     if (on === frozen.value) return
     if (on) frozenAtMs = now()
     stopwatch.reset(0)
-    stopwatch.tell(forMs, now())
+    stopwatch.sync(forMs, now())
     frozen.value = on
     setPace()
   }
@@ -89,7 +89,7 @@ export function makeStudent(
   function take(here: Seat, one: Seen, live: boolean): void {
     switch (one.kind) {
       case 'requested': {
-        const { command } = here.mission.tellRequest(here.self, {
+        const { command } = here.mission.describeRequest(here.self, {
           n: one.request,
           operation: one.operation,
           atMs: one.atMs,
@@ -108,7 +108,7 @@ export function makeStudent(
       case 'delivered':
         return live ? flights.add(here, one, now()) : undefined
       case 'replied':
-        return end('replied', one.request, here.mission.tellReply(one.reply), one.atMs)
+        return end('replied', one.request, here.mission.describeReply(one.reply), one.atMs)
       case 'redirected':
         return end('redirected', one.request, texts.redirectedTo(one.to), one.atMs)
       case 'expired':
@@ -148,14 +148,14 @@ export function makeStudent(
     const here: Seat = { round: snapshot.round, mission, level: snapshot.level, self: snapshot.self }
     for (const one of snapshot.seen) take({ ...here, self: selfAt.get(one) ?? here.self }, one, false)
     for (const one of snapshot.self.requests)
-      if (!operations.has(one.n)) operations.set(one.n, mission.tellRequest(snapshot.self, one).command)
+      if (!operations.has(one.n)) operations.set(one.n, mission.describeRequest(snapshot.self, one).command)
     if (crash.value !== null && snapshot.crashed === null && known?.round === snapshot.round)
       notify(texts.restarted, 'info')
-    crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.backInMs, toldAtMs: now() }
+    crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.backInMs, receivedAtMs: now() }
     frozen.value = false
     woke.value = null
     freeze(snapshot.frozen, snapshot.asleep?.forMs)
-    clock.tell(snapshot.self.clockMs, now())
+    clock.sync(snapshot.self.clockMs, now())
     setPace()
     seat.value = here
   }
@@ -183,7 +183,7 @@ export function makeStudent(
       }
       freeze(false)
       const here = { ...before, self }
-      clock.tell(message.clockMs, now())
+      clock.sync(message.clockMs, now())
       for (const one of message.seen) take(here, one, true)
       if (message.seen.some(one => one.kind === 'restarted')) crash.value = null
       setPace()
@@ -191,7 +191,7 @@ export function makeStudent(
     },
     frozen: message => freeze(message.frozen),
     crashed(message) {
-      crash.value = { backInMs: message.backInMs, toldAtMs: now() }
+      crash.value = { backInMs: message.backInMs, receivedAtMs: now() }
       flights.clear()
       onDid('nothing left')
       freeze(false)
@@ -203,7 +203,7 @@ export function makeStudent(
         own === undefined ? null : { round: message.round, mission: message.mission, name: own.name, id: own.id }
     },
     notice(message) {
-      if (message.from === 'instructor') told.value = { key: ++count, text: translateServerText(message.text) }
+      if (message.from === 'instructor') announcement.value = { key: ++count, text: translateServerText(message.text) }
       else notify(translateServerText(message.text), message.kind)
     },
     question: message => {
@@ -236,7 +236,7 @@ export function makeStudent(
     crash,
     recording,
     notice,
-    told,
+    announcement,
     question,
     survey,
     score,

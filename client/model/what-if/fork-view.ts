@@ -161,7 +161,7 @@ export function firstDifference(own: readonly Fact[], its: readonly Fact[], from
     const one = ours.next().value
     const other = theirs.next().value
     if (one === undefined && other === undefined) return null
-    if (one === undefined || other === undefined || told(one) !== told(other))
+    if (one === undefined || other === undefined || outcomeKey(one) !== outcomeKey(other))
       return {
         own: one?.n ?? null,
         its: other?.n ?? null,
@@ -175,7 +175,7 @@ function* happenings(facts: readonly Fact[], fromMs: SimMs): Generator<Fact, und
 }
 
 /** Returns a key for what happened, ignoring who decided it. A changed latency shows at the delivery, not the send. */
-function told(fact: Fact): string {
+function outcomeKey(fact: Fact): string {
   return lived(
     fact.kind === 'sent' ? { ...fact, arrivals: [] } : fact.kind === 'acted' ? { ...fact, rule: null } : fact,
   )

@@ -52,7 +52,7 @@ export class Crew {
     futures: readonly number[],
     urgency: number,
     signal: AbortSignal,
-    tell: (broken: string[][], played: readonly number[]) => void,
+    onBatch: (broken: string[][], played: readonly number[]) => void,
   ): Promise<void> {
     const parts: Promise<void>[] = []
     for (let at = 0; at < futures.length; at += FUTURES_AT_ONCE) {
@@ -60,7 +60,7 @@ export class Crew {
       parts.push(
         new Promise<string[][]>((settle, fail) => {
           this.#jobs.push({ plan, futures: some, urgency, signal, settle, fail })
-        }).then(broken => tell(broken, some)),
+        }).then(broken => onBatch(broken, some)),
       )
     }
     this.#go()

@@ -84,9 +84,9 @@ export function makeHomework(opened: Opened): Homework {
       token = given.value.token
       keepSeat(code, { name: given.value.student.name, token })
     }
-    const told = await askOwnPass({ code, key: token }, task.exercise.id)
-    if (!told.ok) return told
-    seat.value = { ...told.value, token }
+    const passResult = await askOwnPass({ code, key: token }, task.exercise.id)
+    if (!passResult.ok) return passResult
+    seat.value = { ...passResult.value, token }
     return { ok: true, value: seat.value }
   }
 

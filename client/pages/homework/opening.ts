@@ -26,15 +26,15 @@ export async function open(search: string): Promise<{ ok: true; value: Opened } 
   const id = asked.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
   const token = keptSeat(code)?.token ?? ''
-  const [told, own] = await Promise.all([
+  const [exerciseResult, own] = await Promise.all([
     openExercise({ code, key: token }, id),
     token === '' ? null : askOwnPass({ code, key: token }, id),
   ])
-  if (!told.ok) return told
+  if (!exerciseResult.ok) return exerciseResult
   // Give up a seat only if the server rejected it. Enrolling again after a transient error would list the student
   // twice.
   if (own?.ok === false && own.passing === true) return own
-  const { title, exercise } = told.value
+  const { title, exercise } = exerciseResult.value
   const seat = own?.ok === true ? { ...own.value, token } : null
   try {
     const mission = await loadMission(exercise.mission)

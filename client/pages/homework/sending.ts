@@ -23,8 +23,8 @@ export function useOwnPieces({ code, seat }: Homework): OwnPieces {
   const [pieces, setPieces] = useState<readonly OwnHead[]>([])
   const refresh = async (): Promise<void> => {
     const key = seat.peek()?.token
-    const told = key === undefined ? null : await askOwnWork({ code, key })
-    if (told?.ok === true) setPieces(told.value.pieces)
+    const result = key === undefined ? null : await askOwnWork({ code, key })
+    if (result?.ok === true) setPieces(result.value.pieces)
   }
   useEffect(() => void refresh(), [])
   return { pieceOf: item => among(pieces, item), refresh }
@@ -49,9 +49,9 @@ export async function send(homework: Homework, chosen: KeptTry, sheets: readonly
       .map((one): [Item, Json] => [sheetItemOf(exercise, one.sheet), { ...one } as Json]),
   ]
   for (const [item, content] of pieces) {
-    const told = await pieceWriter(access, item, among(own.value.pieces, item)?.revision ?? 0).handIn(content)
-    if (!told.ok) return told.reason
-    if (told.value.outcome === 'newer') return texts.otherPage
+    const result = await pieceWriter(access, item, among(own.value.pieces, item)?.revision ?? 0).handIn(content)
+    if (!result.ok) return result.reason
+    if (result.value.outcome === 'newer') return texts.otherPage
   }
   return null
 }

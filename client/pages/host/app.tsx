@@ -161,9 +161,9 @@ function Refused({ session }: { session: Session }) {
     )
       location.replace(`#${session.code}`)
     if (by === 'noClass')
-      void askKeeping(session.code, session.secret).then(told => {
-        setIsGone(!told.ok && told.gone)
-        setCanComeBack(told.ok && told.value.backUntilMs !== null)
+      void askKeeping(session.code, session.secret).then(response => {
+        setIsGone(!response.ok && response.gone)
+        setCanComeBack(response.ok && response.value.backUntilMs !== null)
       })
   }, [by])
   if (canComeBack) return <DeletedByDate session={session} />

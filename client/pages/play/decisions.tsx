@@ -1,7 +1,7 @@
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
-import type { QualityTold } from '#shared/analysis/public-figures.ts'
+import type { QualitySummary } from '#shared/analysis/public-figures.ts'
 import { texts } from '../../texts/play.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
@@ -23,12 +23,12 @@ function describeTrigger(mission: Mission, about: string): string {
  * returns the node's state at that time, or its last known state.
  */
 export function Decisions({
-  told: { offered, agreed, missed },
+  quality: { offered, agreed, missed },
   mission,
   level,
   selfAt,
 }: {
-  told: QualityTold
+  quality: QualitySummary
   mission: Mission
   level: Level
   selfAt: (atMs: SimMs) => Self

@@ -81,13 +81,13 @@ function Waiting({ game, text }: { game: Game; text: string }) {
 
 /** `/play`: the screen for the class's current phase. Between rounds, the pre- or post-course survey may cover it. */
 export function PlayPage({ game }: { game: Game }) {
-  const told = game.student.survey.value
-  const part = useLoaded(() => (told === null ? undefined : import('./survey/survey.tsx')), [told === null])
+  const survey = game.student.survey.value
+  const part = useLoaded(() => (survey === null ? undefined : import('./survey/survey.tsx')), [survey === null])
   const phase = game.link.lobby.value?.phase
   const isFree = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
   return (
     <>
-      {told !== null && part !== null && isFree && <part.Survey game={game} told={told} />}
+      {survey !== null && part !== null && isFree && <part.Survey game={game} survey={survey} />}
       <InPhase game={game} />
     </>
   )

@@ -23,8 +23,8 @@ const { server, until, who, browser } = texts
 export function PrivacyPage() {
   const [keeps, setKeeps] = useState<ServerKeeps | null>(null)
   useEffect(() => {
-    void askServerKeeps().then(told => {
-      if (told.ok) setKeeps(told.value)
+    void askServerKeeps().then(response => {
+      if (response.ok) setKeeps(response.value)
     })
   }, [])
   return (

@@ -17,7 +17,7 @@ export function App() {
   const id = idOf(ownPath())
   const [loading, setLoading] = useState<Loading>({ state: 'idle' })
   const running = useRef<AbortController | null>(null)
-  const begin = (load: (tell: (now: Loading) => void, signal: AbortSignal) => Promise<void>): void => {
+  const begin = (load: (onState: (now: Loading) => void, signal: AbortSignal) => Promise<void>): void => {
     running.current?.abort()
     const mine = new AbortController()
     running.current = mine
@@ -26,14 +26,14 @@ export function App() {
     }, mine.signal)
   }
   const openId = (): void => {
-    if (id !== null) begin((tell, signal) => loadId(id, tell, signal))
+    if (id !== null) begin((onState, signal) => loadId(id, onState, signal))
   }
-  const openFile = (file: File): void => begin((tell, signal) => loadFile(file, tell, signal))
+  const openFile = (file: File): void => begin((onState, signal) => loadFile(file, onState, signal))
 
   useEffect(() => {
     const handed = id === null && location.search.startsWith(HANDED_OVER) ? handedOver() : null
     if (handed === null) openId()
-    else begin((tell, signal) => loadText(handed, 'netsplit.jsonl', tell, signal))
+    else begin((onState, signal) => loadText(handed, 'netsplit.jsonl', onState, signal))
     return () => running.current?.abort()
   }, [])
   useFileDrop(openFile)

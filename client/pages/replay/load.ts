@@ -53,9 +53,9 @@ class Failed extends Error {
 }
 
 /** Fetches and replays a recording, reporting each state to `onState`. Never rejects. */
-export async function loadId(id: string, tell: (now: Loading) => void, signal: AbortSignal): Promise<void> {
-  await orFail(tell, signal, async () => {
-    tell({ state: 'fetching', statusText: texts.fetching(0, 0) })
+export async function loadId(id: string, onState: (now: Loading) => void, signal: AbortSignal): Promise<void> {
+  await orFail(onState, signal, async () => {
+    onState({ state: 'fetching', statusText: texts.fetching(0, 0) })
     const path = pathTo(`/api/recordings/${encodeURIComponent(id)}`)
     const response = await fetch(path, { signal, headers: await keysFor(id) }).catch(() => {
       throw new Failed(texts.failed.network, true)
@@ -65,16 +65,16 @@ export async function loadId(id: string, tell: (now: Loading) => void, signal: A
     if (response.status === 409) throw new Failed(texts.failed.running, true)
     if (!response.ok) throw new Failed(texts.failed.network, true)
     const text = await textOf(response, (share, bytes) =>
-      tell({ state: 'fetching', statusText: texts.fetching(share, bytes) }),
+      onState({ state: 'fetching', statusText: texts.fetching(share, bytes) }),
     )
-    await show(text, `${id}.jsonl`, tell, signal, id)
+    await show(text, `${id}.jsonl`, onState, signal, id)
   })
 }
 
 /** Reads and replays a local file, which may be gzipped. Never rejects. */
-export async function loadFile(file: File, tell: (now: Loading) => void, signal: AbortSignal): Promise<void> {
-  await orFail(tell, signal, async () => {
-    tell({ state: 'fetching', statusText: texts.fetching(0, 0) })
+export async function loadFile(file: File, onState: (now: Loading) => void, signal: AbortSignal): Promise<void> {
+  await orFail(onState, signal, async () => {
+    onState({ state: 'fetching', statusText: texts.fetching(0, 0) })
     if (file.size > BYTES_MAX) throw new Failed(texts.failed.unreadable)
     const packed = await isGzip(file).catch(() => {
       throw new Failed(texts.failed.unreadable)
@@ -84,7 +84,7 @@ export async function loadFile(file: File, tell: (now: Loading) => void, signal:
       : await file.text().catch(() => {
           throw new Failed(texts.failed.unreadable)
         })
-    await show(text, file.name.replace(/\.gz$/i, ''), tell, signal)
+    await show(text, file.name.replace(/\.gz$/i, ''), onState, signal)
   })
 }
 
@@ -98,19 +98,19 @@ async function unpackedOrFail(file: Blob, signal: AbortSignal): Promise<string> 
 export async function loadText(
   text: string,
   name: string,
-  tell: (now: Loading) => void,
+  onState: (now: Loading) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  await orFail(tell, signal, () => show(text, name, tell, signal))
+  await orFail(onState, signal, () => show(text, name, onState, signal))
 }
 
-async function orFail(tell: (now: Loading) => void, signal: AbortSignal, work: () => Promise<void>): Promise<void> {
+async function orFail(onState: (now: Loading) => void, signal: AbortSignal, work: () => Promise<void>): Promise<void> {
   try {
     await work()
   } catch (error) {
     if (signal.aborted) return
     if (!(error instanceof Failed)) console.error(error)
-    tell(
+    onState(
       error instanceof Failed
         ? { state: 'failed', statusText: error.message, retry: error.retry }
         : { state: 'failed', statusText: texts.failed.broken, retry: false },
@@ -148,15 +148,15 @@ async function keptFacts(id: string, signal: AbortSignal): Promise<string | null
 async function show(
   text: string,
   name: string,
-  tell: (now: Loading) => void,
+  onState: (now: Loading) => void,
   signal: AbortSignal,
   id: string | null = null,
 ): Promise<void> {
   const read = readRecording(text)
   if (!read.ok) throw new Failed(`${texts.failed.broken} ${read.error}`)
-  const replayed = await replayedOf(read, id, tell, signal)
+  const replayed = await replayedOf(read, id, onState, signal)
   const round = await inSlices(roundSteps(replayed), signal, () => undefined)
-  tell({ state: 'ready', round, id, text, name, opened: ++opened })
+  onState({ state: 'ready', round, id, text, name, opened: ++opened })
 }
 
 /**
@@ -166,12 +166,12 @@ async function show(
 async function replayedOf(
   { recording, damage }: { recording: Recording; damage: string | null },
   id: string | null,
-  tell: (now: Loading) => void,
+  onState: (now: Loading) => void,
   signal: AbortSignal,
 ): Promise<Replayed> {
   const isOwn = versionOf(recording.header) === 'same'
   const again = await inSlices(replaySteps(recording, damage), signal, share =>
-    tell({ state: 'replaying', statusText: texts.replaying(share) }),
+    onState({ state: 'replaying', statusText: texts.replaying(share) }),
   ).catch((error: unknown) => {
     // If another version's inputs fail to replay, its stored facts may still be available.
     if (isOwn || signal.aborted) throw error

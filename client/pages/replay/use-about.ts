@@ -10,8 +10,8 @@ export function useAbout(id: string | null): RecordingAbout | null {
   useEffect(() => {
     let gone = false
     if (id !== null)
-      void askAbout(id).then(told => {
-        if (!gone) setAbout(told)
+      void askAbout(id).then(response => {
+        if (!gone) setAbout(response)
       })
     return () => {
       gone = true

@@ -40,7 +40,7 @@ export type Making =
  */
 export async function loadReport(
   source: string | File,
-  tell: (now: Making) => void,
+  onState: (now: Making) => void,
   signal: AbortSignal,
   withPar = false,
 ): Promise<void> {
@@ -49,14 +49,14 @@ export async function loadReport(
   const come: { ready: Extract<Loading, { state: 'ready' }> | null } = { ready: null }
   const hear = (now: Loading): void => {
     if (now.state === 'ready') come.ready = now
-    else if (now.state === 'failed') tell({ state: 'failed', statusText: now.statusText, retry: now.retry })
-    else if (now.state !== 'idle') tell({ state: 'waiting', statusText: now.statusText })
+    else if (now.state === 'failed') onState({ state: 'failed', statusText: now.statusText, retry: now.retry })
+    else if (now.state !== 'idle') onState({ state: 'waiting', statusText: now.statusText })
   }
   await (typeof source === 'string' ? loadId(source, hear, signal) : loadFile(source, hear, signal))
   const { ready } = come
   if (ready === null) return
   try {
-    tell({ state: 'waiting', statusText: texts.reckoning })
+    onState({ state: 'waiting', statusText: texts.reckoning })
     const { round, name } = ready
     const report = await inSlices(
       reportSteps(round.replayed, round.mission, { describeViolation }),
@@ -74,7 +74,7 @@ export async function loadReport(
         (quality?.missed ?? []).slice(0, MISSED_SHOWN).map(({ atMs }) => ({ seat, node, atMs })),
       ),
     )
-    tell({
+    onState({
       state: 'ready',
       loaded: {
         report,
@@ -89,7 +89,7 @@ export async function loadReport(
   } catch (error) {
     if (signal.aborted) return
     console.error(error)
-    tell({ state: 'failed', statusText: replayTexts.failed.broken, retry: false })
+    onState({ state: 'failed', statusText: replayTexts.failed.broken, retry: false })
   }
 }
 

@@ -61,7 +61,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
               </p>
             </section>
           ) : (
-            <Decisions told={quality} mission={mission} level={report.level} selfAt={atMs => selfAt(node, atMs)} />
+            <Decisions quality={quality} mission={mission} level={report.level} selfAt={atMs => selfAt(node, atMs)} />
           )}
           <section>
             <h2>{texts.part}</h2>

@@ -33,11 +33,11 @@ export async function findSitter(code: string | undefined): Promise<Sitter | Una
   // Without browser storage, the seat token is in the URL.
   const key = seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
   if (key === null) return { is: 'alone', why: 'no-seat' }
-  const told = await askOwnWork({ code, key })
-  if (told.ok) return { is: 'student', access: { code, key }, own: told.value }
-  if (told.passing === true) return { is: 'unanswered', reason: told.reason }
-  if (told.gone) forgetDrafts(code)
-  return { is: 'alone', why: told.gone ? 'gone' : 'no-seat' }
+  const result = await askOwnWork({ code, key })
+  if (result.ok) return { is: 'student', access: { code, key }, own: result.value }
+  if (result.passing === true) return { is: 'unanswered', reason: result.reason }
+  if (result.gone) forgetDrafts(code)
+  return { is: 'alone', why: result.gone ? 'gone' : 'no-seat' }
 }
 
 export interface OpenSheet {
@@ -75,8 +75,8 @@ export async function openSheet(
   const work = handed === null ? played && (await beginInClass(sheet, access, played)) : await beginAlone(sheet, handed)
   const begun = freshOf(sheet, work, address.question)
   const remote: Remote = { ask: () => askOwnPiece(access, item), writerFrom: base => pieceWriter(access, item, base) }
-  const told = await remote.ask()
-  if (!told.ok) return { is: 'unanswered', reason: told.reason }
+  const result = await remote.ask()
+  if (!result.ok) return { is: 'unanswered', reason: result.reason }
   const slot = draftSlot(access.code, `${own.student.id}-${itemKey(item)}`)
-  return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, slot, { remote, piece: told.value }), occasion }
+  return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, slot, { remote, piece: result.value }), occasion }
 }

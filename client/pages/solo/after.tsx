@@ -117,7 +117,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                 <Scores score={solo.score()} asked={isAsked(mission, nodes)} par={par} over />
                 {quality !== null && seat !== null && (
                   <Decisions
-                    told={{ ...quality, missed: [] }}
+                    quality={{ ...quality, missed: [] }}
                     mission={mission}
                     level={solo.choice.level}
                     selfAt={() => seat.self}

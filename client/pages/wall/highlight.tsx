@@ -108,7 +108,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
         const own = witness.filter(({ node }) => node === id)
         const deed =
           own.findLast(({ kind }) => kind === 'acted' || kind === 'replied') ??
-          own.findLast(fact => fact.kind === 'stored' && (mission.tellFact?.(fact, violation) ?? null) !== null)
+          own.findLast(fact => fact.kind === 'stored' && (mission.describeFact?.(fact, violation) ?? null) !== null)
         return (
           <b key={id} style={{ left: `${x}px`, top: `${y + r * 1.62}px` }}>
             {deed !== undefined ? (

@@ -69,19 +69,19 @@ export function Wrong({
   mission: Mission | undefined
 }) {
   const problems = wrongIn(cluster, mission)
-  const told = howManyFit(
+  const visibleCount = howManyFit(
     problems.map(({ text }) => text),
     place,
   )
   return (
     <div class="island-broken">
       {cluster.broken.length === 0 && <p>{cluster.score?.safety === null ? texts.untried : texts.nothingBroke}</p>}
-      {problems.slice(0, told).map(({ kind, text }) => (
+      {problems.slice(0, visibleCount).map(({ kind, text }) => (
         <p class={kind}>
           {kind === 'is-missed' && <Icon name="cross" sizePx={16} label={common.missed} />} {text}
         </p>
       ))}
-      {problems.length > told && <p>{texts.more(problems.length - told)}</p>}
+      {problems.length > visibleCount && <p>{texts.more(problems.length - visibleCount)}</p>}
     </div>
   )
 }

@@ -69,7 +69,7 @@ export const texts: Translation<typeof english> = {
     idle: 'sin jugar',
     bot: 'juega un bot',
     all: 'Decir a todos',
-    tell: name => `Decir a ${name}`,
+    messageTo: name => `Decir a ${name}`,
     message: 'Mensaje',
     send: 'Enviar',
     sent: 'Enviado.',

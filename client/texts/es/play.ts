@@ -98,7 +98,7 @@ export const texts: Translation<typeof english> = {
   dock: 'Lo que puedes hacer',
   round: n => `ronda ${n}`,
   cluster: name => `Grupo ${name}`,
-  peersTell: 'Tus compañeros te dicen',
+  inboxTitle: 'Tus compañeros te dicen',
   waitsFirst: 'primero lo que espera',
   inboxEmpty: 'No ha llegado nada. Eso te dice poco.',
   inboxDown: 'Lo que te envíen ahora se pierde.',

@@ -53,7 +53,7 @@ export class Connections {
   }
 
   /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
-  tellOfOther(who: Who): void {
+  notifyOfReplacement(who: Who): void {
     if (who.role === 'host')
       this.#instructors
         .get(who.device)
@@ -119,13 +119,13 @@ export class Connections {
   }
 
   /** Sends the notices that were buffered while no instructor was connected. */
-  tellNews(): void {
+  flushNotices(): void {
     const news = this.#news
     this.#news = []
     for (const notice of news) this.notifyInstructors(notice)
   }
 
-  tellStudents(notice: ToClient['notice']): void {
+  notifyStudents(notice: ToClient['notice']): void {
     for (const page of this.#students.values()) page.send('notice', notice)
   }
 

@@ -14,9 +14,9 @@ import type { Seats } from './seats.ts'
  */
 const LOOK_MS_MAX = 2_000
 /** Idle time before a student is reported to the instructor, in wall-clock ms. Shorter waits count as thinking. */
-const TOLD_FROM_MS = 10_000
+const REPORT_AFTER_MS = 10_000
 /** Granularity of the reported idle time, in wall-clock ms. */
-const TOLD_STEP_MS = 5_000
+const REPORT_STEP_MS = 5_000
 
 /**
  * Maximum idle time before a bot takes over while a start position's fault plan waits for a milestone, in wall-clock
@@ -51,7 +51,7 @@ export class IdleStudents {
   readonly #context: Needs
   readonly #idle = new Map<string, Idle>()
   #lookedMs = 0
-  #told = ''
+  #report = ''
 
   constructor(context: Needs) {
     this.#context = context
@@ -71,7 +71,7 @@ export class IdleStudents {
         if (at !== null && cluster !== undefined) this.#lookAt(id, cluster, at.seat, passedMs)
       }
     }
-    this.#tellIfNew()
+    this.#sendIfChanged()
   }
 
   #lookAt(student: string, cluster: Cluster, seat: number, passedMs: number): void {
@@ -110,7 +110,7 @@ export class IdleStudents {
   /** Resets all idle times at the start of a round. */
   clear(): void {
     this.#idle.clear()
-    this.#tellIfNew()
+    this.#sendIfChanged()
   }
 
   /** Resets the idle time of a student who has acted. */
@@ -119,21 +119,21 @@ export class IdleStudents {
   }
 
   /** The list of idle seats that is sent to instructors. */
-  get told(): ToClient['idle'] {
+  get report(): ToClient['idle'] {
     const seats = [...this.#idle].flatMap(([student, { forMs, waits, calmMs, isStoodIn }]): IdleSeat[] => {
       const at = seatOf(this.#context.record, student)
-      return at === null || forMs < TOLD_FROM_MS || calmMs > STAYS_MS
+      return at === null || forMs < REPORT_AFTER_MS || calmMs > STAYS_MS
         ? []
-        : [{ ...at, ...waits, isStoodIn, forMs: Math.floor(forMs / TOLD_STEP_MS) * TOLD_STEP_MS }]
+        : [{ ...at, ...waits, isStoodIn, forMs: Math.floor(forMs / REPORT_STEP_MS) * REPORT_STEP_MS }]
     })
     return { seats }
   }
 
-  #tellIfNew(): void {
-    const { told } = this
-    const text = JSON.stringify(told)
-    if (text === this.#told) return
-    this.#told = text
-    this.#context.connections.sendToInstructors('idle', told)
+  #sendIfChanged(): void {
+    const { report } = this
+    const text = JSON.stringify(report)
+    if (text === this.#report) return
+    this.#report = text
+    this.#context.connections.sendToInstructors('idle', report)
   }
 }

@@ -58,11 +58,11 @@ export class Seats {
     if (isNew) this.standIns.delete(student)
     if (this.#playedBy(student) !== 'bot' || this.standIns.has(student)) return
     this.#hand(student, 'student', isNew ? 'latecomer' : undefined)
-    if (isNew) this.#tellOfLatecomer(student)
+    if (isNew) this.#notifyOfLatecomer(student)
   }
 
   /** Notifies the instructors that a latecomer has taken a seat. */
-  #tellOfLatecomer(student: string): void {
+  #notifyOfLatecomer(student: string): void {
     const { record, connections } = this.#context
     const at = seatOf(record, student)
     if (at === null) return

@@ -115,7 +115,7 @@ export function message(
   const notice = { text, kind: 'info', from: 'instructor' } as const
   if (student === null) {
     if (context.here.size === 0) return 'No student is here who could read it.'
-    context.connections.tellStudents(notice)
+    context.connections.notifyStudents(notice)
     return null
   }
   const page = context.connections.students.get(student)

@@ -57,7 +57,7 @@ export async function runCommand(
         ),
       )
       // Starting a briefing dismisses the previous phase's question.
-      if (wasAsked && refusal === null) context.questions.tellAll()
+      if (wasAsked && refusal === null) context.questions.sendToAll()
       return refusal
     }
     case 'plan':
@@ -146,7 +146,7 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
       return createRecordings(context, playing)
     },
   )
-  if (wasAsked && refusal === null) context.questions.tellAll()
+  if (wasAsked && refusal === null) context.questions.sendToAll()
   const { playing } = context.record
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
   const round = context.begin(playing)

@@ -21,7 +21,7 @@ export async function inSession(context: Needs, by: Commanded, command: SessionC
     return reckon(record, command, { here, nowMs: context.recordStore.wallMs() })
   })
   // A step that starts a briefing dismisses the question.
-  if (context.record.question !== asked) context.questions.tellAll()
+  if (context.record.question !== asked) context.questions.sendToAll()
   if (context.record.plan !== plan) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
   return refusal
 }

@@ -1,5 +1,5 @@
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
-import type { SessionTold } from '#shared/wire/session/messages.ts'
+import type { SessionUpdate } from '#shared/wire/session/messages.ts'
 import type { Page } from '../../round/page.ts'
 import type { ClassContext } from '../context.ts'
 
@@ -8,25 +8,25 @@ type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'connections'>
 /** Sends instructors the progress of the session plan. Students see only the current slide, never the plan. */
 export class SessionTeller {
   readonly #class: Needs
-  #told: RunningSession | undefined
+  #lastSent: RunningSession | undefined
 
   constructor(context: Needs) {
     this.#class = context
   }
 
   /** Sends the progress to a page that has just joined. */
-  tell(page: Page): void {
+  sendTo(page: Page): void {
     page.send('session', this.#now())
   }
 
   /** Sends the progress to all instructor pages if it has changed. */
-  tellNews(): void {
-    if (this.#told === this.#class.record.session) return
-    this.#told = this.#class.record.session
+  sendIfChanged(): void {
+    if (this.#lastSent === this.#class.record.session) return
+    this.#lastSent = this.#class.record.session
     this.#class.connections.sendToInstructors('session', this.#now())
   }
 
-  #now(): SessionTold {
+  #now(): SessionUpdate {
     return { running: this.#class.record.session ?? null, nowMs: this.#class.recordStore.wallMs() }
   }
 }

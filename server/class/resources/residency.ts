@@ -183,7 +183,7 @@ export class Residency implements Tenant {
     } finally {
       this.#become(before)
     }
-    this.#rounds.tellEnded()
+    this.#rounds.notifyEnded()
     return null
   }
 
@@ -261,7 +261,7 @@ export class Residency implements Tenant {
         text: `Round ${playing.round} ${why}. It was closed at ${clockText(endMs, 'mm:ss')}; its recording is kept.`,
         kind: 'warning',
       })
-      this.#rounds.tellEnded()
+      this.#rounds.notifyEnded()
     }
     if (this.#state === reading) this.#become({ is: 'unreadable' })
   }

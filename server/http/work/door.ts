@@ -90,7 +90,7 @@ export function workDoor(ports: RecordingPorts): Door {
     try {
       const admitted = await admit(role, request, response)
       if (admitted === null) return
-      const told = await answer({
+      const result = await answer({
         visit: admitted.visit,
         // The cast is safe because `authorize` refuses other roles.
         asker: admitted.asker as Extract<Asker, { role: typeof role }>,
@@ -99,7 +99,7 @@ export function workDoor(ports: RecordingPorts): Door {
         item: () => itemOf(request),
         body: parse => bodyOf(request, response, parse),
       })
-      response.json(told)
+      response.json(result)
     } catch (error) {
       if (!(error instanceof WorkRefused)) throw error
       refuse(response, error.status, error.message)

@@ -13,8 +13,8 @@ import { judgeAction, judgePassed } from './judge-decision.ts'
 import type { Decision } from './judge-decision.ts'
 import { answeredBy, DECIDE_MS, eventOf, offerOf, isAbout } from './offers.ts'
 import type { Asked, Offer } from './offers.ts'
-import { MISSED_TOLD } from '../public-figures.ts'
-import type { QualityTold } from '../public-figures.ts'
+import { MISTAKES_LISTED_MAX } from '../public-figures.ts'
+import type { QualitySummary } from '../public-figures.ts'
 
 /**
  * Measures decision quality: the share of a student's decisions, including doing nothing, that a correct node with the
@@ -206,16 +206,16 @@ export const qualityOf = (recording: Recording, mission: Mission): SeatQuality[]
   runThrough(qualitySteps(recording, mission, endOf(recording)))
 
 /** Returns a seat's counts and its first few unsound decisions. */
-export const toldOf = ({ offered, agreed, decisions }: SeatQuality): QualityTold => ({
+export const summarizeQuality = ({ offered, agreed, decisions }: SeatQuality): QualitySummary => ({
   offered,
   agreed,
-  missed: decisions.filter(one => !one.agreed).slice(0, MISSED_TOLD),
+  missed: decisions.filter(one => !one.agreed).slice(0, MISTAKES_LISTED_MAX),
 })
 
 /** Returns the summary so far for one seat, or null if no student has played it. */
-export function toldAt(watch: QualityWatch, seat: number): QualityTold | null {
+export function qualitySummaryAt(watch: QualityWatch, seat: number): QualitySummary | null {
   const own = watch.result().find(one => one.seat === seat)
-  return own === undefined ? null : toldOf(own)
+  return own === undefined ? null : summarizeQuality(own)
 }
 
 /** Returns the share of sound decisions in whole percent, or null if there were no decisions. */

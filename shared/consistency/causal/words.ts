@@ -1,18 +1,25 @@
 import { capital } from '../../i18n/format.ts'
 import type { Registers } from '../registers.ts'
-import { objectOf, tell, tellClients, tellRow, tellValue, tellWrite } from '../tell.ts'
+import {
+  objectOf,
+  describeWithClient,
+  describeByClient,
+  describeSequence,
+  formatAccessValue,
+  describeWrite,
+} from '../tell.ts'
 import type { CausalBreak } from './decide.ts'
 import type { BadPattern } from './bad-pattern.ts'
 import { groundsOf, wayOf } from './way.ts'
 import type { Step } from './way.ts'
 
 /** Describes a path in prose. Consecutive causal steps form one clause; each inferred step cites the read behind it. */
-function tellWay(registers: Registers, way: readonly Step[]): string {
+function describePath(registers: Registers, way: readonly Step[]): string {
   const { operations } = registers
   const parts: string[] = []
   let row: number[] = []
   const close = (): void => {
-    if (row.length > 1) parts.push(tellRow(row.map(at => operations[at]!)))
+    if (row.length > 1) parts.push(describeSequence(row.map(at => operations[at]!)))
     row = []
   }
   for (const { from, to, inferred } of way) {
@@ -20,9 +27,9 @@ function tellWay(registers: Registers, way: readonly Step[]): string {
     else {
       close()
       const reader = operations[inferred.reader]!
-      const read = tell(reader)
+      const read = describeWithClient(reader)
       const write = (at: number): string =>
-        `${operations[at]!.client === reader.client ? `its own ${tellValue(operations[at]!)}` : tellWrite(operations[at]!)}${objectOf(operations[at]!, 'in')}`
+        `${operations[at]!.client === reader.client ? `its own ${formatAccessValue(operations[at]!)}` : describeWrite(operations[at]!)}${objectOf(operations[at]!, 'in')}`
       parts.push(
         inferred.why === 'overwritten'
           ? `${read} and knew of ${write(from)}, so that came before ${write(to)}`
@@ -35,40 +42,40 @@ function tellWay(registers: Registers, way: readonly Step[]): string {
 }
 
 /** Describes the pattern's path, followed by the path that justifies each inferred step. */
-function tellWithGrounds(registers: Registers, found: BadPattern): string {
+function describeWithJustification(registers: Registers, found: BadPattern): string {
   const way = wayOf(found)
   const grounds = way.flatMap(({ inferred }) =>
-    inferred === null ? [] : [tellWay(registers, groundsOf(found, inferred))],
+    inferred === null ? [] : [describePath(registers, groundsOf(found, inferred))],
   )
-  return [...new Set([tellWay(registers, way), ...grounds])].filter(part => part !== '').join('; ')
+  return [...new Set([describePath(registers, way), ...grounds])].filter(part => part !== '').join('; ')
 }
 
 /**
  * Describes a violation in a sentence that depends only on the accesses in `registers`. `propertyName` is the name of
  * the violated consistency model, as it appears in the sentence.
  */
-export function tellCausal(registers: Registers, found: CausalBreak, promised: string): string {
+export function describeCausalViolation(registers: Registers, found: CausalBreak, promised: string): string {
   const { operations } = registers
-  const read = (at: number): string => capital(tell(operations[at]!))
+  const read = (at: number): string => capital(describeWithClient(operations[at]!))
   switch (found.kind) {
     case 'thin-air-read':
       return `${read(found.read)}, which nobody wrote and which was not there at the start.`
     case 'cyclic-co':
-      return `Each of these comes before the next, and the last before the first: ${tellWay(registers, wayOf(found))}.`
+      return `Each of these comes before the next, and the last before the first: ${describePath(registers, wayOf(found))}.`
     case 'write-co-init-read':
-      return `${read(found.read)}, the value at the start, but it knew of a write: ${tellWay(registers, wayOf(found))}.`
+      return `${read(found.read)}, the value at the start, but it knew of a write: ${describePath(registers, wayOf(found))}.`
     case 'write-co-read':
-      return `${read(found.read)}, but it knew that ${tellValue(operations[found.newer]!)} had come after that: ${tellWay(registers, wayOf(found))}.`
+      return `${read(found.read)}, but it knew that ${formatAccessValue(operations[found.newer]!)} had come after that: ${describePath(registers, wayOf(found))}.`
     case 'cyclic-cf':
-      return `No order of all writes fits what was known: ${tellWay(registers, wayOf(found))}.`
+      return `No order of all writes fits what was known: ${describePath(registers, wayOf(found))}.`
     case 'write-hb-init-read':
     case 'cyclic-hb': {
       const client = operations[found.kind === 'cyclic-hb' ? found.inferred.at(-1)!.reader : found.read]!.client
-      return `Client ${client} cannot have seen the writes in any one order: ${tellWithGrounds(registers, found)}.`
+      return `Client ${client} cannot have seen the writes in any one order: ${describeWithJustification(registers, found)}.`
     }
     case 'cyclic-view':
-      return `There is no one order of all this: ${tellWithGrounds(registers, found)}.`
+      return `There is no one order of all this: ${describeWithJustification(registers, found)}.`
     case 'no-assignment':
-      return `Whichever of the equal values each read saw, this breaks ${promised}: ${tellClients(operations)}.`
+      return `Whichever of the equal values each read saw, this breaks ${promised}: ${describeByClient(operations)}.`
   }
 }

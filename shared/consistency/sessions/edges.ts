@@ -48,7 +48,7 @@ export function allEdges(
 ): VersionEdge[] {
   const edges: VersionEdge[] = []
   for (const session of each) {
-    const told = new Map<number, Set<number>>()
+    const added = new Map<number, Set<number>>()
     session.forEach((second, place) => {
       const to = versionOf(operations, readsFrom, second)
       if (to === OPEN) return
@@ -59,9 +59,9 @@ export function allEdges(
         if (from === OPEN || !chosen.has(guarantee) || operations[first]!.status !== 'ok') continue
         // Rereading a version adds no constraint. A write cannot precede itself, though: a client that reads a value
         // before writing it produces a self-loop.
-        if ((from === to && isRead(operations[second]!)) || told.get(from)?.has(to) === true) continue
-        if (!told.has(from)) told.set(from, new Set())
-        told.get(from)!.add(to)
+        if ((from === to && isRead(operations[second]!)) || added.get(from)?.has(to) === true) continue
+        if (!added.has(from)) added.set(from, new Set())
+        added.get(from)!.add(to)
         edges.push({ from, to, guarantee, first, second })
       }
     })

@@ -51,7 +51,7 @@ const RETELLINGS_MAX = 4
 /** Numbers of most recent responses to search for a witness first. Most violations involve nearby operations. */
 const LATEST: readonly number[] = [4, 8, 16, 32, 64, 128, 256]
 /** Maximum number of operations to explain directly. A larger history takes too long, so it is reduced first. */
-const TOLD_MAX = 32
+const EXPLAIN_OPS_MAX = 32
 /**
  * Maximum size, in operations, of a fallback witness that holds from the initial state. Up to this size it is preferred
  * to a smaller witness that starts from the object's possible later states.
@@ -202,8 +202,8 @@ function retellable(
   const [start] = from
   if (start === undefined || from.length > 1 || !model.equal(start, model.init)) return null
   const rules = rulesFor(type, model, inTime)
-  const isTrue = (told: readonly Operation[]): boolean => {
-    const answers = new Set(told.filter(({ status }) => status === 'ok').map(({ id }) => id))
+  const isTrue = (candidate: readonly Operation[]): boolean => {
+    const answers = new Set(candidate.filter(({ status }) => status === 'ok').map(({ id }) => id))
     return (
       breaksOf(model)(
         relaxed(all, ({ id }) => !answers.has(id), rules),
@@ -211,11 +211,11 @@ function retellable(
       ) === true
     )
   }
-  const told = (tell: (operations: readonly Operation[]) => readonly Operation[]): Small | null => {
-    for (let operations = tell(all), tries = 0; tries < RETELLINGS_MAX; tries++) {
+  const candidate = (reduce: (operations: readonly Operation[]) => readonly Operation[]): Small | null => {
+    for (let operations = reduce(all), tries = 0; tries < RETELLINGS_MAX; tries++) {
       const again = alone(model, operations, limits)
       if (again === null) return null
-      const next = tell(again.operations)
+      const next = reduce(again.operations)
       if (sameJson(next as unknown as Json, operations as unknown as Json))
         return isTrue(operations) ? { operations, from } : null
       operations = next
@@ -223,7 +223,7 @@ function retellable(
     return null
   }
   return (
-    told(
+    candidate(
       operations =>
         witnessOf({
           type,
@@ -237,7 +237,7 @@ function retellable(
           naming,
         }).operations,
     ) ??
-    told(operations => {
+    candidate(operations => {
       const breaks = breaksOf(model)
       return relax(operations, some => breaks(some, from), rules, 1)
     })
@@ -264,7 +264,7 @@ function narrowed(
     found = some
     break
   }
-  return found.length <= TOLD_MAX ? found : relax(found, breaks, rules, 1)
+  return found.length <= EXPLAIN_OPS_MAX ? found : relax(found, breaks, rules, 1)
 }
 
 /** Runs a fresh checker on `operations` alone, and returns the evidence for its last violation, or null. */

@@ -14,7 +14,7 @@ import type { CallFact, OpenCalls } from './calls.ts'
  */
 interface State {
   open: OpenCalls
-  objects: Table<{ changed: boolean; told: FactNo | null }>
+  objects: Table<{ changed: boolean; firstSuccess: FactNo | null }>
 }
 
 /**
@@ -38,15 +38,16 @@ export function readsTry<S extends Shape>(spec: HistorySpec<S>, model: Model): T
       ret: end === null ? null : fact.n,
       result: end?.result,
     }
-    const object = entryAt(state.objects, model.partition(operation), () => ({ changed: false, told: null }))
+    const object = entryAt(state.objects, model.partition(operation), () => ({ changed: false, firstSuccess: null }))
     const isPure = model.pure(operation)
     if (end === null) {
       if (!isPure) object.changed = true
       return
     }
     if (end.status !== 'ok' || !object.changed) return
-    if (end.result !== undefined && object.told !== null && (object.told < asked.n || !isPure)) state.tried++
-    object.told ??= fact.n
+    if (end.result !== undefined && object.firstSuccess !== null && (object.firstSuccess < asked.n || !isPure))
+      state.tried++
+    object.firstSuccess ??= fact.n
   }
   return trials<State>({
     init: () => ({ open: {}, objects: {} }),

@@ -1,4 +1,4 @@
-import { toldAt, watchQuality } from '../../analysis/decisions/decision-quality.ts'
+import { qualitySummaryAt, watchQuality } from '../../analysis/decisions/decision-quality.ts'
 import { watchEarned } from '../../analysis/earned.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
 import { RunningPlan } from '../../chaos/plan-runner.ts'
@@ -104,7 +104,7 @@ export function* playSteps(
   }
   yield* runTo(endMs)
   put({ kind: 'end', atMs: endMs })
-  const { offered = 0, agreed = 0 } = toldAt(quality, seat) ?? {}
+  const { offered = 0, agreed = 0 } = qualitySummaryAt(quality, seat) ?? {}
   const recording: Recording = {
     header: headerOf(mission, seed, settings, 'Homework', 1),
     entries: inputs.map(input => ({ t: 'input', input })),

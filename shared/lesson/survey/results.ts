@@ -1,4 +1,4 @@
-import type { SittingsTold, SittingTold } from '../../wire/survey.ts'
+import type { SurveySummaries, SurveySummary } from '../../wire/survey.ts'
 import type { CardId } from '../cards/ids.ts'
 import { RIGHT_OPTIONS, surveyKey } from './key.ts'
 import type { Misconception } from './key.ts'
@@ -61,17 +61,17 @@ export function fateOf(before: Share, after: Share): Fate {
 }
 
 /** Computes the results for instructors. Returns null if neither survey's counts are available. */
-export function resultsOf(told: SittingsTold): SurveyResults | null {
-  if ((told.before?.sums ?? told.after?.sums ?? null) === null) return null
+export function resultsOf(summaries: SurveySummaries): SurveyResults | null {
+  if ((summaries.before?.sums ?? summaries.after?.sums ?? null) === null) return null
   /** Returns the combined shares of the given [question, option] cells. */
   const sharesOf = (...places: (readonly [number, number])[]): Shares => {
-    const share = (sitting: SittingTold | null): Share | null => {
+    const share = (sitting: SurveySummary | null): Share | null => {
       const sums = sitting?.sums ?? null
       if (sitting === null || sums === null) return null
       const count = places.reduce((sum, [question, option]) => sum + (sums[question]?.[option] ?? 0), 0)
       return { count, of: sitting.answered * places.length }
     }
-    return { before: share(told.before), after: share(told.after) }
+    return { before: share(summaries.before), after: share(summaries.after) }
   }
   const compared = <T>({ before, after }: Shares, by: (before: Share, after: Share) => T): T | null =>
     before === null || after === null ? null : by(before, after)

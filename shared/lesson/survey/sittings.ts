@@ -1,7 +1,7 @@
 import type { Sitting, SurveyTime } from '../../classroom/asking/sittings.ts'
 import { no, yes } from '../../classroom/class-record.ts'
 import type { Change, ClassRecord } from '../../classroom/class-record.ts'
-import type { SittingsTold, SittingTold, SurveyTold } from '../../wire/survey.ts'
+import type { SurveySummaries, SurveySummary, StudentSurveyView } from '../../wire/survey.ts'
 import { RIGHT_OPTIONS } from './key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS, SURVEY_STUDENTS_MIN } from './questions.ts'
 
@@ -65,7 +65,10 @@ export function answerSurvey(
  * Returns a student's view, or null if there is nothing to answer or see. `receiptOf` returns their receipt for a
  * survey.
  */
-export function surveyFor({ survey = {} }: ClassRecord, receiptOf: (time: SurveyTime) => string): SurveyTold | null {
+export function surveyFor(
+  { survey = {} }: ClassRecord,
+  receiptOf: (time: SurveyTime) => string,
+): StudentSurveyView | null {
   if (survey.after?.open === false) return { stage: 'solved', right: RIGHT_OPTIONS }
   const time = survey.after === undefined ? 'before' : 'after'
   const sitting = survey[time]
@@ -78,12 +81,12 @@ export function surveyFor({ survey = {} }: ClassRecord, receiptOf: (time: Survey
  * Returns the instructors' view: the number of responses and, once a survey is closed, its counts. Ending the class
  * closes both. `record` is null if the class's personal data was deleted.
  */
-export function sittingsOf(record: ClassRecord | null): SittingsTold {
-  const told = (sitting: Sitting | undefined): SittingTold | null => {
+export function sittingsOf(record: ClassRecord | null): SurveySummaries {
+  const summarize = (sitting: Sitting | undefined): SurveySummary | null => {
     if (sitting === undefined) return null
     const open = sitting.open && record?.phase !== 'closed'
     const answered = sitting.receipts.length
     return { open, answered, sums: open || answered < SURVEY_STUDENTS_MIN ? null : sitting.sums }
   }
-  return { before: told(record?.survey?.before), after: told(record?.survey?.after) }
+  return { before: summarize(record?.survey?.before), after: summarize(record?.survey?.after) }
 }

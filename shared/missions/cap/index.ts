@@ -32,7 +32,15 @@ const aboutRequest = ({ request }: { request: number }): string => String(reques
  */
 const base: Omit<
   Mission<Cap>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'cap',
   version: 1,
@@ -97,7 +105,7 @@ export function capIn(words: CapWords): Mission<Cap> {
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
     drawing: drawingIn(words.screen.drawing),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }
 }

@@ -29,9 +29,9 @@ const base: Omit<
   | 'refusals'
   | 'view'
   | 'describeMessage'
-  | 'tellRequest'
-  | 'tellReply'
-  | 'tellOperation'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'describeOperation'
   | 'badge'
 > = {
   id: 'election',
@@ -95,7 +95,7 @@ export function electionIn(words: ElectionWords): Mission<Election> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }
 }

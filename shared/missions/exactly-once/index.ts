@@ -28,7 +28,15 @@ import { workload } from './workload.ts'
  */
 const base: Omit<
   Mission<ExactlyOnce>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'exactly-once',
   version: 1,
@@ -82,7 +90,7 @@ export function exactlyOnceIn(words: OnceWords): Mission<ExactlyOnce> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     drawing: (self, canvas, request) =>
       isBank(self) ? bankDrawing(self, canvas, words.bank) : tillDrawing(self, canvas, request, words.till),
     ...tellingIn(words.screen),

@@ -23,7 +23,15 @@ import { debriefIn } from './hindsight.ts'
  */
 const base: Omit<
   Mission<Heartbeat>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'heartbeat',
   version: 7,
@@ -73,7 +81,7 @@ export function heartbeatIn(words: HeartbeatWords): Mission<Heartbeat> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }
 }

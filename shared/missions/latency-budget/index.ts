@@ -29,7 +29,15 @@ const about = ({ request, part }: Wanted): string => `${request} ${part}`
  */
 const base: Omit<
   Mission<LatencyBudget>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'latency-budget',
   version: 1,
@@ -83,7 +91,7 @@ export function latencyBudgetIn(words: LatencyWords): Mission<LatencyBudget> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: fact => (fact.kind === 'chosen' ? words.facts.follows(fact.node, fact.by) : tellFact(fact)),
+    describeFact: fact => (fact.kind === 'chosen' ? words.facts.follows(fact.node, fact.by) : tellFact(fact)),
     drawing: drawingIn(words.page),
     chart: chartIn(words.histogram),
     ...tellingIn(words.screen),

@@ -30,7 +30,15 @@ import { workload } from './workload.ts'
  */
 const base: Omit<
   Mission<Lease>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'lease',
   version: 1,
@@ -88,7 +96,7 @@ export function leaseIn(words: LeaseWords): Mission<Lease> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     drawing: (self, canvas) => DRAWINGS[roleOf(self)](self, canvas, words.drawn),
     ...tellingIn(words.screen),
   }

@@ -26,7 +26,15 @@ import { debriefIn } from './hindsight.ts'
  */
 const base: Omit<
   Mission<LogicalClocks>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'logical-clocks',
   version: 7,
@@ -89,7 +97,7 @@ export function logicalClocksIn(words: ClockWords): Mission<LogicalClocks> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }
 }

@@ -31,7 +31,15 @@ const about: MessageSpec<Message>['about'] = ({ flight, number }) => `${flight}.
  */
 const base: Omit<
   Mission<Paxos>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'paxos',
   version: 2,
@@ -75,7 +83,7 @@ export function paxosIn(words: PaxosWords): Mission<Paxos> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: tellFactIn(words.facts),
+    describeFact: tellFactIn(words.facts),
     drawing: drawingIn(words),
     ...tellingIn(words.screen),
   }

@@ -38,7 +38,15 @@ import { debriefIn } from './hindsight.ts'
  */
 const base: Omit<
   Mission<QuorumStore>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'quorum-store',
   version: 7,
@@ -112,7 +120,7 @@ export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }
 }

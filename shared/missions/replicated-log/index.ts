@@ -33,7 +33,15 @@ import { workload } from './workload.ts'
  */
 const base: Omit<
   Mission<ReplicatedLog>,
-  'title' | 'lesson' | 'actions' | 'refusals' | 'view' | 'describeMessage' | 'tellRequest' | 'tellReply' | 'badge'
+  | 'title'
+  | 'lesson'
+  | 'actions'
+  | 'refusals'
+  | 'view'
+  | 'describeMessage'
+  | 'describeRequest'
+  | 'describeReply'
+  | 'badge'
 > = {
   id: 'replicated-log',
   version: 1,
@@ -98,7 +106,7 @@ export function replicatedLogIn(words: LogWords): Mission<ReplicatedLog> {
     bets: betsIn(words.debrief),
     debrief: debriefIn(words.debrief),
     botLog: botLogIn(words.debrief),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     drawing: (self, canvas, _request, message) => drawing(self, canvas, message, words.picture),
     ...tellingIn(words.screen),
   }

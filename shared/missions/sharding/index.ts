@@ -69,7 +69,7 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
     },
     botLog: botLogIn(words.debrief),
     drawing: drawingIn(words.drawing),
-    tellFact: factsIn(words.facts),
+    describeFact: factsIn(words.facts),
     ...tellingIn(words.screen),
   }
   return mission

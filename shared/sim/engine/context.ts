@@ -13,13 +13,13 @@ import type { NodeWorld, ScheduledEvent } from '../model/world.ts'
  * Assigns a fact its number and time, then passes it to the digest, the sink and the invariants. Returns the number.
  * For a `stored` fact, `previousDisk` is the disk as of the node's previous one.
  */
-export function emit(run: Run, fact: Fact, told?: Disk): FactNo {
+export function emit(run: Run, fact: Fact, previousDisk?: Disk): FactNo {
   const world = run.world
   if (world.facts >= FACTS_MAX) fail(`a round has at most ${FACTS_MAX} facts`)
   const n = world.facts++
   fact.n = n
   fact.atMs = world.nowMs
-  if (run.isDigested) digestFact(world.digest, fact, told)
+  if (run.isDigested) digestFact(world.digest, fact, previousDisk)
   run.sink(fact)
   const foldings = run.folds.get(fact.kind)
   if (foldings !== undefined) for (const one of foldings) one.fold(one.state, fact, one.judge, run.cluster)
@@ -27,8 +27,8 @@ export function emit(run: Run, fact: Fact, told?: Disk): FactNo {
 }
 
 /** Like `emit`, and records the fact as the node's latest. */
-export function emitAt(run: Run, node: NodeWorld, fact: Fact, told?: Disk): FactNo {
-  const n = emit(run, fact, told)
+export function emitAt(run: Run, node: NodeWorld, fact: Fact, previousDisk?: Disk): FactNo {
+  const n = emit(run, fact, previousDisk)
   node.lastFact = n
   return n
 }

@@ -126,7 +126,7 @@ const DELIVERED = hashText('delivered')
 const ACTED = hashText('acted')
 const TIMER = hashText('timer')
 
-function mixFact(fact: Fact, told: Disk): number {
+function mixFact(fact: Fact, previousDisk: Disk): number {
   switch (fact.kind) {
     // The common kinds, nine tenths of a round, are hashed by hand. Each case reads its own fields, so that the
     // JavaScript engine sees one object shape per access. A message id is hashed only once, when it is sent.
@@ -161,7 +161,7 @@ function mixFact(fact: Fact, told: Disk): number {
     case 'stored':
       return mixValue(
         mixHead(STORED, fact.n, fact.atMs, fact.node, fact.before, fact.because),
-        diskChange(told, fact.disk as Disk),
+        diskChange(previousDisk, fact.disk as Disk),
       )
     case 'timer':
       return mix(
@@ -178,8 +178,8 @@ function mixFact(fact: Fact, told: Disk): number {
  * about 2^-32, which detects divergence but not forgery. For a `stored` fact, `previousDisk` is the disk as of the
  * node's previous one, or empty for the first.
  */
-export function digestFact(digest: [number, number], fact: Fact, told: Disk = {}): void {
-  const h = mixFact(fact, told)
+export function digestFact(digest: [number, number], fact: Fact, previousDisk: Disk = {}): void {
+  const h = mixFact(fact, previousDisk)
   digest[0] = mix(digest[0], h) >>> 0
   digest[1] = finish(digest[1] ^ Math.imul(h, 0x9e3779b1)) >>> 0
 }
@@ -192,11 +192,11 @@ export function digestHex(digest: readonly [number, number]): string {
 /** Computes the running digest from a sequence of facts alone, without a simulation. */
 export class FactsDigest {
   readonly #digest: [number, number] = [0, 0]
-  readonly #told = new Map<string, Disk>()
+  readonly #previousDisks = new Map<string, Disk>()
 
   take(fact: Fact): void {
-    digestFact(this.#digest, fact, fact.kind === 'stored' ? this.#told.get(fact.node) : undefined)
-    if (fact.kind === 'stored') this.#told.set(fact.node, fact.disk as Disk)
+    digestFact(this.#digest, fact, fact.kind === 'stored' ? this.#previousDisks.get(fact.node) : undefined)
+    if (fact.kind === 'stored') this.#previousDisks.set(fact.node, fact.disk as Disk)
   }
 
   get hex(): string {

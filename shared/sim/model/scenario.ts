@@ -11,8 +11,8 @@ import type {
   Lesson,
   StudentView,
   Timed,
-  Told,
-  ToldRequest,
+  MessageCardText,
+  RequestCardText,
 } from './shown/screen.ts'
 import type { MissionStep } from './plan.ts'
 import type { Position } from './shown/position.ts'
@@ -421,16 +421,16 @@ export interface Mission<S extends Shape = Shape> {
     message?: InboxMessage<S['message']>,
   ): Drawing
   chart?: Chart
-  describeMessage(self: Self<S>, message: InboxMessage<S['message']>): Told
-  tellRequest(self: Self<S>, request: OpenRequest<S['operation']>): ToldRequest
-  tellReply(reply: S['reply']): string
+  describeMessage(self: Self<S>, message: InboxMessage<S['message']>): MessageCardText
+  describeRequest(self: Self<S>, request: OpenRequest<S['operation']>): RequestCardText
+  describeReply(reply: S['reply']): string
   /** Describes an operation briefly, for views of the whole cluster. Default: the operation's fields. */
-  tellOperation?(operation: S['operation']): string
+  describeOperation?(operation: S['operation']): string
   /**
    * Describes a fact from the global view, or returns null to use `shared/describe/facts.ts`. `violation` is the violation
    * whose witness contains the fact.
    */
-  tellFact?(fact: Fact, violation?: FactOf<'breached'>): string | null
+  describeFact?(fact: Fact, violation?: FactOf<'breached'>): string | null
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): Badge
   /**
    * The default fault plan. `chaosLimits` bounds random plans; if it omits `power-cut`, power failures are not allowed

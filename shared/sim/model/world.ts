@@ -64,7 +64,7 @@ export interface NodeWorld {
    * The disk as of the node's last `stored` fact, if that differs from `syncedDisk`. It is empty before the first such
    * fact, and is also set after a crash that preserved unsynced writes.
    */
-  toldDisk?: object
+  lastReportedDisk?: object
   /** Pending fsyncs, oldest first, each with the output that is held until it completes. */
   barriers: Barrier[]
   /** The processing time per item while the node is slow. Otherwise 0. */

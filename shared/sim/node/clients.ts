@@ -10,7 +10,7 @@ import { HELD_MAX, REQUESTS_WAITING_MAX } from '../model/limits.ts'
 import { emit, emitAt, nodeAt, schedule, since } from '../engine/context.ts'
 import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
-import { tell } from './node.ts'
+import { handleEvent } from './node.ts'
 import { waits, putOff } from './backlog.ts'
 import type { NodeId } from '../model/types.ts'
 import type { SimulatedClient } from '../model/world.ts'
@@ -137,7 +137,7 @@ export function arriveRequest(run: Run, client: number, n: number, seat: number,
     before: since(node, state.lastFact),
     because: open.asked === null || open.hop > 0 ? [] : [open.asked],
   })
-  tell(run, seat, { on: 'request', request })
+  handleEvent(run, seat, { on: 'request', request })
 }
 
 /** Times out a request. A paused node notices only when it resumes, and a crashed node never does. */

@@ -5,7 +5,7 @@ import { waits, putOff, workLater } from './backlog.ts'
 import { arriveRequest } from './clients.ts'
 import { HELD_MAX } from '../model/limits.ts'
 import { click } from './student-action.ts'
-import { deliver, synced, tell } from './node.ts'
+import { deliver, synced, handleEvent } from './node.ts'
 import { nodeAt } from '../engine/context.ts'
 import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
@@ -34,7 +34,7 @@ function handle(run: Run, seat: number, one: Held): void {
     case 'synced':
       return one.boot === nodeAt(run, seat).boots ? synced(run, seat) : undefined
     case 'start':
-      return tell(run, seat, { on: 'start', restarted: one.restarted })
+      return handleEvent(run, seat, { on: 'start', restarted: one.restarted })
   }
 }
 

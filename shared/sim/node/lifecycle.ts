@@ -26,7 +26,7 @@ export function crash(run: Run, seat: number, because: FactNo, lostWrite: boolea
   node.barriers = []
   if (lostWrite) node.self.disk = cloneJson(node.syncedDisk)
   else {
-    node.toldDisk ??= node.syncedDisk
+    node.lastReportedDisk ??= node.syncedDisk
     node.syncedDisk = cloneJson(node.self.disk)
   }
   node.self.memory = {}

@@ -93,7 +93,7 @@ function offer(run: Run, seat: number, event: NodeEvent, only?: ReadonlySet<stri
 }
 
 /** Runs a node's rules on an event, then reschedules its timers. */
-export function tell(run: Run, seat: number, event: NodeEvent): void {
+export function handleEvent(run: Run, seat: number, event: NodeEvent): void {
   wind(run, nodeAt(run, seat))
   offer(run, seat, event)
   rescheduleTimers(run, seat)
@@ -126,7 +126,7 @@ export function deliver(run: Run, flight: Flight): void {
     because: flight.corrupted === undefined ? [] : [flight.corrupted.because],
   })
   run.mission.arrive(self, from, flight.body)
-  tell(run, flight.to, { on: 'message', letter: message })
+  handleEvent(run, flight.to, { on: 'message', letter: message })
 }
 
 /** Completes the oldest pending fsync and sends the output that was waiting for it. */
@@ -135,14 +135,14 @@ export function synced(run: Run, seat: number): void {
   const barrier = node.barriers.shift()
   assert(barrier !== undefined, 'a write completed that never began')
   wind(run, node)
-  const told = node.toldDisk ?? node.syncedDisk
+  const previousDisk = node.lastReportedDisk ?? node.syncedDisk
   node.syncedDisk = barrier.disk
-  delete node.toldDisk
+  delete node.lastReportedDisk
   emitAt(
     run,
     node,
     { n: 0, atMs: 0, kind: 'stored', node: node.self.id, disk: barrier.disk, before: since(node), because: [] },
-    told as Disk,
+    previousDisk as Disk,
   )
   for (const out of barrier.out) release(run, seat, out)
   rescheduleTimers(run, seat)

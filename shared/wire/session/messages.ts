@@ -15,7 +15,7 @@ export type SessionCommand =
   | { kind: 'session-shorten'; step: number; on: boolean }
 
 /** The session state for instructors. `nowMs` is the server's clock, on which session and slide times are based. */
-export interface SessionTold {
+export interface SessionUpdate {
   running: RunningSession | null
   nowMs: number
 }

@@ -7,7 +7,7 @@ import type { Seen } from '#shared/seat/visibility.ts'
  * A send or delivery reported to a student's page. `atMs` is the frame's arrival time on a clock shared by all pages,
  * and `uncertaintyMs` bounds how late it may be.
  */
-export interface Told {
+export interface PageEvent {
   node: NodeId
   seen: Extract<Seen, { kind: 'sent' | 'delivered' }>
   atMs: number
@@ -17,7 +17,7 @@ export interface Told {
 export interface Observed {
   facts: readonly Fact[]
   clockOffsetsMs: { readonly [node: NodeId]: number }
-  told: readonly Told[]
+  pageEvents: readonly PageEvent[]
 }
 /**
  * One delivery, in wall-clock ms: the requested and measured delays, the send time, and the larger uncertainty of the
@@ -44,25 +44,25 @@ export interface Matched {
  * node's clock time and the message, so the match is exact; identical events match in order. Messages that the facts
  * show were not delivered at the planned time are excluded.
  */
-export function match({ facts, clockOffsetsMs, told }: Observed, speed: number): Matched {
+export function match({ facts, clockOffsetsMs, pageEvents }: Observed, speed: number): Matched {
   const frames = new Map<string, Stamp[]>()
-  for (const { node, seen, atMs, doubtMs } of told) {
+  for (const { node, seen, atMs, doubtMs } of pageEvents) {
     const key = keyOf(node, seen)
     const known = frames.get(key)
     if (known === undefined) frames.set(key, [{ atMs, doubtMs }])
     else known.push({ atMs, doubtMs })
   }
-  const toldAt = (fact: FactOf<'sent'> | FactOf<'delivered'>): Stamp | null => {
+  const takeTimestamp = (fact: FactOf<'sent'> | FactOf<'delivered'>): Stamp | null => {
     const atMs = clockAt(trueClock(clockOffsetsMs[fact.node] ?? 0), fact.atMs)
     return frames.get(keyOf(fact.node, { ...fact, atMs }))?.shift() ?? null
   }
   const sent = new Map<string, { fact: FactOf<'sent'>; from: Stamp | null }>()
   const matched: Matched = { deliveries: [], deferred: 0, untold: 0 }
   for (const fact of facts) {
-    if (fact.kind === 'sent') sent.set(fact.message, { fact, from: toldAt(fact) })
+    if (fact.kind === 'sent') sent.set(fact.message, { fact, from: takeTimestamp(fact) })
     if (fact.kind !== 'delivered') continue
     const known = sent.get(fact.message)
-    const to = toldAt(fact)
+    const to = takeTimestamp(fact)
     if (known === undefined) throw new Error(`${fact.message} arrived and was never sent`)
     const arrivalMs = known.fact.arrivals[fact.copy]
     if (arrivalMs === undefined || known.fact.atMs + arrivalMs !== fact.atMs) matched.deferred++
@@ -78,7 +78,7 @@ export function match({ facts, clockOffsetsMs, told }: Observed, speed: number):
   return matched
 }
 
-type Stamp = Pick<Told, 'atMs' | 'doubtMs'>
+type Stamp = Pick<PageEvent, 'atMs' | 'doubtMs'>
 type Keyed =
   | { kind: 'sent'; atMs: number; to: NodeId; body: object }
   | { kind: 'delivered'; atMs: number; letter: number }

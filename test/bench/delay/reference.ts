@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { createServer, connect } from 'node:net'
 import type { AddressInfo } from 'node:net'
-import { otherSide, told } from '../served.ts'
+import { otherSide, nextMessage } from '../served.ts'
 import { doubtMs } from './awake.ts'
 import type { Delivery } from './match.ts'
 
@@ -43,7 +43,7 @@ export function refer(): void {
 /** Starts the reference process. `stop` ends it and returns the measurements. */
 export async function startReference(url: string): Promise<{ stop(): Delivery[] }> {
   const child: ChildProcess = otherSide(url, REFERENCE)
-  const port = await told<number>(child)
+  const port = await nextMessage<number>(child)
   const socket = connect(port, '127.0.0.1')
   const firstArrivals = new Map<number, { atMs: number; doubt: number }>()
   const deliveries: Delivery[] = []

@@ -7,7 +7,7 @@ import { openAt, until } from '../../server/harness/classroom.ts'
 import { pause } from '../served.ts'
 import { BarePage, heardIn, typeOf } from './bare-page.ts'
 import type { Frame } from './bare-page.ts'
-import type { Observed, Told } from './match.ts'
+import type { Observed, PageEvent } from './match.ts'
 import { Player } from './player.ts'
 import { Tape } from './tape.ts'
 
@@ -136,16 +136,16 @@ export class School {
 
   /** Returns the observations of each cluster. */
   observed(): Observed[] {
-    const clusters: { facts: PackedFact[]; clockOffsetsMs: { [node: NodeId]: number }; told: Told[] }[] = []
+    const clusters: { facts: PackedFact[]; clockOffsetsMs: { [node: NodeId]: number }; pageEvents: PageEvent[] }[] = []
     const nodes = new Map<number, NodeId>()
     const open = ({ cluster, nodes: ids, clockOffsetsMs, facts }: InstructorCluster): void => {
       clusters[cluster] = {
         facts: [...facts],
         clockOffsetsMs: Object.fromEntries(ids.map((node, seat) => [node, clockOffsetsMs[seat] ?? 0])),
-        told: [],
+        pageEvents: [],
       }
     }
-    const all: { page: number; told: Told }[] = []
+    const all: { page: number; pageEvents: PageEvent }[] = []
     for (const { page, frame } of this.#tape.frames()) {
       const heard = heardIn(frame)
       if (heard.type === 'cockpit') heard.body.clusters.forEach(open)
@@ -156,9 +156,10 @@ export class School {
       if (node === undefined) throw new Error('a page was told of a step before it was told of its node')
       for (const seen of heard.body.seen)
         if (seen.kind === 'sent' || seen.kind === 'delivered')
-          all.push({ page, told: { node, seen, atMs: frame.atMs, doubtMs: frame.doubtMs } })
+          all.push({ page, pageEvents: { node, seen, atMs: frame.atMs, doubtMs: frame.doubtMs } })
     }
-    for (const { page, told } of all) clusters[this.#students[page - 1]?.cluster ?? -1]?.told.push(told)
+    for (const { page, pageEvents } of all)
+      clusters[this.#students[page - 1]?.cluster ?? -1]?.pageEvents.push(pageEvents)
     return clusters.map(one => ({ ...one, facts: unpackedAll(one.facts) }))
   }
 

@@ -43,15 +43,15 @@ export function madeLikeEtcd(): Known[] {
     const reads = operations.filter(({ f, status }) => f === 'read' && status === 'ok')
     const wrong = reads[Math.floor(reads.length * 0.75)]
     const other = reads.find(({ result }) => result !== wrong?.result)
-    const told =
+    const observed =
       seed % 3 === 0 || other === undefined
         ? operations
         : operations.map(one => (one === wrong ? { ...one, result: other.result } : one))
     const model = models[ETCD_LIKE.type]!.make(init)
     return {
       name: `seed ${seed}`,
-      history: { model: { type: ETCD_LIKE.type, init }, operations: told },
-      linearizable: isLinearizable(model, told, new Meter({ steps: Infinity })) === 'fine',
+      history: { model: { type: ETCD_LIKE.type, init }, operations: observed },
+      linearizable: isLinearizable(model, observed, new Meter({ steps: Infinity })) === 'fine',
     }
   })
 }

@@ -18,11 +18,11 @@ async function timeLifting(page: Page, end: () => Promise<unknown>): Promise<{ d
   const seen = (selector: string): Promise<number> =>
     page.evaluate(
       wanted =>
-        new Promise<number>(tell => {
+        new Promise<number>(resolve => {
           new MutationObserver((_, observer) => {
             if (document.querySelector(wanted) === null) return
             observer.disconnect()
-            requestAnimationFrame(() => setTimeout(() => tell(Date.now())))
+            requestAnimationFrame(() => setTimeout(() => resolve(Date.now())))
           }).observe(document.body, { childList: true, subtree: true })
         }),
       selector,

@@ -10,14 +10,14 @@ const RUNS = 7
 
 /** Runs in the page. Types a character into the code field until it appears in its box, and records that time. */
 function tryToType(): void {
-  const told = window as unknown as { interactiveMs?: number }
+  const globals = window as unknown as { interactiveMs?: number }
   const attempt = (): void => {
     const field = document.querySelector<HTMLInputElement>('input.code-field')
     if (field !== null) {
       Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set?.call(field, 'K')
       field.dispatchEvent(new InputEvent('input', { bubbles: true }))
     }
-    if (document.querySelector('.code-box')?.textContent === 'K') told.interactiveMs = performance.now()
+    if (document.querySelector('.code-box')?.textContent === 'K') globals.interactiveMs = performance.now()
     else setTimeout(attempt, 10)
   }
   attempt()

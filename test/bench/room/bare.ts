@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { WebSocket, WebSocketServer } from 'ws'
-import { otherSide, pause, told, usage } from '../served.ts'
+import { otherSide, pause, nextMessage, usage } from '../served.ts'
 import type { Usage } from '../served.ts'
 
 /**
@@ -75,7 +75,7 @@ export async function bareCpuMs(
   lastsMs: number,
 ): Promise<number> {
   const child: ChildProcess = otherSide(url, BARE)
-  const port = await told<number>(child)
+  const port = await nextMessage<number>(child)
   const lines: WebSocket[] = []
   for (let n = 0; n < count; n++) {
     const line = new WebSocket(`ws://127.0.0.1:${port}/${n}`, { perMessageDeflate: false })

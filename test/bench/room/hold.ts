@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
 import type { School } from '../delay/school.ts'
-import { pause, told } from '../served.ts'
+import { pause, nextMessage } from '../served.ts'
 import { print } from '../table.ts'
 
 /**
@@ -27,7 +27,7 @@ export async function hold(
     if (round > 0) await Promise.all(schools.map(school => school.beginRound()))
     await pause(ROUND_MS)
     await Promise.all(schools.map(school => school.end()))
-    const answer = told<number>(child)
+    const answer = nextMessage<number>(child)
     child.send('heap')
     heapMb.push(await answer)
   }

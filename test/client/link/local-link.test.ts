@@ -7,12 +7,12 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier only at L3', async level => {
   const mission = scenarios['election']!
   const settings = settingsFor(mission, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
-  const told: string[] = []
+  const updates: string[] = []
   const link = localLink(
     { mission, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
     {
       figures: () => {
-        told.push(link.sim.world.ended ? 'at the end' : 'before')
+        updates.push(link.sim.world.ended ? 'at the end' : 'before')
       },
     },
     () => undefined,
@@ -20,5 +20,5 @@ test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier onl
   await Promise.resolve()
   link.end()
   link.close()
-  expect(told).toEqual(level === 'L3' ? ['before', 'at the end'] : ['at the end'])
+  expect(updates).toEqual(level === 'L3' ? ['before', 'at the end'] : ['at the end'])
 })

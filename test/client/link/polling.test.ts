@@ -14,17 +14,17 @@ afterEach(() => void vi.useRealTimers())
 /** Polls a fake server. `respond` resolves a request by its index. */
 function polling() {
   const page = Object.assign(new EventTarget(), { hidden: false })
-  const asked: ((told: Asked<number[]>) => void)[] = []
-  const told: Polled<number[]>[] = []
+  const asked: ((updates: Asked<number[]>) => void)[] = []
+  const updates: Polled<number[]>[] = []
   vi.stubGlobal('document', page)
   const ask = () =>
     new Promise<Asked<number[]>>(give => {
       asked.push(give)
     })
   return {
-    ...poll(ask, EVERY_MS, polled => told.push(polled)),
+    ...poll(ask, EVERY_MS, polled => updates.push(polled)),
     asked,
-    told,
+    updates,
     async answer(question: number, reply: Asked<number[]>): Promise<void> {
       asked[question]?.(reply)
       await vi.advanceTimersByTimeAsync(0)
@@ -47,24 +47,24 @@ test('stops polling while the page is hidden and polls at once when it is visibl
 })
 
 test('retains the value during an outage and ignores repeated or outdated responses', async () => {
-  const { answer, told } = polling()
+  const { answer, updates } = polling()
   vi.advanceTimersByTime(4 * EVERY_MS)
   await answer(1, yes(2))
   await answer(0, yes(1))
   await answer(2, yes(2))
   await answer(3, away)
   await answer(4, yes(2))
-  expect(told).toEqual([null, 'No answer.', null].map(trouble => ({ value: [2], trouble })))
-  expect(told[2]?.value).toBe(told[0]?.value)
+  expect(updates).toEqual([null, 'No answer.', null].map(trouble => ({ value: [2], trouble })))
+  expect(updates[2]?.value).toBe(updates[0]?.value)
 })
 
 test('clears the value and stops polling after a refusal, until a refresh succeeds', async () => {
-  const { answer, asked, refresh, told } = polling()
+  const { answer, asked, refresh, updates } = polling()
   await answer(0, yes(1))
   vi.advanceTimersByTime(EVERY_MS)
   await answer(1, no)
   vi.advanceTimersByTime(5 * EVERY_MS)
-  expect([asked.length, told.at(-1)]).toEqual([2, { value: null, trouble: 'Wrong key.' }])
+  expect([asked.length, updates.at(-1)]).toEqual([2, { value: null, trouble: 'Wrong key.' }])
   void refresh()
   await answer(2, yes(1))
   vi.advanceTimersByTime(EVERY_MS)
@@ -72,10 +72,10 @@ test('clears the value and stops polling after a refusal, until a refresh succee
 })
 
 test('sends nothing and ignores pending responses after stop', async () => {
-  const { answer, asked, hide, stop, told } = polling()
+  const { answer, asked, hide, stop, updates } = polling()
   stop()
   await answer(0, yes(1))
   hide(false)
   vi.advanceTimersByTime(5 * EVERY_MS)
-  expect([asked.length, told]).toEqual([1, []])
+  expect([asked.length, updates]).toEqual([1, []])
 })

@@ -57,7 +57,7 @@ function server(...answers: readonly { status: number; body?: unknown }[]): Aske
 const text = encodeRecording(
   recordRound(election, { seed: 7, nodes: 5, durationMs: 120_000, rules: 'eager', chaos: 'monkey' }),
 )
-const told = { viewer: 'anyone', clusters: [], seats: [] }
+const publicInfo = { viewer: 'anyone', clusters: [], seats: [] }
 
 describe('stored access keys', () => {
   test("are sent with their class code, the instructor's first, skipping seats without a token", () => {
@@ -96,8 +96,8 @@ describe('stored access keys', () => {
 
 describe('recording info', () => {
   test('is requested with the stored keys, if there are any', async () => {
-    const asked = server({ status: 200, body: told }, { status: 200, body: told })
-    expect(await askAbout('a/b')).toEqual(told)
+    const asked = server({ status: 200, body: publicInfo }, { status: 200, body: publicInfo })
+    expect(await askAbout('a/b')).toEqual(publicInfo)
     keepSeat('XYZ789', { name: 'Ann', token: 't' })
     await askAbout('id')
     expect(asked).toEqual([
@@ -108,8 +108,8 @@ describe('recording info', () => {
 
   test('is retried without keys when rate limited, and is null on other failures', async () => {
     keepSeat('XYZ789', { name: 'Ann', token: 't' })
-    const asked = server({ status: 429, body: {} }, { status: 200, body: told })
-    expect(await askAbout('id')).toEqual(told)
+    const asked = server({ status: 429, body: {} }, { status: 200, body: publicInfo })
+    expect(await askAbout('id')).toEqual(publicInfo)
     expect(asked.map(({ authorization }) => authorization)).toEqual(['Bearer XYZ789.t', null])
     for (const status of [404, 409, 410, 500]) {
       server({ status, body: { error: 'No.' } })
@@ -123,8 +123,8 @@ describe('recording info', () => {
 
   test('uses the key of the oldest of forty classes for its recordings and links', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
-    const own = { ...told, viewer: 'instructor', classCode: 'CODE0' }
-    const asked = server({ status: 200, body: told }, { status: 200, body: own })
+    const own = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
+    const asked = server({ status: 200, body: publicInfo }, { status: 200, body: own })
     expect(await askAbout('id')).toEqual(own)
     await listShares('id')
     expect(asked.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
@@ -132,7 +132,7 @@ describe('recording info', () => {
 
   test('also uses that key for the recording while the info request is pending', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
-    const own = { ...told, viewer: 'instructor', classCode: 'CODE0' }
+    const own = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
     const textsWithKey: boolean[] = []
     let abouts = 0
     vi.stubGlobal('fetch', async (url: string, { headers }: RequestInit) => {
@@ -140,7 +140,7 @@ describe('recording info', () => {
       if (!url.endsWith('/about')) textsWithKey.push(hasKey)
       // The first response arrives last.
       else if (abouts++ === 0) await rest(20)
-      return url.endsWith('/about') ? Response.json(hasKey ? own : told) : new Response(null, { status: 404 })
+      return url.endsWith('/about') ? Response.json(hasKey ? own : publicInfo) : new Response(null, { status: 404 })
     })
     const [about] = await Promise.all([askAbout('id'), loadId('id', () => {}, new AbortController().signal)])
     expect([about, textsWithKey]).toEqual([own, [true]])

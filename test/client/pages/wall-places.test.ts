@@ -65,8 +65,8 @@ describe.each(['lobby', 'round'] as const)('projector layout in the %s', phase =
 
 test('fits seven violations for a single cluster and one for each of twelve', () => {
   const sentences = Array.from({ length: 7 }, () => 'B voted for A in term 1, and then for C in the same term.')
-  const told = (clusters: number): number =>
+  const fittingCount = (clusters: number): number =>
     howManyFit(sentences, islandPlaces(clusters, { width: 1366, height: 580 })[0] ?? { width: 0, height: 0 })
-  expect([told(1), told(12)]).toEqual([7, 1])
-  expect(told(8)).toBeGreaterThan(1)
+  expect([fittingCount(1), fittingCount(12)]).toEqual([7, 1])
+  expect(fittingCount(8)).toBeGreaterThan(1)
 })

@@ -8,7 +8,7 @@ import type { ProjectorCluster } from '#shared/wire/messages.ts'
 
 const place = { x: 300, y: 200, width: 600, height: 400 }
 const seats = [{ node: 'A', here: true, bot: false }]
-const told = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
+const scoreWith = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
 /** Renders a cluster's card after the round, as JSON. */
 const rendered = (its: Partial<ProjectorCluster>): string => {
   const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, metrics: null, broken: [], ...its }
@@ -17,17 +17,17 @@ const rendered = (its: Partial<ProjectorCluster>): string => {
 }
 
 test('says when no invariant was exercised, on the projector and on student pages', () => {
-  expect(rendered({ score: told(false) })).toContain('No guarantee broke.')
-  expect(rendered({ score: told(false, null) })).toContain('Nothing tried a guarantee.')
-  expect(rendered({ score: told(false, null) })).not.toContain('No guarantee broke.')
-  expect(JSON.stringify(Scores({ score: told(false, null), asked: true }))).toContain('not tried')
+  expect(rendered({ score: scoreWith(false) })).toContain('No guarantee broke.')
+  expect(rendered({ score: scoreWith(false, null) })).toContain('Nothing tried a guarantee.')
+  expect(rendered({ score: scoreWith(false, null) })).not.toContain('No guarantee broke.')
+  expect(JSON.stringify(Scores({ score: scoreWith(false, null), asked: true }))).toContain('not tried')
 })
 
 test('shows the p99 with enough responses, and the slowest response otherwise', () => {
-  expect(rendered({ score: told(false) })).toContain('99 of 100 answers came within 2.5 s')
-  expect(rendered({ score: told(true) })).toContain('The slowest answer took 2.5 s')
-  expect(rendered({ score: told(true) })).not.toContain('99 of 100')
-  const meters = (few: boolean): string => JSON.stringify(Scores({ score: told(few), asked: true }))
+  expect(rendered({ score: scoreWith(false) })).toContain('99 of 100 answers came within 2.5 s')
+  expect(rendered({ score: scoreWith(true) })).toContain('The slowest answer took 2.5 s')
+  expect(rendered({ score: scoreWith(true) })).not.toContain('99 of 100')
+  const meters = (few: boolean): string => JSON.stringify(Scores({ score: scoreWith(few), asked: true }))
   expect(
     [meters(false), meters(true)].map(text => [text.includes('"99% within"'), text.includes('"Slowest"')]),
   ).toEqual([

@@ -17,7 +17,7 @@ export function blemishes(page: Page): Promise<string[]> {
       return new DOMRect(x, y + height * 0.15, width, height * 0.7)
     }
     for (const card of document.querySelectorAll<HTMLElement>('.concept-card')) {
-      const tell = (what: string): number => found.push(`${card.dataset['card']}: ${what}`)
+      const report = (what: string): number => found.push(`${card.dataset['card']}: ${what}`)
       const all = [...card.querySelectorAll('.concept-idea span, .concept-ask, text, tbody :is(th, td)')]
         .filter(element => element.textContent !== '')
         .map(element => ({ element, quoted: `"${element.textContent}"`, ink: inkOf(element) }))
@@ -25,10 +25,10 @@ export function blemishes(page: Page): Promise<string[]> {
         const frame = element.closest('.concept-picture')?.getBoundingClientRect() ?? card.getBoundingClientRect()
         const margin = frame.width / 100
         const room = new DOMRect(frame.x + margin, frame.y, frame.width - 2 * margin, frame.height)
-        if (!isIn(ink, room)) tell(`${quoted} leaves its place`)
+        if (!isIn(ink, room)) report(`${quoted} leaves its place`)
         const slipWidth = element.closest('.card-slip')?.querySelector('path')?.getBBox().width ?? Infinity
         if (element instanceof SVGTextElement && element.getComputedTextLength() > slipWidth - 24)
-          tell(`${quoted} is too wide for its packet`)
+          report(`${quoted} is too wide for its packet`)
         for (const other of all.slice(index + 1))
           if (
             ink.left < other.ink.right &&
@@ -36,7 +36,7 @@ export function blemishes(page: Page): Promise<string[]> {
             ink.top < other.ink.bottom &&
             other.ink.top < ink.bottom
           )
-            tell(`${quoted} lies on ${other.quoted}`)
+            report(`${quoted} lies on ${other.quoted}`)
       }
       const lamp = document.createElement('i')
       lamp.style.color = 'var(--lamp)'
@@ -47,7 +47,7 @@ export function blemishes(page: Page): Promise<string[]> {
         const { fill, stroke, color, backgroundColor } = getComputedStyle(part)
         return [fill, stroke, color, backgroundColor].includes(yellow)
       }
-      if ([...card.querySelectorAll('*')].some(isYellow)) tell('has yellow')
+      if ([...card.querySelectorAll('*')].some(isYellow)) report('has yellow')
     }
     return found
   })

@@ -51,7 +51,7 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
   test('tells a student that a bot plays, returns the node on a key press, and shows par afterwards', async () => {
     const { opened, instructor } = await classOf(own.served.url, 0)
     const page = await own.visit(`/?code=${opened.code}`)
-    const told = page.getByText('Your node plays by its rules.')
+    const standInNotice = page.getByText('Your node plays by its rules.')
     await page.getByRole('button', { name: 'Join' }).click()
     await page.locator('.meet-node').waitFor()
     await startRound(instructor, 3)
@@ -60,9 +60,9 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
     await done(
       instructor.command({ kind: 'bot', student: instructor.lobby.clusters[0]?.seats[0]?.student ?? '', on: true }),
     )
-    await told.waitFor()
+    await standInNotice.waitFor()
     await page.keyboard.press('9')
-    await told.waitFor({ state: 'detached' })
+    await standInNotice.waitFor({ state: 'detached' })
     await done(instructor.command({ kind: 'end' }))
     await page.getByText('Your cluster is near par.').waitFor()
     await page.goto(`${own.served.url}/wall#${opened.code}.${(await instructor.first('hostWelcome')).links?.projector}`)

@@ -45,7 +45,7 @@ describe.skipIf(needs('chromium'))('a paused node', () => {
     await done(instructor.command({ kind: 'speed', speed: 4 }))
     await page.getByText(/Only its clock tells: 25\ss are gone\. You were right\./).waitFor()
     await instructor.first('facts', ({ facts }) => facts.some(({ kind }) => kind === 'resumed'))
-    const facts = instructor.all('facts').flatMap(told => told.facts)
+    const facts = instructor.all('facts').flatMap(update => update.facts)
     expect(facts.filter(fact => fact.kind === 'acted' && fact.rule === null)).toMatchObject([
       { action: { kind: 'stand' }, atMs: facts.find(({ kind }) => kind === 'resumed')?.atMs },
     ])
@@ -65,7 +65,7 @@ describe.skipIf(needs('chromium'))('a paused node', () => {
 
   test('keeps an action pending while the laptop sleeps and a bot has the seat, and performs it once', async () => {
     const { page, air, instructor } = await ann()
-    const facts = () => instructor.all('facts').flatMap(told => told.facts)
+    const facts = () => instructor.all('facts').flatMap(update => update.facts)
     await page.clock.install()
     await page.reload()
     await inRound(page)

@@ -254,11 +254,11 @@ describe('the class lifecycle', () => {
     }
     const leaptMs = instructor.all('times').at(-1)!.nowMs[0]! - beforeMs
     expect(leaptMs).toBeGreaterThan(0)
-    const told = await until(
+    const countdown = await until(
       'a countdown told anew',
       () => ada.all('crashed').at(-1)!.backInMs !== first.backInMs && ada.all('crashed').at(-1)!,
     )
-    expect(told.backInMs).toBeLessThan(first.backInMs!)
+    expect(countdown.backInMs).toBeLessThan(first.backInMs!)
     await done(instructor.command({ kind: 'end' }))
   })
 

@@ -82,7 +82,7 @@ test('notifies the lobby as soon as a seat changes its player', async () => {
 })
 
 test('announces the end of a round without waiting for its facts to be stored', async () => {
-  const told: string[] = []
+  const notifications: string[] = []
   let keep = (): void => {}
   const kept = new Promise<void>(done => {
     keep = done
@@ -90,7 +90,7 @@ test('announces the end of a round without waiting for its facts to be stored', 
   const session = await sessionOf({ store: { ...memoryStore(), saveFacts: () => kept } })
   session.events = {
     changed: () => {
-      told.push(session.record.phase)
+      notifications.push(session.record.phase)
     },
     gone() {},
   }
@@ -102,7 +102,7 @@ test('announces the end of a round without waiting for its facts to be stored', 
         type: 'command',
         body: { seq: seq + 1, command: kind === 'start' ? { kind, chaos: false } : { kind } },
       })
-    await until('the change', () => told.at(-1) === 'debrief')
+    await until('the change', () => notifications.at(-1) === 'debrief')
   } finally {
     keep()
     await session.dispose()
@@ -110,14 +110,14 @@ test('announces the end of a round without waiting for its facts to be stored', 
 })
 
 test('stops sending time updates once a round is over', async () => {
-  let told = 0
+  let notifications = 0
   let isOver = false
-  const tell = (): void => {
-    told++
+  const countNotification = (): void => {
+    notifications++
   }
   const round = await roundOf('bot', {
-    changed: tell,
-    passed: tell,
+    changed: countNotification,
+    passed: countNotification,
     over: () => {
       isOver = true
     },
@@ -127,9 +127,9 @@ test('stops sending time updates once a round is over', async () => {
     await round.end(null)
     await until('the change', () => isOver)
     await wait(200)
-    told = 0
+    notifications = 0
     await wait(1_200)
-    expect(told).toBe(0)
+    expect(notifications).toBe(0)
   } finally {
     round.dispose()
   }

@@ -23,7 +23,9 @@ test('records a bookmark in every cluster without changing the digest, and sends
   await until('the students to be told of the pause', () => students.every(page => page.lobby.paused))
   for (const page of students) page.forget()
   await done(instructor.command({ kind: 'bookmark' }))
-  const first = await Promise.all([0, 1].map(cluster => instructor.first('marks', told => told.cluster === cluster)))
+  const first = await Promise.all(
+    [0, 1].map(cluster => instructor.first('marks', message => message.cluster === cluster)),
+  )
   expect(first.map(({ marks }) => marks.length)).toEqual([1, 1])
   await done(instructor.command({ kind: 'resume' }))
   await done(instructor.command({ kind: 'bookmark' }))
@@ -39,7 +41,7 @@ test('records a bookmark in every cluster without changing the digest, and sends
     if (!read.ok) throw new Error(read.error)
     const marks = inputsOf(read.recording).flatMap(input => (input.kind === 'bookmark' ? [input] : []))
     expect(marks.map(({ atMs }) => atMs)).toEqual(
-      instructor.all('marks').findLast(told => told.cluster === cluster)?.marks,
+      instructor.all('marks').findLast(message => message.cluster === cluster)?.marks,
     )
     expect(marks.map(({ text }) => text)).toEqual(['', ''])
     expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, closed: true, damage: null })

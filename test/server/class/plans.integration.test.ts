@@ -79,7 +79,7 @@ describe('a plan started during a round', () => {
     await done(instructor.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
     // A resent command is acknowledged but does not start the plan again.
     await done(instructor.command({ kind: 'run-plan', cluster: null, plan: plan(steps) }, 102))
-    const told = (): string[] =>
+    const planNames = (): string[] =>
       [0, 1].map(
         cluster =>
           instructor
@@ -88,7 +88,7 @@ describe('a plan started during a round', () => {
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
-    await until('the page to hear of both plans', () => told().join() === 'p101 p102,p102')
+    await until('the page to hear of both plans', () => planNames().join() === 'p101 p102,p102')
     await until('the second steps', () => begunIn(instructor, 1).length === 2 && begunIn(instructor, 0).length === 4)
     const [first, second] = [begunIn(instructor, 0), begunIn(instructor, 1)]
     expect(first.map(({ fault }) => fault).toSorted()).toEqual(['p101.again', 'p101.cut', 'p102.again', 'p102.cut'])
@@ -97,7 +97,7 @@ describe('a plan started during a round', () => {
     expect(second[1]!.atMs - second[0]!.atMs).toBe(1_000)
     await done(instructor.command({ kind: 'halt', cluster: 0 }))
     await until('both cuts to end', () => ['p101.cut', 'p102.cut'].every(id => endedIn(instructor, 0).includes(id)))
-    await until('the page to hear that they are called off', () => told().join() === ',p102')
+    await until('the page to hear that they are called off', () => planNames().join() === ',p102')
     // The other cluster's plan continues.
     const third = await until('the last step', () => begunIn(instructor, 1)[2])
     expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
@@ -177,7 +177,7 @@ describe('a replacing plan', () => {
         212,
       ),
     )
-    const told = (): string[] =>
+    const planNames = (): string[] =>
       [0, 1].map(
         cluster =>
           instructor
@@ -186,7 +186,7 @@ describe('a replacing plan', () => {
             ?.plans.map(({ name }) => name)
             .join(' ') ?? 'nothing',
       )
-    await until('the page to hear of it', () => told().join() === 'p212,p201')
+    await until('the page to hear of it', () => planNames().join() === 'p212,p201')
     await until('the other cluster to go on as planned', () => begunIn(instructor, 1).length === 2)
     await until('the other cut', () => begunIn(instructor, 0).length === 2)
     expect(begunIn(instructor, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])

@@ -65,9 +65,9 @@ describe('help level L3', () => {
     await new Promise(wake => {
       setTimeout(wake, 300)
     })
-    const told = students.map(page => page.all('figures').at(-1)?.values)
-    expect(new Set(told.map(one => JSON.stringify(one))).size).toBe(2)
-    for (const [index, values] of told.entries()) {
+    const lastValues = students.map(page => page.all('figures').at(-1)?.values)
+    expect(new Set(lastValues.map(one => JSON.stringify(one))).size).toBe(2)
+    for (const [index, values] of lastValues.entries()) {
       const cluster = seatOf(`Student ${index + 1}`)
       const folds = createMetricFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
       for (const fact of factsOf(instructor, cluster)) for (const { metric, state } of folds) metric.fold(state, fact)
@@ -87,7 +87,7 @@ describe('help level L3', () => {
     const ids = Object.keys(scenarios['heartbeat']?.metrics ?? {})
     for (const level of ['L0', 'L1', 'L2'] as const) {
       const from = framesOf(page.room.sessionId).length
-      const told = page.all('figures').length
+      const lastValues = page.all('figures').length
       await startRound(instructor, 3, false, { mission: 'heartbeat', level })
       const times = instructor.all('times').length
       await until('some time', () => instructor.all('times').length > times + 4)
@@ -99,7 +99,7 @@ describe('help level L3', () => {
       for (const word of ['figures', ...ids]) expect([word, sent.includes(word)]).toEqual([word, false])
       await done(instructor.command({ kind: 'end' }))
       // The same search now finds the metrics, which shows that the check above can fail.
-      expect(Object.keys((await until('the figures', () => page.all('figures')[told])).values)).toEqual(ids)
+      expect(Object.keys((await until('the figures', () => page.all('figures')[lastValues])).values)).toEqual(ids)
       expect(textOf(framesOf(page.room.sessionId).slice(from))).toContain('accuracy')
       await until('the debrief', () => instructor.lobby.phase === 'debrief')
     }

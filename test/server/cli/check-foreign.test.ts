@@ -10,7 +10,7 @@ const folder = mkdtempSync(join(tmpdir(), 'netsplit-foreign-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Checks `text` as a file named `h`, and returns all output with whitespace collapsed. */
-async function told(text: string, ...options: string[]): Promise<string> {
+async function checkOutput(text: string, ...options: string[]): Promise<string> {
   writeFileSync(join(folder, 'h'), text)
   const { out, err } = await netsplit(['check', 'h', ...options], folder)
   return (out + err).replace(/\s+/g, ' ')
@@ -36,9 +36,11 @@ const register = { type: 'register', init: null }
 describe('values', () => {
   test('takes the written value from the :ok', async () => {
     const write = did(0, 'write', '"fig"', '{:v "fig" :rev 3}')
-    expect(await told(write + read('{:rev 3 :v "fig"}'))).toMatch(/fine.* That of the :ok counts.* line 2/)
-    expect(await told(write + read('{:v "fig" :rev 2}'))).toContain('read {:rev 2, :v "fig"}, but nobody')
-    expect(await told(did(0, 'write', '1') + did(0, 'cas', '[1 2]', '[1 [2 7]]') + read('[2 7]'))).toContain(FINE)
+    expect(await checkOutput(write + read('{:rev 3 :v "fig"}'))).toMatch(/fine.* That of the :ok counts.* line 2/)
+    expect(await checkOutput(write + read('{:v "fig" :rev 2}'))).toContain('read {:rev 2, :v "fig"}, but nobody')
+    expect(await checkOutput(did(0, 'write', '1') + did(0, 'cas', '[1 2]', '[1 [2 7]]') + read('[2 7]'))).toContain(
+      FINE,
+    )
   })
 
   test.each([
@@ -50,11 +52,11 @@ describe('values', () => {
       did(0, 'put', '[:k 4]') + did(0, 'delete', '[:k nil]') + did(1, 'get', '[:k nil]', '[:k 4]'),
     ],
     ['a write of null', file(register, { f: 'write', arg: 4 }, { f: 'write', arg: null }, { f: 'read', result: 4 })],
-  ])('treats %s as a delete', async (_, text) => expect(await told(text)).toMatch(/violated.* was over by then/))
+  ])('treats %s as a delete', async (_, text) => expect(await checkOutput(text)).toMatch(/violated.* was over by then/))
 
   test('allows a timed-out delete to have taken effect', async () => {
     const text = did(0, 'write', '4') + did(0, 'write', 'nil', ':timed-out', 'info') + read('nil')
-    expect(await told(text, '--nil', 'absent')).toContain(FINE)
+    expect(await checkOutput(text, '--nil', 'absent')).toContain(FINE)
   })
 
   test.each([
@@ -69,15 +71,15 @@ describe('values', () => {
     '":a"',
     '[7.0]',
   ])('accepts %s as the initial value and prints it as written', async value => {
-    expect(await told(read(value), '--init', value)).toContain(FINE)
-    expect(await told(read(value))).toContain(`Client 9 read ${value}, but`)
+    expect(await checkOutput(read(value), '--init', value)).toContain(FINE)
+    expect(await checkOutput(read(value))).toContain(`Client 9 read ${value}, but`)
   })
 
   test('parses --init like a value in the file', async () => {
-    expect(await told(read('{"a" [nil 7.0]}'), '--init', '{"a":[null,7.0]}')).toContain(FINE)
-    expect(await told(read('7'), '--init', '7.0')).toContain(VIOLATED)
-    expect(await told(file(register, { f: 'read', result: 7 }), '--init', '7.0')).toContain(FINE)
-    expect(await told(read('"a"'), '--init', 'a')).toContain('expected a text in double quotes')
+    expect(await checkOutput(read('{"a" [nil 7.0]}'), '--init', '{"a":[null,7.0]}')).toContain(FINE)
+    expect(await checkOutput(read('7'), '--init', '7.0')).toContain(VIOLATED)
+    expect(await checkOutput(file(register, { f: 'read', result: 7 }), '--init', '7.0')).toContain(FINE)
+    expect(await checkOutput(read('"a"'), '--init', 'a')).toContain('expected a text in double quotes')
   })
 
   test.each([
@@ -85,7 +87,7 @@ describe('values', () => {
     ['locks', did(0, 'acquire', '[:a nil]') + did(1, 'acquire', '[:b nil]')],
     ['appends', did(0, 'append', '[:a "x"]')],
   ])('detects the keys of %s without a read', async (_, text) =>
-    expect(await told(text)).toMatch(/fine.*\[key value\]/),
+    expect(await checkOutput(text)).toMatch(/fine.*\[key value\]/),
   )
 
   test.each([
@@ -94,10 +96,10 @@ describe('values', () => {
     ['counter', did(0, 'add', '4'), read('nil')],
     ['set', did(0, 'add', ':a'), read('nil')],
   ])('%s: notes a nil read after a write, and reports a lost write with --nil absent', async (_, write, blank) => {
-    expect(await told(write + blank)).toMatch(/fine.*--nil absent.* line 3/)
-    expect(await told(write + blank, '--nil', 'absent')).toContain(VIOLATED)
-    expect(await told(blank + write)).not.toContain('--nil')
-    expect(await told(blank + write, '--nil', 'absent')).toContain(FINE)
+    expect(await checkOutput(write + blank)).toMatch(/fine.*--nil absent.* line 3/)
+    expect(await checkOutput(write + blank, '--nil', 'absent')).toContain(VIOLATED)
+    expect(await checkOutput(blank + write)).not.toContain('--nil')
+    expect(await checkOutput(blank + write, '--nil', 'absent')).toContain(FINE)
   })
 })
 
@@ -107,29 +109,31 @@ describe('completion values', () => {
     ['add', '1'],
   ])('changes a counter by the invoked amount: %s %s', async (f, amount) => {
     const text = did(0, f, amount, '1') + did(0, f, amount, '2')
-    expect(await told(text + read('2'))).toMatch(/fine.*NOT judged/)
-    expect(await told(text + read('3'))).toContain(VIOLATED)
+    expect(await checkOutput(text + read('2'))).toMatch(/fine.*NOT judged/)
+    expect(await checkOutput(text + read('3'))).toContain(VIOLATED)
   })
 
   test.each(['"OK"', ':ok', 'true'])('treats %s as success', async reply => {
     const text = did(0, 'write', '4', reply) + did(0, 'cas', '[4 5]', reply)
-    expect(await told(text + read('5'))).toMatch(/fine.*taken to mean done/)
-    expect(await told(text + read('4'))).toContain(VIOLATED)
-    expect(await told(did(0, 'add', '4', reply) + read('[4]'))).toContain(FINE)
-    expect(await told(did(0, 'put', '[:k "a"]', reply) + did(0, 'get', '[:k nil]', '[:k "a"]'))).toContain(FINE)
+    expect(await checkOutput(text + read('5'))).toMatch(/fine.*taken to mean done/)
+    expect(await checkOutput(text + read('4'))).toContain(VIOLATED)
+    expect(await checkOutput(did(0, 'add', '4', reply) + read('[4]'))).toContain(FINE)
+    expect(await checkOutput(did(0, 'put', '[:k "a"]', reply) + did(0, 'get', '[:k nil]', '[:k "a"]'))).toContain(FINE)
   })
 
   test('treats false as refused', async () => {
     const cas = did(0, 'cas', '[4 5]', 'false')
-    expect(await told(did(0, 'write', '3') + cas + read('3'))).toContain(FINE)
-    expect(await told(did(0, 'write', '4') + cas)).toMatch(/violated.*log it as :fail/)
-    expect(await told(did(0, 'acquire') + did(1, 'acquire', 'nil', 'false'))).toMatch(/fine.*taken as failed/)
+    expect(await checkOutput(did(0, 'write', '3') + cas + read('3'))).toContain(FINE)
+    expect(await checkOutput(did(0, 'write', '4') + cas)).toMatch(/violated.*log it as :fail/)
+    expect(await checkOutput(did(0, 'acquire') + did(1, 'acquire', 'nil', 'false'))).toMatch(/fine.*taken as failed/)
   })
 
   test('notes an element that is read twice', async () => {
-    expect(await told(did(0, 'add', '4') + read('[4 4]'))).toMatch(/more than once.* line 3/)
-    expect(await told(file({ type: 'set', init: [4] }, { f: 'read', result: [4, 4] }))).toContain('more than once')
-    expect(await told(did(0, 'add', '4') + read('[4]'))).not.toContain('more than once')
+    expect(await checkOutput(did(0, 'add', '4') + read('[4 4]'))).toMatch(/more than once.* line 3/)
+    expect(await checkOutput(file({ type: 'set', init: [4] }, { f: 'read', result: [4, 4] }))).toContain(
+      'more than once',
+    )
+    expect(await checkOutput(did(0, 'add', '4') + read('[4]'))).not.toContain('more than once')
   })
 })
 
@@ -142,9 +146,9 @@ describe('suggests --keyed instead of guessing ambiguous keys', () => {
       read('[:b 4]'),
     ],
   ])('%s', async (_, text, wrong) => {
-    expect(await told(text)).toMatch(/violated.*--keyed judges each/)
-    expect(await told(text, '--keyed')).toContain(FINE)
-    expect(await told(text + wrong, '--keyed')).toContain(VIOLATED)
+    expect(await checkOutput(text)).toMatch(/violated.*--keyed judges each/)
+    expect(await checkOutput(text, '--keyed')).toContain(FINE)
+    expect(await checkOutput(text + wrong, '--keyed')).toContain(VIOLATED)
   })
 })
 
@@ -155,25 +159,25 @@ describe.each(['_', '[:k _]'])('versions in %s', form => {
   const saw = (value: string): string => did(9, 'read', put('[nil nil]'), put(value))
 
   test('are not taken for keys, and distinguish equal values', async () => {
-    expect(await told(first + saw('[1 4]'))).toMatch(/fine.*\[version value\]/)
-    expect(await told(first + did(0, 'write', put('[nil 4]'), put('[2 4]')) + saw('[1 4]'))).toContain(VIOLATED)
+    expect(await checkOutput(first + saw('[1 4]'))).toMatch(/fine.*\[version value\]/)
+    expect(await checkOutput(first + did(0, 'write', put('[nil 4]'), put('[2 4]')) + saw('[1 4]'))).toContain(VIOLATED)
   })
 
   test('lets an indeterminate write explain one new version', async () => {
-    expect(await told(lost(1) + saw('[1 5]') + lost(2) + saw('[2 5]'))).toMatch(/fine.*was given the version/)
+    expect(await checkOutput(lost(1) + saw('[1 5]') + lost(2) + saw('[2 5]'))).toMatch(/fine.*was given the version/)
     for (const text of [
       lost(1) + saw('[1 5]') + saw('[2 5]'),
       first + lost(1) + saw('[1 5]'),
       saw('[1 5]') + lost(1),
       lost(1, 'fail') + saw('[1 5]'),
     ])
-      expect(await told(text)).toContain(VIOLATED)
+      expect(await checkOutput(text)).toContain(VIOLATED)
   })
 
   test('checks only the values if there is a compare-and-set', async () => {
     const text = first + did(0, 'cas', put('[nil [4 5]]'), put('[2 [4 5]]'))
-    expect(await told(text + saw('[2 5]'))).toMatch(/fine.*versions were NOT judged/)
-    expect(await told(text + saw('[1 4]'))).toContain(VIOLATED)
+    expect(await checkOutput(text + saw('[2 5]'))).toMatch(/fine.*versions were NOT judged/)
+    expect(await checkOutput(text + saw('[1 4]'))).toContain(VIOLATED)
   })
 })
 
@@ -182,25 +186,26 @@ describe('a drain', () => {
   const drain = (items: string, meanwhile = ''): string => did(1, 'drain', 'nil', items).replace('\n', `\n${meanwhile}`)
 
   test('must return all items, once and in order', async () => {
-    expect(await told(filled + drain('[4 5]'))).toContain(FINE)
-    for (const items of ['[]', '[4]', '[5 4]', '[4 5 5]']) expect(await told(filled + drain(items))).toContain(VIOLATED)
-    expect(await told(filled + drain('[5 4]'), '--model', 'unordered-queue')).toContain(FINE)
+    expect(await checkOutput(filled + drain('[4 5]'))).toContain(FINE)
+    for (const items of ['[]', '[4]', '[5 4]', '[4 5 5]'])
+      expect(await checkOutput(filled + drain(items))).toContain(VIOLATED)
+    expect(await checkOutput(filled + drain('[5 4]'), '--model', 'unordered-queue')).toContain(FINE)
   })
 
   test('may share the items with concurrent dequeues', async () => {
     const others = did(2, 'dequeue', 'nil', '5') + did(2, 'enqueue', '6')
-    expect(await told(filled + drain('[4 6]', others))).toMatch(/fine.*To judge their order/)
-    expect(await told(filled + drain('[6]', others))).toContain(VIOLATED)
-    expect(await told(filled + drain('[4 6]', others), '--check', 'sequential')).toMatch(/h: (fine|unknown)/)
+    expect(await checkOutput(filled + drain('[4 6]', others))).toMatch(/fine.*To judge their order/)
+    expect(await checkOutput(filled + drain('[6]', others))).toContain(VIOLATED)
+    expect(await checkOutput(filled + drain('[4 6]', others), '--check', 'sequential')).toMatch(/h: (fine|unknown)/)
   })
 
   test('is rejected if it is indeterminate', async () =>
-    expect(await told(filled + did(1, 'drain', 'nil', 'nil', 'info'))).toMatch(/line 6: .*Log each :dequeue/))
+    expect(await checkOutput(filled + did(1, 'drain', 'nil', 'nil', 'info'))).toMatch(/line 6: .*Log each :dequeue/))
 })
 
 describe('failed operations in a witness', () => {
   test.each(Object.keys(checks))('are included for the check %s', async check => {
-    const text = await told(
+    const text = await checkOutput(
       did(0, 'write', '4') + failed('write', '5') + failed('write', '6') + read('5'),
       '--check',
       check,
@@ -217,7 +222,7 @@ describe('failed operations in a witness', () => {
     ['an enqueue', failed('enqueue', '4') + did(0, 'dequeue', 'nil', '4')],
     ['two increments', failed('add', '1') + failed('add', '1') + read('2')],
   ])('appear in the drawing: %s', async (_, text) => {
-    expect(await told(text, '--svg', 'h.svg')).toMatch(/was told that it failed.*line \d, failed/)
+    expect(await checkOutput(text, '--svg', 'h.svg')).toMatch(/was told that it failed.*line \d, failed/)
     expect(readFileSync(join(folder, 'h.svg'), 'utf8')).toContain('>failed: ')
   })
 })
@@ -226,26 +231,28 @@ describe('models', () => {
   test('assumes a FIFO queue and suggests the unordered model', async () => {
     const take = did(1, 'dequeue', 'nil', ':b')
     const text = did(0, 'enqueue', ':a') + did(0, 'enqueue', ':b') + take
-    expect(await told(text)).toMatch(/violated.*first in, first out; with --model unordered-queue/)
-    expect(await told(text, '--model', 'unordered-queue')).toContain(FINE)
-    expect(await told(text + take, '--model', 'unordered-queue')).toContain(':b was dequeued twice')
+    expect(await checkOutput(text)).toMatch(/violated.*first in, first out; with --model unordered-queue/)
+    expect(await checkOutput(text, '--model', 'unordered-queue')).toContain(FINE)
+    expect(await checkOutput(text + take, '--model', 'unordered-queue')).toContain(':b was dequeued twice')
   })
 
   test('assumes a lock without an owner and suggests the owned model', async () => {
     const text = did(3, 'acquire') + did(4, 'release')
-    expect(await told(text)).toMatch(/fine.*--model owned-mutex/)
-    expect(await told(text, '--model', 'owned-mutex')).toContain('but client 3 still held it.')
-    expect(await told(file({ type: 'owned-mutex' }, { f: 'acquire' }, { f: 'release', arg: 0 }))).toContain(FINE)
+    expect(await checkOutput(text)).toMatch(/fine.*--model owned-mutex/)
+    expect(await checkOutput(text, '--model', 'owned-mutex')).toContain('but client 3 still held it.')
+    expect(await checkOutput(file({ type: 'owned-mutex' }, { f: 'acquire' }, { f: 'release', arg: 0 }))).toContain(FINE)
   })
 
   test.each(['#{5 4}', '[5 4]', '(4 5)'])('infers a set from adds that are read as %s', async all => {
-    expect(await told(did(0, 'add', '4') + did(0, 'add', '5') + read(all))).toMatch(/fine.*model set/)
-    expect(await told(did(0, 'add', '4') + read(all), '--init', '#{5}')).toContain(FINE)
+    expect(await checkOutput(did(0, 'add', '4') + did(0, 'add', '5') + read(all))).toMatch(/fine.*model set/)
+    expect(await checkOutput(did(0, 'add', '4') + read(all), '--init', '#{5}')).toContain(FINE)
   })
 
   test('shows only the lost element of a large set', async () => {
     const all = Array.from({ length: 300 }, (_, n) => String(n))
-    const text = await told(all.map(n => did(0, 'add', n)).join('') + read(`#{${all.toSpliced(250, 1).join(' ')}}`))
+    const text = await checkOutput(
+      all.map(n => did(0, 'add', n)).join('') + read(`#{${all.toSpliced(250, 1).join(' ')}}`),
+    )
     expect(text).toContain("Client 9 read the set without 250, but client 0's add of 250 was over by then.")
     expect(text).toContain('to 251 0 add 250 500 501 line 501 301 9 read 299 elements 600 601 line 601 And 299 more')
   })
@@ -256,15 +263,15 @@ describe('models', () => {
       { f: 'put', key: 'k', arg: 'b', call: 1, ret: 2, result: 'a' },
     ]
     const got = (result: string): string => file({ type: 'kv' }, ...puts, { f: 'get', key: 'k', result })
-    expect(await told(got('b'))).toMatch(/fine.*taken as the value just before it/)
-    expect(await told(got('a'))).toMatch(/violated.*put "b" at k where it found "a".*\(was "a"\)/)
-    expect(await told(got('a'), '--check', 'causal')).toMatch(/unknown.*answers the value that it replaced/)
+    expect(await checkOutput(got('b'))).toMatch(/fine.*taken as the value just before it/)
+    expect(await checkOutput(got('a'))).toMatch(/violated.*put "b" at k where it found "a".*\(was "a"\)/)
+    expect(await checkOutput(got('a'), '--check', 'causal')).toMatch(/unknown.*answers the value that it replaced/)
   })
 
   test('treats null as the old value only if other writes return theirs', async () => {
     const writes = [1, 2].map(arg => ({ f: 'write', arg, result: null }))
-    expect(await told(file(register, ...writes))).toContain(FINE)
-    expect(await told(file(register, ...writes, { f: 'write', arg: 3, result: 2 }))).toContain(VIOLATED)
+    expect(await checkOutput(file(register, ...writes))).toContain(FINE)
+    expect(await checkOutput(file(register, ...writes, { f: 'write', arg: 3, result: 2 }))).toContain(VIOLATED)
   })
 
   test.each([
@@ -274,7 +281,7 @@ describe('models', () => {
     ['in JSON', '[{"type": "invoke", "process": 0, "f": "txn", "value": [["w", "x", 1]]}]'],
     ['in history/1', file({ type: 'bank' }, { f: 'transfer' })],
   ])('rejects a transaction and recommends Elle: %s', async (_, text) =>
-    expect(await told(text)).toMatch(/line 1: .*Transactions are not judged yet.*Elle.*elle-cli/),
+    expect(await checkOutput(text)).toMatch(/line 1: .*Transactions are not judged yet.*Elle.*elle-cli/),
   )
 })
 
@@ -287,8 +294,8 @@ describe('input formats', () => {
           /"(?:call|ret)":/g,
           `$&${front}`,
         )
-      expect(await told(readAt(15))).toMatch(/fine.*as in Porcupine/)
-      expect(await told(readAt(16))).toContain(`read null ${front}16 ${front}16`)
+      expect(await checkOutput(readAt(15))).toMatch(/fine.*as in Porcupine/)
+      expect(await checkOutput(readAt(16))).toContain(`read null ${front}16 ${front}16`)
     },
   )
 
@@ -315,12 +322,12 @@ describe('input formats', () => {
     ['the console', logged('INFO [2020-01-02 03:04:05,678] jepsen worker 0 - jepsen.util ')],
     ['jepsen.log', logged('2024-01-02 03:04:05,678{GMT}\tINFO\t[jepsen worker 0] jepsen.print: ')],
   ])('%s', async (_, text) => {
-    expect(await told(text)).toMatch(/2 operations.* Client 1 read "c" from k.* line 4/)
-    expect(await told(text.replace('"c"', '"a b"'))).toContain(FINE)
+    expect(await checkOutput(text)).toMatch(/2 operations.* Client 1 read "c" from k.* line 4/)
+    expect(await checkOutput(text.replace('"c"', '"a b"'))).toContain(FINE)
   })
 
   test('reports skipped lines and rejects a truncated operation', async () => {
-    expect(await told(lines.with(2, '...').join('\n'))).toMatch(/were skipped.* line 3/)
-    expect(await told(lines.join('\n').slice(0, -2))).toMatch(/h: line 5: expected .*history\.edn/)
+    expect(await checkOutput(lines.with(2, '...').join('\n'))).toMatch(/were skipped.* line 3/)
+    expect(await checkOutput(lines.join('\n').slice(0, -2))).toMatch(/h: line 5: expected .*history\.edn/)
   })
 })

@@ -279,7 +279,7 @@ describe('options', () => {
     // The help lists exactly the operations that each model accepts.
     for (const [name, kind] of Object.entries(models)) {
       const [, line = ''] = new RegExp(`^  ${name} +(.*)$`, 'm').exec(checkHelp) ?? []
-      const told =
+      const documented =
         name === 'cas-register'
           ? ['read', 'write', 'cas']
           : [
@@ -297,7 +297,10 @@ describe('options', () => {
               ...(name === 'set' ? ['add'] : []),
             ].filter(f => new RegExp(`\\b${f}\\b`).test(line))
       const refused = kind.refuse({ f: '', key: null, arg: null, status: 'ok', result: undefined }) ?? ''
-      expect([name, new Set(told)]).toEqual([name, new Set([...refused.matchAll(/"(\w+)"/g)].map(match => match[1]))])
+      expect([name, new Set(documented)]).toEqual([
+        name,
+        new Set([...refused.matchAll(/"(\w+)"/g)].map(match => match[1])),
+      ])
     }
   })
 })

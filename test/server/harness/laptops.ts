@@ -24,7 +24,7 @@ export const LEAVINGS: readonly Leaving[] = ['close', 'reload', 'change']
  * One student's statistics. `lost` counts unintended disconnects, `left` counts deliberate ones, and `reconnectTimesMs`
  * has the duration of each reconnect.
  */
-export interface Told {
+export interface StudentReport {
   name: string
   state: string
   node: string
@@ -70,17 +70,17 @@ export class Laptops {
     })
   }
 
-  async tell(): Promise<Told[]> {
+  async fetchReports(): Promise<StudentReport[]> {
     const answer = this.#answer()
     this.#child.send({ ask: 'tell' } satisfies Order)
-    return (await answer) as Told[]
+    return (await answer) as StudentReport[]
   }
 
   /** Waits until every student knows their node, and returns the reports. */
-  async seated(): Promise<Told[]> {
+  async seated(): Promise<StudentReport[]> {
     for (;;) {
-      const told = await this.tell()
-      if (told.every(({ node }) => node !== '')) return told
+      const reports = await this.fetchReports()
+      if (reports.every(({ node }) => node !== '')) return reports
       await wait(50)
     }
   }
@@ -103,7 +103,7 @@ class Laptop {
   readonly #code: string
   readonly #air: Air
   readonly #clickMs: number
-  readonly told: Told
+  readonly report: StudentReport
   /** Stands in for the browser window, which dispatches `online` after a network change. */
   readonly #browser = new EventTarget()
   #link: Link | null = null
@@ -118,7 +118,7 @@ class Laptop {
     this.#air = air
     this.#clickMs = clickMs
     this.#value = FIRST_VALUE + index * VALUES_EACH
-    this.told = {
+    this.report = {
       name: `Student ${index + 1}`,
       state: '',
       node: '',
@@ -131,22 +131,22 @@ class Laptop {
   }
 
   open(): void {
-    const { told } = this
+    const { report } = this
     // A link subscribes to the global `addEventListener`, so point that at this laptop.
     Object.assign(globalThis, { addEventListener: this.#browser.addEventListener.bind(this.#browser) })
     const link = connect(
       this.#code,
-      () => ({ role: 'student', name: told.name, ...(this.#token === null ? {} : { token: this.#token }) }),
+      () => ({ role: 'student', name: report.name, ...(this.#token === null ? {} : { token: this.#token }) }),
       {
         welcome: ({ token }) => {
           this.#token = token
         },
         notice: ({ text }) => {
-          told.notices.push(text)
+          report.notices.push(text)
         },
         self: ({ self }) => {
-          told.node = self.id
-          if (this.#returningMs !== null) told.backMs.push(performance.now() - this.#returningMs)
+          report.node = self.id
+          if (this.#returningMs !== null) report.backMs.push(performance.now() - this.#returningMs)
           this.#returningMs = null
         },
       },
@@ -154,8 +154,8 @@ class Laptop {
     )
     this.#link = link
     link.state.subscribe(state => {
-      told.state = state
-      if (state === 'lost' && this.#wasLive && this.#returningMs === null) told.lost++
+      report.state = state
+      if (state === 'lost' && this.#wasLive && this.#returningMs === null) report.lost++
       this.#wasLive = state === 'live'
     })
     void this.#click(link)
@@ -167,12 +167,12 @@ class Laptop {
       if (link.lobby.value?.phase !== 'round' || link.lobby.value.paused || this.#link !== link) continue
       const value = ++this.#value
       const answer = await link.request('act', { action: { kind: 'set-timeout', timeoutMs: value } })
-      if (answer.ok) this.told.acknowledged.push(value)
+      if (answer.ok) this.report.acknowledged.push(value)
     }
   }
 
   async leave(how: Leaving, awayMs: number): Promise<void> {
-    this.told.left++
+    this.report.left++
     if (how === 'change') {
       this.#returningMs = performance.now()
       this.#air.change()
@@ -194,11 +194,11 @@ async function play(url: string, code: string, students: number, clickMs: number
   for (const laptop of laptops) {
     laptop.open()
     // Join one at a time, so that the seating is predictable.
-    while (laptop.told.state !== 'live') await wait(5)
+    while (laptop.report.state !== 'live') await wait(5)
   }
   process.on('disconnect', () => process.exit())
   process.on('message', (order: Order) => {
-    if (order.ask === 'tell') process.send?.(laptops.map(({ told }) => told))
+    if (order.ask === 'tell') process.send?.(laptops.map(({ report }) => report))
     else void laptops[order.who]?.leave(order.how, order.awayMs)
   })
   process.send?.('here')

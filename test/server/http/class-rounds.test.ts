@@ -38,14 +38,14 @@ async function another(instructor: TestPage): Promise<void> {
 const rounds = (code: string, ...keys: string[]): Promise<Answered<PlayedRounds>> =>
   ask(served.url, `/api/classes/${code}/recordings`, { keys })
 /** Formats each round of a response as `round: clusters`. */
-const told = ({ body }: Answered<PlayedRounds>): string[] =>
+const roundLabels = ({ body }: Answered<PlayedRounds>): string[] =>
   body.rounds.map(({ round, clusters }) => `${round}: ${clusters.map(({ name }) => name).join(' ')}`)
 
 describe('the rounds of a class', () => {
   test('lists all clusters of all rounds for both instructor ranks, newest first', async () => {
     for (const key of [one.opened.secret, one.co, `${one.opened.code}.${one.opened.secret}`]) {
       const found = await rounds(one.opened.code, key)
-      expect(told(found)).toEqual(['2: Heron Plover', '1: Heron Plover'])
+      expect(roundLabels(found)).toEqual(['2: Heron Plover', '1: Heron Plover'])
       expect(found.body.rounds[1]).toEqual({
         round: 1,
         mission: 'election',
@@ -59,12 +59,12 @@ describe('the rounds of a class', () => {
   test('lists only the clusters in which a student had a seat', async () => {
     const first = await rounds(one.opened.code, one.tokens[0]!)
     const second = await rounds(one.opened.code, one.tokens[1]!)
-    expect([told(first), told(second)]).toEqual([
+    expect([roundLabels(first), roundLabels(second)]).toEqual([
       ['2: Heron', '1: Heron'],
       ['2: Plover', '1: Plover'],
     ])
     expect(first.text).not.toContain(one.recordings[1])
-    expect(told(await rounds(one.opened.code, late))).toEqual(['2: Heron'])
+    expect(roundLabels(await rounds(one.opened.code, late))).toEqual(['2: Heron'])
     for (const hidden of [...one.tokens, ...one.tokens.map(hashOf), one.opened.secret, 'Student'])
       expect(first.text + second.text).not.toContain(hidden)
   })
@@ -111,11 +111,11 @@ describe('the rounds of a class', () => {
     await done(other.instructor.command({ kind: 'brief' }))
     await done(other.instructor.command({ kind: 'start', chaos: false }))
     for (const key of [other.opened.secret, other.tokens[0]!])
-      expect(told(await rounds(other.opened.code, key))).toEqual(['1: Heron'])
+      expect(roundLabels(await rounds(other.opened.code, key))).toEqual(['1: Heron'])
     await done(other.instructor.command({ kind: 'end' }))
     await until('the debrief', () => other.instructor.lobby.phase === 'debrief')
     for (const key of [other.opened.secret, other.tokens[0]!])
-      expect(told(await rounds(other.opened.code, key))).toEqual(['2: Heron', '1: Heron'])
+      expect(roundLabels(await rounds(other.opened.code, key))).toEqual(['2: Heron', '1: Heron'])
   })
 
   test('still works for a closed class, and only for the instructor once names are erased', async () => {
@@ -123,9 +123,9 @@ describe('the rounds of a class', () => {
     await done(other.instructor.command({ kind: 'close' }))
     await until('the line to end', () => other.instructor.closed !== null)
     for (const key of [secret, other.tokens[0]!])
-      expect(told(await rounds(code, key))).toEqual(['2: Heron', '1: Heron'])
+      expect(roundLabels(await rounds(code, key))).toEqual(['2: Heron', '1: Heron'])
     await store.updateBody(code, (await store.claim(code)).ownerEpoch, {})
-    expect(told(await rounds(code, secret))).toEqual(['2: Heron', '1: Heron'])
+    expect(roundLabels(await rounds(code, secret))).toEqual(['2: Heron', '1: Heron'])
     expect((await rounds(code, other.tokens[0]!)).status).toBe(403)
   })
 

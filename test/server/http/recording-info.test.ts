@@ -33,13 +33,13 @@ test('flags clusters with the same seed, and gives no name to a seat that is not
     header: { ...header, cluster: recordingId, seed },
   })
   const round = [stored, sibling('same', 1, header.seed), sibling('other', 2, header.seed + 1)]
-  const told = aboutFor({ stored, record: newClass('A class'), round }, { role: 'instructor', rank: 'host' })
-  expect(told.clusters).toEqual([
+  const info = aboutFor({ stored, record: newClass('A class'), round }, { role: 'instructor', rank: 'host' })
+  expect(info.clusters).toEqual([
     { id: stored.recordingId, name: 'Heron', sameSeed: true },
     { id: 'same', name: 'same', sameSeed: true },
     { id: 'other', name: 'other', sameSeed: false },
   ])
-  expect(told.seats).toEqual(['A', 'B', 'C'].map(node => ({ node, name: null, own: false })))
+  expect(info.seats).toEqual(['A', 'B', 'C'].map(node => ({ node, name: null, own: false })))
 })
 
 describe('recording metadata', () => {
@@ -49,8 +49,8 @@ describe('recording metadata', () => {
         ['Student 1', 'Student 3', null],
         ['Student 2', 'Student 4', null],
       ].entries()) {
-        const told = await about(served.url, one.recordings[cluster]!, key)
-        expect(told.body).toEqual({
+        const info = await about(served.url, one.recordings[cluster]!, key)
+        expect(info.body).toEqual({
           viewer: 'instructor',
           classCode: one.opened.code,
           seats: names.map((name, seat) => ({ node: 'ABC'[seat], name, own: false })),
@@ -65,8 +65,8 @@ describe('recording metadata', () => {
   })
 
   test('shows a student only their own name and cluster', async () => {
-    const told = await about(served.url, one.recordings[0]!, one.tokens[2]!)
-    expect(told.body).toEqual({
+    const info = await about(served.url, one.recordings[0]!, one.tokens[2]!)
+    expect(info.body).toEqual({
       viewer: 'student',
       clusters: [{ id: one.recordings[0], name: 'Heron', sameSeed: true }],
       seats: [
@@ -100,13 +100,13 @@ describe('recording metadata', () => {
       [`${other.opened.code}.${one.opened.secret}`],
     ]
     for (const keys of noKeys) {
-      const told = await about(served.url, one.recordings[0]!, ...keys)
+      const info = await about(served.url, one.recordings[0]!, ...keys)
       expect({
         keys,
-        status: told.status,
-        viewer: told.body.viewer,
-        names: namesIn(told),
-        clusters: told.body.clusters.length,
+        status: info.status,
+        viewer: info.body.viewer,
+        names: namesIn(info),
+        clusters: info.body.clusters.length,
       }).toEqual({ keys, status: 200, viewer: 'anyone', names: [null, null, null], clusters: 1 })
     }
     const basic = await fetch(`${served.url}/api/recordings/${one.recordings[0]}/about`, {
@@ -167,8 +167,8 @@ describe('recording metadata', () => {
     await startRound(instructor, 3)
     const rows = await store.listRecordings(opened.code)
     for (const keys of [[], [opened.secret], [token]]) {
-      const told = await about(served.url, rows[0]!.recordingId, ...keys)
-      expect([told.status, told.text]).toEqual([
+      const info = await about(served.url, rows[0]!.recordingId, ...keys)
+      expect([info.status, info.text]).toEqual([
         409,
         JSON.stringify({ code: 409, error: 'This round is still being played.' }),
       ])

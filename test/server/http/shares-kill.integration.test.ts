@@ -40,8 +40,8 @@ describe('share links after SIGKILL', () => {
     await store.close()
 
     const second = await programs.serve()
-    const told = await about(second.url, kept.id)
-    expect([told.body.viewer, ...namesIn(told)]).toEqual(['link with names', 'Student 1', 'Student 2', null])
+    const info = await about(second.url, kept.id)
+    expect([info.body.viewer, ...namesIn(info)]).toEqual(['link with names', 'Student 1', 'Student 2', null])
     expect((await ask(second.url, `/api/recordings/${id}/shares`, { keys: [co] })).body).toEqual({ shares: [kept] })
     expect((await about(second.url, id, opened.secret)).body.viewer).toBe('instructor')
     expect((await about(second.url, id, `${opened.code}.${tokens[1]!}`)).body.seats[1]).toEqual({

@@ -61,12 +61,12 @@ describe('a share link', () => {
       const bare = await about(served.url, without.id, ...keys)
       expect([named.body.viewer, ...namesIn(named)]).toEqual(['link with names', 'Student 1', 'Student 3', null])
       expect([bare.body.viewer, ...namesIn(bare)]).toEqual(['anyone', null, null, null])
-      for (const [told, { id: own }] of [
+      for (const [info, { id: own }] of [
         [named, withNames],
         [bare, without],
       ] as const) {
-        expect(told.body.clusters).toEqual([{ id: own, name: 'Heron', sameSeed: true }])
-        expect(told.body.seats.some(seat => seat.own)).toBe(false)
+        expect(info.body.clusters).toEqual([{ id: own, name: 'Heron', sameSeed: true }])
+        expect(info.body.seats.some(seat => seat.own)).toBe(false)
       }
     }
   })

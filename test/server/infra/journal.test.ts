@@ -3,9 +3,9 @@ import { newSeatToken, newSecret } from '#server/infra/secrets.ts'
 import { createLogger, readable } from '#server/infra/journal.ts'
 import type { About } from '#server/infra/journal.ts'
 
-const told = (tell: (logger: ReturnType<typeof createLogger>) => void, level = 'info'): string => {
+const captureLog = (write: (logger: ReturnType<typeof createLogger>) => void, level = 'info'): string => {
   let lines = ''
-  tell(
+  write(
     createLogger(line => {
       lines += line
     }, level),
@@ -15,7 +15,7 @@ const told = (tell: (logger: ReturnType<typeof createLogger>) => void, level = '
 
 describe('the logger', () => {
   test('writes JSON with the time and fields, and drops messages below the level', () => {
-    const lines = told(logger => {
+    const lines = captureLog(logger => {
       logger.debug({}, 'Small talk.')
       logger.warn({ class: 'ABC234', cluster: 1, seat: 2 }, 'A seat is empty.')
     })
@@ -38,7 +38,7 @@ describe('the logger', () => {
       cause: token,
     })
     const careless = { secret: 'plain', student: { name: 'Ada', token: 'plain' }, err: error } as About
-    const lines = told(logger => {
+    const lines = captureLog(logger => {
       logger.error(careless, `Asked with ${token} at postgres://me:${password}@db/netsplit`)
       logger.error({ err: `two lines:\n${secret}\t${secret}` }, `and\n${secret}`)
       logger.error({ err: `GET /replay/${secret}?token=${token}` }, secret)
@@ -48,7 +48,7 @@ describe('the logger', () => {
   })
 
   test("formats a line for a terminal, with the error's stack below it", () => {
-    const line = told(logger => logger.error({ class: 'ABC234', seat: 2, err: new Error('no') }, 'It failed.'))
+    const line = captureLog(logger => logger.error({ class: 'ABC234', seat: 2, err: new Error('no') }, 'It failed.'))
     expect(readable(line)).toMatch(/^\d\d:\d\d:\d\d error class ABC234, seat 2: It failed\.\nError: no\n {4}at /)
   })
 })

@@ -312,8 +312,8 @@ test('only the primary instructor can restore an expired class, with its names a
   expect((await about(served.url, id, opened.secret)).status).toBe(404)
   for (const key of [co, tokens[0]!, 'guess'])
     expect([(await ask(served.url, keeping, { keys: [key] })).status, (await back(key)).status]).toEqual([403, 403])
-  const told = (await ask<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body
-  expect(Math.round(((told.backUntilMs ?? 0) - Date.now()) / DAY_MS)).toBe(42)
+  const retentionInfo = (await ask<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body
+  expect(Math.round(((retentionInfo.backUntilMs ?? 0) - Date.now()) / DAY_MS)).toBe(42)
 
   expect((await back(opened.secret)).body).toMatchObject({ backUntilMs: null, named: true, open: false })
   expect((await back(opened.secret)).status).toBe(200)

@@ -14,13 +14,13 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 
-type Told = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
+type SentMessage = { [K in keyof ToClient]: { type: K; body: ToClient[K] } }[keyof ToClient]
 
 /**
  * Creates a cluster that allows clock faults, without a disk or sockets. There are no actions or clients, so only clock
  * updates are sent.
  */
-function still(): { put(input: Input): Told[]; told: Told[]; cluster: Cluster } {
+function still(): { put(input: Input): SentMessage[]; sent: SentMessage[]; cluster: Cluster } {
   const registry = scenarios as { [id: string]: Mission }
   const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Mission
   registry['bendable'] = bendable
@@ -37,23 +37,23 @@ function still(): { put(input: Input): Told[]; told: Told[]; cluster: Cluster } 
   delete registry['bendable']
   const view = new SeatView(cluster, 0)
   views.push(view)
-  const told: Told[] = []
+  const sent: SentMessage[] = []
   const page = {
     close() {},
     send: (type: keyof ToClient, body: unknown) => {
-      told.push({ type, body } as Told)
+      sent.push({ type, body } as SentMessage)
     },
   }
   cluster.sim.runUntil(0)
-  view.tellAll(page)
+  view.sendSnapshot(page)
   return {
     cluster,
-    told,
+    sent,
     put: input => {
-      told.length = 0
+      sent.length = 0
       cluster.sim.submit(input)
       view.flush(page)
-      return [...told]
+      return [...sent]
     },
   }
 }
@@ -121,7 +121,7 @@ test('sends an update at each flip of a strobe, and at the start and end of a dr
 })
 
 test('sends a paused node no clock changes, and the current clock when it resumes', () => {
-  const { put, cluster, told } = still()
+  const { put, cluster, sent } = still()
   const before = cluster.sim.self(0).clockMs
   expect(
     put({ kind: 'fault', atMs: 1_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 30_000 }),
@@ -129,7 +129,7 @@ test('sends a paused node no clock changes, and the current clock when it resume
   expect(put(bump(5_000, 20_000))).toEqual([])
   expect(put({ kind: 'set-clocks', atMs: 6_000 })).toEqual([])
   expect(put(bump(7_000, -3_000))).toEqual([])
-  expect(told).toEqual([])
+  expect(sent).toEqual([])
   // A fresh snapshot does not reveal them either.
   const view = new SeatView(cluster, 0)
   expect(view.snapshot()).toMatchObject({ frozen: true, self: { clockMs: before + 1_000 } })
@@ -171,16 +171,16 @@ test('timestamps past facts with the clock at that time when a round is restored
         throw error
       },
     })
-    const told: unknown[] = []
+    const sent: unknown[] = []
     const page: Page = {
       close() {},
       send: (type, body) => {
-        if (type === 'self') told.push(body)
+        if (type === 'self') sent.push(body)
       },
     }
     round.seatPages.show(0, 0, page)
     expect(live[0]?.snapshot().seen.length).toBeGreaterThan(5)
-    expect(told).toEqual([live[0]?.snapshot()])
+    expect(sent).toEqual([live[0]?.snapshot()])
     round.dispose()
   } finally {
     delete registry['bendable']

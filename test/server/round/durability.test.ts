@@ -143,13 +143,13 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, s
     close() {},
     send(type, body) {
       if (type === 'cockpit') unpacker = new FactPacker()
-      const told =
+      const packedFacts =
         type === 'cockpit'
           ? (body as { clusters: { facts: PackedFact[] }[] }).clusters[0]!.facts
           : type === 'facts'
             ? (body as { facts: PackedFact[] }).facts
             : []
-      shown.push(...told.map(fact => unpacker.unpack(fact)))
+      shown.push(...packedFacts.map(fact => unpacker.unpack(fact)))
     },
   })
   rounds.push(round)

@@ -9,7 +9,7 @@ import { readRecording, replay } from '#shared/recording/replay.ts'
 import { done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 import { Laptops } from '../harness/laptops.ts'
-import type { Told } from '../harness/laptops.ts'
+import type { StudentReport } from '../harness/laptops.ts'
 import { Programs } from '../harness/program.ts'
 
 /**
@@ -38,7 +38,7 @@ const seatsOf = (lobby: TestPage['lobby']): string[] =>
         ),
     )
     .sort()
-const placesOf = (told: readonly Told[]): string[] => told.map(({ name, node }) => `${name} ${node}`)
+const placesOf = (reports: readonly StudentReport[]): string[] => reports.map(({ name, node }) => `${name} ${node}`)
 
 /** Ends the round and lists each seat's changes of player from the recordings, checking their digests. */
 async function handsIn(url: string, instructor: TestPage): Promise<string[]> {
@@ -100,9 +100,9 @@ describe('reconnecting', () => {
     forty.wake()
     await until('everybody in their seat', () => seatsOf(instructor.lobby).join() === seats.join())
     expect(performance.now() - wokeMs).toBeLessThan(SEAT_MS * SLACK)
-    const told = await forty.tell()
-    expect(placesOf(told)).toEqual(places)
-    expect(told.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
+    const reports = await forty.fetchReports()
+    expect(placesOf(reports)).toEqual(places)
+    expect(reports.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
     expect(new Set((await handsIn(served.url, instructor)).map(one => one.replace(/^\S+ \S /, '')))).toEqual(
       new Set(['bot student']),
     )
@@ -122,13 +122,13 @@ describe('reconnecting', () => {
     await again.first('cockpit')
     expect(performance.now() - reloadedMs).toBeLessThan(INSTRUCTOR_REJOIN_MS_MAX * SLACK)
     await until('everybody in their seat', () => seatsOf(again.lobby).every(seat => seat.endsWith('here student')))
-    let told = await five.tell()
-    while (told.some(({ backMs, left }) => backMs.length < left)) told = await five.tell()
-    expect(placesOf(told)).toEqual(places)
+    let reports = await five.fetchReports()
+    while (reports.some(({ backMs, left }) => backMs.length < left)) reports = await five.fetchReports()
+    expect(placesOf(reports)).toEqual(places)
     // Five laptops need no slack. Without the `online` event, this would take more than six seconds.
-    expect(Math.max(...told.flatMap(({ backMs }) => backMs))).toBeLessThan(SEAT_MS)
-    expect(told.map(({ lost }) => lost)).toEqual([0, 0, 0, 0, 0])
-    expect(told.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
+    expect(Math.max(...reports.flatMap(({ backMs }) => backMs))).toBeLessThan(SEAT_MS)
+    expect(reports.map(({ lost }) => lost)).toEqual([0, 0, 0, 0, 0])
+    expect(reports.flatMap(({ notices }) => notices.filter(text => text.includes('another tab')))).toEqual([])
     expect((await handsIn(served.url, again)).map(one => one.replace(/^\S+ /, ''))).toEqual([
       'A ',
       'B ',

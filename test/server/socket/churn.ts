@@ -3,7 +3,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import { readRecording, replay } from '#shared/recording/replay.ts'
 import { done, joinAt, openAt } from '../harness/classroom.ts'
 import { Laptops, LEAVINGS } from '../harness/laptops.ts'
-import type { Told } from '../harness/laptops.ts'
+import type { StudentReport } from '../harness/laptops.ts'
 import type { Programs } from '../harness/program.ts'
 
 /** Runs a class in which students continually disconnect and return while the others play. */
@@ -83,7 +83,7 @@ export async function churn(
         if (before === undefined || now > before.nowMs) moved.set(cluster, { nowMs: now, atMs })
       }
     })
-    const seats = (told: readonly Told[]): string[] => told.map(({ name, node }) => `${name} ${node}`)
+    const seats = (reports: readonly StudentReport[]): string[] => reports.map(({ name, node }) => `${name} ${node}`)
     const before = seats(await laptops.seated())
 
     const away = new Map<number, number>()
@@ -98,28 +98,28 @@ export async function churn(
       laptops.leave(who, LEAVINGS[turn++ % LEAVINGS.length] ?? 'close', awayMs)
       instructor.forget()
     }
-    let told = await laptops.tell()
+    let reports = await laptops.fetchReports()
     for (
       const endMs = performance.now() + AWAY_MS_MAX + RETURN_MS_MAX;
-      told.some(({ backMs, left }) => backMs.length < left) && performance.now() < endMs;
-      told = await laptops.tell()
+      reports.some(({ backMs, left }) => backMs.length < left) && performance.now() < endMs;
+      reports = await laptops.fetchReports()
     )
       await wait(200)
     // Pause first, so that clicking stops and every click gets its reply.
     await done(instructor.command({ kind: 'pause' }))
     await wait(1_000)
-    told = await laptops.tell()
+    reports = await laptops.fetchReports()
 
     const result: Churned = {
-      left: told.reduce((sum, { left }) => sum + left, 0),
+      left: reports.reduce((sum, { left }) => sum + left, 0),
       acknowledged: 0,
-      backMs: told.flatMap(({ backMs }) => backMs),
+      backMs: reports.flatMap(({ backMs }) => backMs),
       stoodMs,
-      disturbed: told.filter(({ lost }) => lost > 0).map(({ name, lost }) => `${name} ${lost}`),
-      moved: seats(told).filter((seat, at) => seat !== before[at]),
+      disturbed: reports.filter(({ lost }) => lost > 0).map(({ name, lost }) => `${name} ${lost}`),
+      moved: seats(reports).filter((seat, at) => seat !== before[at]),
       lost: [],
       twice: [],
-      broken: told.filter(({ backMs, left }) => backMs.length < left).map(({ name }) => `${name} did not come back`),
+      broken: reports.filter(({ backMs, left }) => backMs.length < left).map(({ name }) => `${name} did not come back`),
     }
     await done(instructor.command({ kind: 'end' }))
     const found = new Map<number, number>()
@@ -136,7 +136,7 @@ export async function churn(
         if (input.kind === 'act')
           found.set(Number(input.action['timeoutMs']), (found.get(Number(input.action['timeoutMs'])) ?? 0) + 1)
     }
-    const acknowledged = told.flatMap(one => one.acknowledged)
+    const acknowledged = reports.flatMap(one => one.acknowledged)
     result.acknowledged = acknowledged.length
     result.lost = acknowledged.filter(one => !found.has(one))
     result.twice = [...found].flatMap(([one, times]) => (times > 1 ? [one] : []))

@@ -127,14 +127,14 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     await lost.query(
       `BEGIN; SELECT 1 FROM classes WHERE class_id = 'C' FOR UPDATE; INSERT INTO records VALUES ('C', 1, 1, 0, 'host', 1, 'null')`,
     )
-    let told = false
+    let isSettled = false
     const asked = store.lastSeq('C').finally(() => {
-      told = true
+      isSettled = true
     })
     await new Promise(wake => {
       setTimeout(wake, 300)
     })
-    expect(told).toBe(false)
+    expect(isSettled).toBe(false)
     await lost.query('COMMIT')
     expect(await asked).toBe(1)
     await lost.end()

@@ -20,9 +20,9 @@ export function pagesAsk(url: () => string): void {
 
 /** Returns the value of a successful result, and throws otherwise. */
 export async function sure<T>(asking: Promise<Asked<T>>): Promise<T> {
-  const told = await asking
-  if (!told.ok) throw new Error(`refused: ${told.reason}`)
-  return told.value
+  const result = await asking
+  if (!result.ok) throw new Error(`refused: ${result.reason}`)
+  return result.value
 }
 
 export interface Writer extends Access {

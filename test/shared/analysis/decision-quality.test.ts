@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { qualityOf, qualityShare, toldAt } from '#shared/analysis/decisions/decision-quality.ts'
+import { qualityOf, qualityShare, qualitySummaryAt } from '#shared/analysis/decisions/decision-quality.ts'
 import type { SeatQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Decision } from '#shared/analysis/decisions/judge-decision.ts'
 import { DECIDE_MS } from '#shared/analysis/decisions/offers.ts'
@@ -157,10 +157,10 @@ describe('decision quality edge cases', () => {
 
   test('summarises the total counts and the first twelve mistakes', () => {
     const all = first({ who: 'idle', minutes: 20, chaos: true }, scenarios['quorum-store'])
-    const told = toldAt({ take: () => undefined, result: () => [all] }, all.seat)
+    const summary = qualitySummaryAt({ take: () => undefined, result: () => [all] }, all.seat)
     expect(all.offered - all.agreed).toBeGreaterThan(12)
-    expect(toldAt({ take: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
-    expect(told).toEqual({
+    expect(qualitySummaryAt({ take: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
+    expect(summary).toEqual({
       offered: all.offered,
       agreed: all.agreed,
       missed: all.decisions.filter(({ agreed }) => !agreed).slice(0, 12),

@@ -7,7 +7,7 @@ import type { Json } from '#shared/sim/model/json.ts'
  * with the anomaly detectors, and uses only real-time order. It supports single-object histories without keys or times,
  * whose strings are too short to be abbreviated.
  */
-interface Told {
+interface SentenceContext {
   operations: readonly Operation[]
   init: Json
   witness: Witness
@@ -31,7 +31,7 @@ const riseOf = ({ f, arg }: Operation): number =>
   f === 'read' ? 0 : f === 'increment' ? Number(arg ?? 1) : -Number(arg ?? 1)
 
 /** Returns the completed operations that match a clause such as `client 3 read 4`. */
-function meant({ operations }: Told, clause: string): readonly Operation[] {
+function meant({ operations }: SentenceContext, clause: string): readonly Operation[] {
   const describe = (one: Operation): string => {
     switch (one.f) {
       case 'read':
@@ -61,7 +61,7 @@ function meant({ operations }: Told, clause: string): readonly Operation[] {
 }
 
 /** Returns the completed operations that match a phrase such as `client 3's write of 4`. */
-const named = ({ operations }: Told, phrase: string): readonly Operation[] =>
+const named = ({ operations }: SentenceContext, phrase: string): readonly Operation[] =>
   operations.filter(
     one =>
       one.status === 'ok' &&
@@ -69,12 +69,12 @@ const named = ({ operations }: Told, phrase: string): readonly Operation[] =>
         `client ${one.client}'s ${one.f === 'cas' ? `compare-and-set to ${text(pairOf(one)[1])}` : `${one.f} of ${text(one.arg)}`}`.toLowerCase(),
   )
 
-const writersOf = ({ operations }: Told, value: string): readonly Operation[] =>
+const writersOf = ({ operations }: SentenceContext, value: string): readonly Operation[] =>
   operations.filter(one => leftBy(one) === value)
 
 /** Returns whether the register can hold `value` at `until`, if it held one of `start` when `first` took effect. */
 function canHold(
-  { operations }: Told,
+  { operations }: SentenceContext,
   value: string,
   start: readonly string[],
   first: Operation,
@@ -99,8 +99,8 @@ function canHold(
 }
 
 /** Returns the writer of `value` that ends last, among those called before `until` returned. */
-const lastWriter = (told: Told, value: string, until: Operation): Operation | undefined =>
-  writersOf(told, value)
+const lastWriter = (context: SentenceContext, value: string, until: Operation): Operation | undefined =>
+  writersOf(context, value)
     .filter(one => one !== until && one.call < until.ret!)
     .toSorted((a, b) => endOf(a) - endOf(b))
     .at(-1)
@@ -117,7 +117,7 @@ function canMake(wanted: string, operations: readonly Operation[], start: Json):
 }
 
 /** Returns whether a put between `first` and `get` can explain the result of `get`. */
-const putExplains = ({ operations }: Told, first: Operation, get: Operation): boolean =>
+const putExplains = ({ operations }: SentenceContext, first: Operation, get: Operation): boolean =>
   operations.some(
     put =>
       put.f === 'put' &&
@@ -128,7 +128,7 @@ const putExplains = ({ operations }: Told, first: Operation, get: Operation): bo
 
 /** Returns the bounds of a counter at `read`, if it held `start` when `first` took effect. */
 function reach(
-  { operations }: Told,
+  { operations }: SentenceContext,
   start: number,
   first: Operation | null,
   read: Operation,
@@ -146,7 +146,7 @@ function reach(
 }
 
 /** Returns the history's `f` operations that appear as completed in the witness. */
-const shown = ({ operations, witness }: Told, f: string): readonly Operation[] =>
+const shown = ({ operations, witness }: SentenceContext, f: string): readonly Operation[] =>
   operations.filter(one => one.f === f && witness.operations.some(({ id, status }) => id === one.id && status === 'ok'))
 
 type MatchGroups = readonly string[]
@@ -174,9 +174,9 @@ function turns(
   return go(0, null, null)
 }
 
-function leftOver(told: Told, one: Operation, groups: MatchGroups): boolean {
-  const { operations } = told
-  const items = shown(told, 'enqueue')
+function leftOver(context: SentenceContext, one: Operation, groups: MatchGroups): boolean {
+  const { operations } = context
+  const items = shown(context, 'enqueue')
   const [, , , value, max] = groups
   const takers = operations.filter(
     other =>
@@ -194,62 +194,69 @@ function leftOver(told: Told, one: Operation, groups: MatchGroups): boolean {
 }
 
 /** Returns the reads that match a clause such as `client 3 read the set with 4 and without 5`. */
-const setReads = ({ operations }: Told, clause: string): readonly Operation[] =>
+const setReads = ({ operations }: SentenceContext, clause: string): readonly Operation[] =>
   operations.filter(
     ({ client, result }) =>
       Array.isArray(result) &&
       clause.includes(` ${client} read`) &&
       [...clause.matchAll(/with(out)? (\d+)/g)].every(([, out, v]) => result.includes(Number(v)) !== Boolean(out)),
   )
-const addsOf = ({ operations }: Told, v: string): readonly Operation[] =>
+const addsOf = ({ operations }: SentenceContext, v: string): readonly Operation[] =>
   operations.filter(({ arg }) => text(arg) === v)
 
 const SET = '(client \\d+ read the set [^,]*)'
 const V = '(null|-?\\d+|"[^"]*"|\\[[^\\]]*\\])'
 const T = '(once|twice|\\d+ times)'
-const readings: readonly (readonly [pattern: string, holds: (told: Told, groups: MatchGroups) => boolean])[] = [
+const readings: readonly (readonly [
+  pattern: string,
+  holds: (context: SentenceContext, groups: MatchGroups) => boolean,
+])[] = [
   [
     `(.*), but nobody had written ${V}`,
-    (told, [, a, v]) =>
-      meant(told, a!).some(
-        read => text(told.init) !== v && writersOf(told, v!).every(one => one === read || one.call > read.ret!),
+    (context, [, a, v]) =>
+      meant(context, a!).some(
+        read => text(context.init) !== v && writersOf(context, v!).every(one => one === read || one.call > read.ret!),
       ),
   ],
   [
     `(.*) before anybody began to write ${V}: the first to do so was client (\\d+)`,
-    (told, [, a, v, client]) =>
-      meant(told, a!).some(
+    (context, [, a, v, client]) =>
+      meant(context, a!).some(
         read =>
-          text(told.init) !== v &&
-          writersOf(told, v!).every(one => one === read || one.call > read.ret!) &&
-          String(writersOf(told, v!).toSorted((x, y) => x.call - y.call)[0]?.client) === client,
+          text(context.init) !== v &&
+          writersOf(context, v!).every(one => one === read || one.call > read.ret!) &&
+          String(writersOf(context, v!).toSorted((x, y) => x.call - y.call)[0]?.client) === client,
       ),
   ],
   [
     `(.*), but (client.*) was over by then, and nobody can have written ${V} after it`,
-    (told, [, b, a, v]) =>
-      inTurn(named(told, a!), meant(told, b!), (write, read) => !canHold(told, v!, [heldAfter(write)], write, read)),
+    (context, [, b, a, v]) =>
+      inTurn(
+        named(context, a!),
+        meant(context, b!),
+        (write, read) => !canHold(context, v!, [heldAfter(write)], write, read),
+      ),
   ],
   [
     `(.*), but (client.*) was over by then, and ${V} had last been written before it, by client (\\d+)`,
-    (told, [, b, a, v, client]) =>
-      inTurn(named(told, a!), meant(told, b!), (write, read) =>
-        lastBy(client, lastWriter(told, v!, read), last => endOf(last) < write.call),
+    (context, [, b, a, v, client]) =>
+      inTurn(named(context, a!), meant(context, b!), (write, read) =>
+        lastBy(client, lastWriter(context, v!, read), last => endOf(last) < write.call),
       ),
   ],
   [
     `(.*), so it did not hold ${V}; and after that (.*), but nobody can have written ${V} between`,
-    (told, [, a, v, b]) =>
+    (context, [, a, v, b]) =>
       inTurn(
-        meant(told, a!),
-        meant(told, b!),
+        meant(context, a!),
+        meant(context, b!),
         (refused, met) =>
           !canHold(
-            told,
+            context,
             v!,
             [
-              text(told.init),
-              ...told.operations.flatMap(one => (one.call < refused.ret! ? (leftBy(one) ?? []) : [])),
+              text(context.init),
+              ...context.operations.flatMap(one => (one.call < refused.ret! ? (leftBy(one) ?? []) : [])),
             ].filter(state => state !== v),
             refused,
             met,
@@ -258,92 +265,96 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, groups:
   ],
   [
     `(.*), and after that (.*), but nobody can have written ${V} between`,
-    (told, [, a, b, v]) =>
-      inTurn(meant(told, a!), meant(told, b!), (first, last) => !canHold(told, v!, [heldAfter(first)], first, last)),
+    (context, [, a, b, v]) =>
+      inTurn(
+        meant(context, a!),
+        meant(context, b!),
+        (first, last) => !canHold(context, v!, [heldAfter(first)], first, last),
+      ),
   ],
   [
     `(.*), and after that (.*), but ${V} had last been written before client \\d+ asked, by client (\\d+)`,
-    (told, [, a, b, v, client]) =>
-      inTurn(meant(told, a!), meant(told, b!), (first, read) =>
-        lastBy(client, lastWriter(told, v!, read), last => endOf(last) < first.call),
+    (context, [, a, b, v, client]) =>
+      inTurn(meant(context, a!), meant(context, b!), (first, read) =>
+        lastBy(client, lastWriter(context, v!, read), last => endOf(last) < first.call),
       ),
   ],
   [
     `(.*), and after that (.*), but ${V} had last been written before anybody began to write ${V}, by client (\\d+)`,
-    (told, [, a, b, v, newer, client]) =>
-      inTurn(meant(told, a!), meant(told, b!), (first, read) =>
+    (context, [, a, b, v, newer, client]) =>
+      inTurn(meant(context, a!), meant(context, b!), (first, read) =>
         lastBy(
           client,
-          lastWriter(told, v!, read),
+          lastWriter(context, v!, read),
           last =>
             foundBy(first) === newer &&
-            text(told.init) !== newer &&
-            writersOf(told, newer!).every(({ call }) => endOf(last) < call),
+            text(context.init) !== newer &&
+            writersOf(context, newer!).every(({ call }) => endOf(last) < call),
         ),
       ),
   ],
   [
     `(.*), but nobody can have written ${V} in that time`,
-    (told, [, a, v]) =>
+    (context, [, a, v]) =>
       turns(
-        a!.split(', then ').map(clause => meant(told, clause)),
-        (first, last) => writersOf(told, v!).every(one => one.call > last.ret! || endOf(one) < first.call),
+        a!.split(', then ').map(clause => meant(context, clause)),
+        (first, last) => writersOf(context, v!).every(one => one.call > last.ret! || endOf(one) < first.call),
       ),
   ],
   [
     `(.*), but ${V} can have been written only ${T} (by then|in that time)`,
-    (told, [, a, v, many, when]) =>
+    (context, [, a, v, many, when]) =>
       turns(
-        a!.split(', then ').map(clause => meant(told, clause)),
+        a!.split(', then ').map(clause => meant(context, clause)),
         (first, last) =>
-          writersOf(told, v!).filter(one => one.call < last.ret! && (when === 'by then' || endOf(one) > first.call))
+          writersOf(context, v!).filter(one => one.call < last.ret! && (when === 'by then' || endOf(one) > first.call))
             .length <= times(many!),
       ),
   ],
   [
     `(.*) and (client .*), but whichever came first, nobody can then have written what the other found`,
-    (told, [, a, b]) =>
+    (context, [, a, b]) =>
       pairs(
-        meant(told, a!),
-        meant(told, b!),
+        meant(context, a!),
+        meant(context, b!),
         (one, other) =>
-          (other.ret! < one.call || !canHold(told, foundBy(other), [heldAfter(one)], one, other)) &&
-          (one.ret! < other.call || !canHold(told, foundBy(one), [heldAfter(other)], other, one)),
+          (other.ret! < one.call || !canHold(context, foundBy(other), [heldAfter(one)], one, other)) &&
+          (one.ret! < other.call || !canHold(context, foundBy(one), [heldAfter(other)], other, one)),
       ),
   ],
   [
     `(\\d+) compare-and-sets from ${V} were done, by .*, but (?:nobody can have written ${V}|${V} was written only ${T}) (between|by then)`,
-    (told, [, many, v, , , written, when]) => {
-      const taking = shown(told, 'cas').filter(one => one.result === true && foundBy(one) === v)
+    (context, [, many, v, , , written, when]) => {
+      const taking = shown(context, 'cas').filter(one => one.result === true && foundBy(one) === v)
       const end = Math.max(...taking.map(endOf))
-      const came = writersOf(told, v!).filter(
+      const came = writersOf(context, v!).filter(
         one => one.call < end && (when === 'by then' || !taking.every(({ call }) => endOf(one) < call)),
       ).length
       return (
         taking.length === Number(many) &&
         came <= (written === undefined ? 0 : times(written)) &&
-        (when === 'between' || text(told.init) !== v)
+        (when === 'between' || text(context.init) !== v)
       )
     },
   ],
   [
     `(.*), though it held ${V}, the value at the start, all the time`,
-    (told, [, a, v]) =>
-      meant(told, a!).some(
+    (context, [, a, v]) =>
+      meant(context, a!).some(
         refused =>
-          text(told.init) === v &&
-          told.operations.every(one => leftBy(one) === null || leftBy(one) === v || one.call > refused.ret!),
+          text(context.init) === v &&
+          context.operations.every(one => leftBy(one) === null || leftBy(one) === v || one.call > refused.ret!),
       ),
   ],
   [
     `(.*), and after that (.*), though it held ${V} all the time: nobody can have changed it between`,
-    (told, [, a, b, v]) =>
+    (context, [, a, b, v]) =>
       inTurn(
-        meant(told, a!),
-        meant(told, b!),
+        meant(context, a!),
+        meant(context, b!),
         (first, refused) =>
           heldAfter(first) === v &&
-          told.operations.every(
+          context.operations.every(
             one =>
               one === first ||
               leftBy(one) === null ||
@@ -355,70 +366,70 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, groups:
   ],
   [
     '(.*), but what had been put and appended by then cannot make that text',
-    (told, [, a]) =>
-      meant(told, a!).some(
+    (context, [, a]) =>
+      meant(context, a!).some(
         get =>
           !canMake(
             String(get.result),
-            told.operations.filter(({ call }) => call < get.ret!),
-            told.init,
+            context.operations.filter(({ call }) => call < get.ret!),
+            context.init,
           ),
       ),
   ],
   [
     `(.*) before client (\\d+) began to (put|append) ${V}, without which there is no such text`,
-    (told, [, a, client, f, v]) =>
-      meant(told, a!).some(get => {
-        const later = told.operations.filter(one => one.f === f && text(one.arg) === v && one.call > get.ret!)
+    (context, [, a, client, f, v]) =>
+      meant(context, a!).some(get => {
+        const later = context.operations.filter(one => one.f === f && text(one.arg) === v && one.call > get.ret!)
         return (
           later.some(one => String(one.client) === client) &&
           !canMake(
             String(get.result),
-            told.operations.filter(one => !later.includes(one)),
-            told.init,
+            context.operations.filter(one => !later.includes(one)),
+            context.init,
           )
         )
       }),
   ],
   [
     `(.*) was over before client (\\d+) asked for the text, but the answer ${V} lacks it, and no put between explains that`,
-    (told, [, a, client, v]) =>
+    (context, [, a, client, v]) =>
       inTurn(
-        named(told, a!),
-        meant(told, `client ${client} got ${v}`),
-        (append, get) => !String(get.result).includes(String(append.arg)) && !putExplains(told, append, get),
+        named(context, a!),
+        meant(context, `client ${client} got ${v}`),
+        (append, get) => !String(get.result).includes(String(append.arg)) && !putExplains(context, append, get),
       ),
   ],
   [
     '(.*), and after that (.*), which does not begin with the earlier text, and no put between explains that',
-    (told, [, a, b]) =>
+    (context, [, a, b]) =>
       inTurn(
-        meant(told, a!),
-        meant(told, b!),
-        (first, get) => !String(get.result).startsWith(String(first.result)) && !putExplains(told, first, get),
+        meant(context, a!),
+        meant(context, b!),
+        (first, get) => !String(get.result).startsWith(String(first.result)) && !putExplains(context, first, get),
       ),
   ],
   [
     '(.*) and (client .*): neither is the beginning of the other, and no put between explains that',
-    (told, [, a, b]) =>
+    (context, [, a, b]) =>
       pairs(
-        meant(told, a!),
-        meant(told, b!),
-        (one, other) => !putExplains(told, one, other) && !putExplains(told, other, one),
+        meant(context, a!),
+        meant(context, b!),
+        (one, other) => !putExplains(context, one, other) && !putExplains(context, other, one),
       ),
   ],
   [
     '(.*) and (client .*), which goes on from there, but nobody can have appended the rest between, and no put between explains it',
-    (told, [, a, b]) =>
+    (context, [, a, b]) =>
       pairs(
-        meant(told, a!),
-        meant(told, b!),
+        meant(context, a!),
+        meant(context, b!),
         (one, get) =>
-          !putExplains(told, one, get) &&
-          !putExplains(told, get, one) &&
+          !putExplains(context, one, get) &&
+          !putExplains(context, get, one) &&
           !canMake(
             String(get.result),
-            told.operations.filter(
+            context.operations.filter(
               append => append.f === 'append' && append.call < get.ret! && endOf(append) > one.call,
             ),
             one.result!,
@@ -427,55 +438,56 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, groups:
   ],
   [
     '(.*), and after that client (\\d+) (?:acquir|releas)ed it (?:too|again), but nobody can have (releas|acquir)ed it between',
-    (told, [, a, client, other]) =>
+    (context, [, a, client, other]) =>
       inTurn(
-        meant(told, a!),
-        told.operations.filter(one => String(one.client) === client && one.status === 'ok' && one.f !== `${other}e`),
+        meant(context, a!),
+        context.operations.filter(one => String(one.client) === client && one.status === 'ok' && one.f !== `${other}e`),
         (first, last) =>
-          told.operations.every(one => one.f !== `${other}e` || one.call > last.ret! || endOf(one) < first.call),
+          context.operations.every(one => one.f !== `${other}e` || one.call > last.ret! || endOf(one) < first.call),
       ),
   ],
   [
     '.* (?:both|twice) (?:acquir|releas)ed the lock, but nobody can have (releas|acquir)ed it between',
-    (told, [, other]) => {
-      const both = shown(told, other === 'releas' ? 'acquire' : 'release')
+    (context, [, other]) => {
+      const both = shown(context, other === 'releas' ? 'acquire' : 'release')
       const begin = Math.min(...both.map(({ call }) => call))
       const end = Math.max(...both.map(endOf))
       return (
-        both.length === 2 && told.operations.every(one => one.f !== `${other}e` || one.call > end || endOf(one) < begin)
+        both.length === 2 &&
+        context.operations.every(one => one.f !== `${other}e` || one.call > end || endOf(one) < begin)
       )
     },
   ],
   [
     '(.*), but it was (locked|free) at the start and nobody had (releas|acquir)ed it yet',
-    (told, [, a, state, other]) =>
-      meant(told, a!).some(
+    (context, [, a, state, other]) =>
+      meant(context, a!).some(
         one =>
-          told.init === (state === 'locked') &&
-          told.operations.every(({ f, call }) => f !== `${other}e` || call > one.ret!),
+          context.init === (state === 'locked') &&
+          context.operations.every(({ f, call }) => f !== `${other}e` || call > one.ret!),
       ),
   ],
   [
     `The lock was (?:(locked|free) at the start and )?(acquir|releas)ed ${T}, by .*, but (?:nobody can have (?:acquir|releas)ed it|can have been (?:acquir|releas)ed only ${T}) (by then|between)`,
-    (told, [, state, f, many, max, when]) => {
-      const done = shown(told, `${f}e`)
+    (context, [, state, f, many, max, when]) => {
+      const done = shown(context, `${f}e`)
       const begin = Math.min(...done.map(({ call }) => call))
       const end = Math.max(...done.map(endOf))
-      const back = told.operations.filter(
+      const back = context.operations.filter(
         one => one.f !== `${f}e` && one.call < end && (when === 'by then' || endOf(one) > begin),
       ).length
       return (
         done.length === times(many!) &&
         back <= (max === undefined ? 0 : times(max)) &&
-        (state === undefined || told.init === (state === 'locked'))
+        (state === undefined || context.init === (state === 'locked'))
       )
     },
   ],
   [
     '(client \\d+ read -?\\d+), but .*, it can have been no (less|more) than (-?\\d+)',
-    (told, [, a, side, bound]) =>
-      meant(told, a!).some(read => {
-        const [min, max] = reach(told, Number(told.init), null, read)
+    (context, [, a, side, bound]) =>
+      meant(context, a!).some(read => {
+        const [min, max] = reach(context, Number(context.init), null, read)
         return side === 'less'
           ? min >= Number(bound) && Number(read.result) < Number(bound)
           : max <= Number(bound) && Number(read.result) > Number(bound)
@@ -483,24 +495,24 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, groups:
   ],
   [
     '(client \\d+ read -?\\d+), and after that (client \\d+ read -?\\d+), but .*, it can have been no (less|more) than (-?\\d+)',
-    (told, [, a, b, side, bound]) =>
-      inTurn(meant(told, a!), meant(told, b!), (first, read) => {
-        const [min, max] = reach(told, Number(first.result), first, read)
+    (context, [, a, b, side, bound]) =>
+      inTurn(meant(context, a!), meant(context, b!), (first, read) => {
+        const [min, max] = reach(context, Number(first.result), first, read)
         return side === 'less' ? min >= Number(bound) : max <= Number(bound)
       }),
   ],
   [
     `(.*), but nobody had enqueued ${V}`,
-    (told, [, a, v]) =>
-      meant(told, a!).some(taken =>
-        told.operations.every(({ f, arg, call }) => f !== 'enqueue' || text(arg) !== v || call > taken.ret!),
+    (context, [, a, v]) =>
+      meant(context, a!).some(taken =>
+        context.operations.every(({ f, arg, call }) => f !== 'enqueue' || text(arg) !== v || call > taken.ret!),
       ),
   ],
   [
     '(.*) before anybody began to enqueue it: the first to do so was client (\\d+)',
-    (told, [, a, client]) =>
-      meant(told, a!).some(taken => {
-        const all = told.operations
+    (context, [, a, client]) =>
+      meant(context, a!).some(taken => {
+        const all = context.operations
           .filter(({ f, arg }) => f === 'enqueue' && text(arg) === text(taken.result))
           .toSorted((x, y) => x.call - y.call)
         return all.every(({ call }) => call > taken.ret!) && String(all[0]?.client) === client
@@ -508,40 +520,40 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, groups:
   ],
   [
     `${V} was dequeued ${T}, by .*, but was in the queue only ${T} by then`,
-    (told, [, v, many, max]) => {
-      const taking = shown(told, 'dequeue').filter(({ result }) => text(result) === v)
+    (context, [, v, many, max]) => {
+      const taking = shown(context, 'dequeue').filter(({ result }) => text(result) === v)
       const end = Math.max(...taking.map(endOf))
-      const waited = (told.init as readonly Json[]).filter(value => text(value) === v).length
+      const waited = (context.init as readonly Json[]).filter(value => text(value) === v).length
       return (
         taking.length === times(many!) &&
         waited +
-          told.operations.filter(({ f, arg, call }) => f === 'enqueue' && text(arg) === v && call < end).length <=
+          context.operations.filter(({ f, arg, call }) => f === 'enqueue' && text(arg) === v && call < end).length <=
           times(max!)
       )
     },
   ],
   [
     `(.*), but (client.*|\\d+ enqueues, .*) (?:was|were) over (?:by then|before anybody began to enqueue ${V}), and (?:nobody had taken .* out|at most (one|\\d+) of them can have been taken out)`,
-    (told, groups) => meant(told, groups[1]!).some(one => leftOver(told, one, groups)),
+    (context, groups) => meant(context, groups[1]!).some(one => leftOver(context, one, groups)),
   ],
   [
     '(.*), and after that (.*), but (?:client )?(\\d+) (?:still held it|held it no more)',
-    (told, [, a, b, owner]) =>
+    (context, [, a, b, owner]) =>
       inTurn(
-        meant(told, a!),
-        meant(told, b!),
+        meant(context, a!),
+        meant(context, b!),
         (first, last) =>
           text(first.arg) === owner &&
-          told.operations.every(
+          context.operations.every(
             one => one.f === first.f || one.arg !== first.arg || one.call > last.ret! || endOf(one) < first.call,
           ),
       ),
   ],
   [
     '(.*), but (?:client )?(\\d+) did not hold it',
-    (told, [, a, owner]) =>
-      meant(told, a!).some(release => {
-        const own = told.operations.filter(({ arg }) => text(arg) === owner)
+    (context, [, a, owner]) =>
+      meant(context, a!).some(release => {
+        const own = context.operations.filter(({ arg }) => text(arg) === owner)
         return (
           own.filter(({ f, call }) => f === 'acquire' && call < release.ret!).length <=
           own.filter(one => one.f === 'release' && endOf(one) < release.call).length
@@ -550,23 +562,26 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, groups:
   ],
   [
     `${SET}, but nobody had added ${V}`,
-    (told, [, a, v]) => setReads(told, a!).length > 0 && addsOf(told, v!).length === 0,
+    (context, [, a, v]) => setReads(context, a!).length > 0 && addsOf(context, v!).length === 0,
   ],
   [
     `(client \\d+ read the set with ${V}) before anybody began to add it: the first to do so was client (\\d+)`,
-    (told, [, a, v, client]) =>
-      inTurn(setReads(told, a!), addsOf(told, v!).slice(0, 1), (_, add) => String(add.client) === client),
+    (context, [, a, v, client]) =>
+      inTurn(setReads(context, a!), addsOf(context, v!).slice(0, 1), (_, add) => String(add.client) === client),
   ],
-  [`${SET}, but (.*) was over by then`, (told, [, b, a]) => inTurn(named(told, a!), setReads(told, b!), () => true)],
+  [
+    `${SET}, but (.*) was over by then`,
+    (context, [, b, a]) => inTurn(named(context, a!), setReads(context, b!), () => true),
+  ],
   [
     `${SET}, and (after that )?${SET}, but the set only grows`,
-    (told, [, a, after, b]) =>
-      (after === undefined ? pairs : inTurn)(setReads(told, a!), setReads(told, b!), () => true),
+    (context, [, a, after, b]) =>
+      (after === undefined ? pairs : inTurn)(setReads(context, a!), setReads(context, b!), () => true),
   ],
   [
     `${SET}, but (.*) was over before anybody began to add ${V}`,
-    (told, [, b, a, v]) =>
-      setReads(told, b!).length > 0 && inTurn(named(told, a!), addsOf(told, v!).slice(0, 1), () => true),
+    (context, [, b, a, v]) =>
+      setReads(context, b!).length > 0 && inTurn(named(context, a!), addsOf(context, v!).slice(0, 1), () => true),
   ],
 ]
 
@@ -575,10 +590,10 @@ const readings: readonly (readonly [pattern: string, holds: (told: Told, groups:
  * operations.
  */
 export function isTrue(witness: Witness, init: Json, operations: readonly Operation[]): boolean | null {
-  const told: Told = { operations: operations.filter(({ status }) => status !== 'fail'), init, witness }
+  const context: SentenceContext = { operations: operations.filter(({ status }) => status !== 'fail'), init, witness }
   const readable = readings.flatMap(([pattern, holds]) => {
     const groups = new RegExp(`^${pattern}\\.$`, 'i').exec(witness.sentence)
     return groups === null ? [] : [{ groups, holds }]
   })
-  return readable.length === 0 ? null : readable.some(({ groups, holds }) => holds(told, groups))
+  return readable.length === 0 ? null : readable.some(({ groups, holds }) => holds(context, groups))
 }

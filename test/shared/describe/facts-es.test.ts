@@ -15,8 +15,8 @@ import { CAUGHT_HOW } from '#shared/sim/model/inputs.ts'
 
 /** Returns the mission without its own descriptions, so that only the generic text is used. */
 function general(mission: Mission): Mission {
-  const { tellFact: _own, tellOperation: _too, ...rest } = mission
-  return { ...rest, tellReply: () => 'x 7' }
+  const { describeFact: _own, describeOperation: _too, ...rest } = mission
+  return { ...rest, describeReply: () => 'x 7' }
 }
 const english = general(scenarios['election']!)
 const spanish = general(inSpanish['election']!)
@@ -131,9 +131,9 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const text = JSON.stringify(recording)
   const replayed = replay(recording)
   const kept = JSON.stringify(replayed.facts)
-  const told = replayed.facts.map(fact => enEspanol(fact, own))
+  const sentences = replayed.facts.map(fact => enEspanol(fact, own))
   const badges = cursorOf(replayed, own).at(30_000).badges
-  expect(told.filter(one => one.includes('No te presentas') || one.includes('El puente no está'))).toHaveLength(2)
+  expect(sentences.filter(one => one.includes('No te presentas') || one.includes('El puente no está'))).toHaveLength(2)
   expect(JSON.stringify(badges)).not.toBe(JSON.stringify(cursorOf(replayed).at(30_000).badges))
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, kept])
   expect(kept).toContain('{"code":"not-standing"}')

@@ -58,18 +58,18 @@ describe.each(Object.keys(scenarios))('mission %s', id => {
     )
   })
 
-  const told = [...kinds.values()].flat().map(fact => ({ fact, sentence: describeFact(fact, mission) }))
+  const described = [...kinds.values()].flat().map(fact => ({ fact, sentence: describeFact(fact, mission) }))
 
   test('describes every fact as a capitalised sentence with a full stop and no raw data', () => {
     expect(
-      told.filter(
+      described.filter(
         ({ sentence }) => !/^"?[A-Z].*\.$/.test(sentence) || /undefined|null|\[object|[{}]|NaN/.test(sentence),
       ),
     ).toEqual([])
   })
 
   test('names the node at which the fact happened', () => {
-    const ofNodes = told.filter(({ fact }) => fact.node !== null && fact.kind !== 'breached')
+    const ofNodes = described.filter(({ fact }) => fact.node !== null && fact.kind !== 'breached')
     expect(ofNodes.length).toBeGreaterThan(100)
     expect(ofNodes.filter(({ fact, sentence }) => !new RegExp(`\\b${fact.node}\\b`).test(sentence))).toEqual([])
   })

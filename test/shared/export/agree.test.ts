@@ -86,13 +86,13 @@ function kept(keeping: Keeping, values: number | null): Mission {
   const low = (value: number): number => (values === null ? value : value % values)
   const operation: Mission['workload']['operation'] = (client, n, rng) => {
     const wish = shop.workload.operation(client, n, rng, null, {}, {}, rng) as unknown as Wish
-    const told: Wish =
+    const reduced: Wish =
       wish.kind === 'put'
         ? { ...wish, value: low(wish.value) }
         : wish.kind === 'swap'
           ? { ...wish, from: low(wish.from), to: low(wish.to) }
           : wish
-    return told as unknown as Shape['operation']
+    return reduced as unknown as Shape['operation']
   }
   return {
     ...shop,
@@ -217,12 +217,12 @@ describe('verdicts on a round agree', () => {
       nil: 'unknown',
     })
     expect(read.ok && whole(read.history)).toBe('violated')
-    const told: string[] = []
+    const reduced: string[] = []
     const invariant = linearizable(spec)
     const judge: Judge = {
       nowMs: 0,
       reportViolation: key => {
-        told.push(key)
+        reduced.push(key)
       },
       checkAt: () => {},
     }
@@ -234,7 +234,7 @@ describe('verdicts on a round agree', () => {
           | ((state: unknown, fact: Fact, judge: Judge, cluster: ClusterInfo) => void)
           | undefined
       )?.(state, fact, judge, cluster)
-    expect(told).toEqual(['x 6'])
+    expect(reduced).toEqual(['x 6'])
   })
 
   test('after an export as JSON', async () => {

@@ -17,7 +17,7 @@ const { jepsen } = formats
 const seeds = Array.from({ length: 30 }, (_, at) => at + 1)
 const text = textOf(jepsen.write(wildRound(shop, 3, 60_000), all))
 const lines = text.trimEnd().split('\n')
-const told = lines.map(readEdn).map(one => one as Map<string, Edn>)
+const parsedOps = lines.map(readEdn).map(one => one as Map<string, Edn>)
 const typeOf = (op: Map<string, Edn>): string => (op.get(':type') as Keyword).name
 
 interface Back {
@@ -97,7 +97,7 @@ describe('Jepsen export satisfies jepsen.history and Knossos', () => {
   })
 
   test('with every type of completion and error', () => {
-    const clients = told.filter(op => typeof op.get(':process') === 'number')
+    const clients = parsedOps.filter(op => typeof op.get(':process') === 'number')
     expect(new Set(clients.map(typeOf))).toEqual(new Set(['invoke', 'ok', 'fail', 'info']))
     for (const error of [':timeout', ':unreached', ':unknown']) expect(text).toContain(`:error ${error}`)
     expect(text).toMatch(/:process :nemesis, :f :start-[a-z-]+, :value \{:/)
@@ -108,26 +108,26 @@ describe('Jepsen export satisfies jepsen.history and Knossos', () => {
     'the last line has no end': all => all,
     'is busy': all => all.map(line => line.replace(/:process \d+/, ':process 0')),
     'is dead': all => {
-      const at = told.findIndex(op => typeOf(op) === 'info' && typeof op.get(':process') === 'number')
-      const process = Number(told[at]?.get(':process'))
+      const at = parsedOps.findIndex(op => typeOf(op) === 'info' && typeof op.get(':process') === 'number')
+      const process = Number(parsedOps[at]?.get(':process'))
       return all.map(line => line.replace(new RegExp(`:process ${process + 4}\\b`), `:process ${process}`))
     },
     'begins before': all => all.map(line => line.replace(/:process 1\b/, ':process 10')),
     'completes what it has not begun': all =>
       all.toSpliced(
-        told.findIndex(op => typeOf(op) === 'invoke'),
+        parsedOps.findIndex(op => typeOf(op) === 'invoke'),
         1,
       ),
     ':time': all => all.map((line, at) => (at === 20 ? line.replace(/:time \d+/, ':time 5') : line)),
     'must be the nemesis': all => all.map(line => line.replace(':process 2,', ':process :two,')),
     'has not done': all =>
       all.toSpliced(
-        told.findIndex(op => op.get(':process') instanceof Keyword),
+        parsedOps.findIndex(op => op.get(':process') instanceof Keyword),
         1,
       ),
     'has no completion': all =>
       all.toSpliced(
-        told.findLastIndex(op => typeof op.get(':process') === 'number'),
+        parsedOps.findLastIndex(op => typeof op.get(':process') === 'number'),
         1,
       ),
     'fail with': all =>
@@ -169,7 +169,7 @@ describe('Jepsen export contents', () => {
         ? [(fact.reply as unknown as { done: boolean }).done]
         : [],
     )
-    const ends = told
+    const ends = parsedOps
       .filter(op => ednText(op.get(':f') ?? null) === ':cas' && !op.has(':error') && typeOf(op) !== 'invoke')
       .map(typeOf)
     // Operations that the shop refused also count as failed.
@@ -206,7 +206,7 @@ describe('Jepsen export contents', () => {
           `{:index ${index}, :type ${index % 2 === 0 ? ':invoke' : ':ok'}, :process 3, :f :write, :value [key :null], :time 0}`,
       ),
     )
-    const seen = told
+    const seen = parsedOps
       .filter(op => ednText(op.get(':f') ?? null) === ':read' && typeOf(op) === 'ok')
       .map(op => ednText((op.get(':value') as Edn[])[1] ?? null))
     expect(seen).toContain(':null')
@@ -400,7 +400,7 @@ describe('Jepsen export contents', () => {
         .map(line => readEdn(line) as Map<string, Edn>),
     ).map(op => shape(op, op.get(':value') ?? null))
     expect(ofX).toEqual(
-      clients(told)
+      clients(parsedOps)
         .filter(op => (op.get(':value') as Edn[])[0] === 'x')
         .map(op => shape(op, (op.get(':value') as Edn[])[1] ?? null)),
     )

@@ -67,13 +67,13 @@ describe.each(stages)('%s', (_name, stage) => {
   })
 
   test('the check fails for plans that are not halted', () => {
-    let told = 0
+    let checked = 0
     for (let seed = 1; seed <= LEFT; seed++) {
       const one = halted(stage, seed, true)
       if (one.acting === 0) continue
-      told++
+      checked++
       expect(() => ensureCalm(one, stage), `seed ${seed}`).toThrow(Deviation)
     }
-    expect(told).toBeGreaterThan(LEFT / 2)
+    expect(checked).toBeGreaterThan(LEFT / 2)
   })
 })

@@ -53,15 +53,15 @@ function search<E>(
   let brokenRounds = 0
   for (let seed = 1; seed <= seeds; seed++) {
     const events = compared.events(chanceOf(seed, id))
-    const told = laid(id, invariant, events, 4)
-    const reported = told.facts.flatMap(fact =>
+    const run = laid(id, invariant, events, 4)
+    const reported = run.facts.flatMap(fact =>
       fact.kind === 'breached' ? [fact.because[fact.because.length - 1] ?? -1] : [],
     )
     const first = reported.length === 0 ? null : Math.min(...reported)
     const expected = firstBroken(compared, events)
     if (first !== expected)
       return { wrong: `seed ${seed}: the claim breaks at ${first}, by definition at ${expected}`, brokenRounds }
-    const [complaint] = complaints(id, invariant, told)
+    const [complaint] = complaints(id, invariant, run)
     if (complaint !== undefined) return { wrong: `seed ${seed}: ${complaint}`, brokenRounds }
     if (first !== null) brokenRounds++
   }

@@ -8,11 +8,11 @@ import type { Invariant } from '#shared/sim/model/claim.ts'
 import { start } from '#shared/sim/simulation.ts'
 import { complaints, stepsApart } from './contract.ts'
 import type { Example } from './example.ts'
-import type { Told, Recorded, Step } from './stage.ts'
+import type { RunFacts, Recorded, Step } from './stage.ts'
 import { examples } from './examples/index.ts'
 import { script } from './stage.ts'
 
-const breaksOf = (id: string, { facts }: Told): number =>
+const breaksOf = (id: string, { facts }: RunFacts): number =>
   facts.filter(fact => fact.kind === 'breached' && fact.claim === id).length
 
 describe.each(examples)('$name', ({ id, invariant, breaking, nearly }) => {

@@ -3,7 +3,7 @@ import type { Invariant, ClusterInfo, Judge } from '#shared/sim/model/claim.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
-import type { Told } from './stage.ts'
+import type { RunFacts } from './stage.ts'
 
 /** A violation that an invariant reported. */
 export interface ReportedViolation {
@@ -98,7 +98,7 @@ function ofSentence(invariant: Invariant, violation: FactOf<'breached'>): string
  * Lists the errors in a violation's witness. On its own it must reproduce the same violation, and it must not do so
  * without any one of its facts.
  */
-function ofWitness(invariant: Invariant, { cluster, facts }: Told, violation: FactOf<'breached'>): string[] {
+function ofWitness(invariant: Invariant, { cluster, facts }: RunFacts, violation: FactOf<'breached'>): string[] {
   const numbers = violation.because
   const witness = numbers.flatMap(n => facts[n] ?? [])
   const sentence = invariant.sentence(violation.values)
@@ -117,13 +117,17 @@ function ofWitness(invariant: Invariant, { cluster, facts }: Told, violation: Fa
 }
 
 /** Lists the errors in a violation's sentence and witness. */
-export const violationErrors = (invariant: Invariant, told: Told, violation: FactOf<'breached'>): string[] =>
-  [...ofSentence(invariant, violation), ...ofWitness(invariant, told, violation)].map(
+export const violationErrors = (invariant: Invariant, run: RunFacts, violation: FactOf<'breached'>): string[] =>
+  [...ofSentence(invariant, violation), ...ofWitness(invariant, run, violation)].map(
     text => `breach ${violation.key}: ${text}`,
   )
 
 /** Returns whether the invariant was exercised before the violation. */
-function wasTried({ trials: { init, folds, open } }: Invariant, { cluster, facts }: Told, violation: Fact): boolean {
+function wasTried(
+  { trials: { init, folds, open } }: Invariant,
+  { cluster, facts }: RunFacts,
+  violation: Fact,
+): boolean {
   const state = init(cluster)
   for (const fact of facts) {
     if (fact === violation) break
@@ -138,8 +142,8 @@ function wasTried({ trials: { init, folds, open } }: Invariant, { cluster, facts
  * mission. Every witness must be minimal, in causal order and sufficient on its own. The state must be plain JSON, the
  * sentence must use only the reported values, and a violated invariant must have been exercised.
  */
-export function complaints(id: string, invariant: Invariant, told: Told): string[] {
-  const { cluster, facts } = told
+export function complaints(id: string, invariant: Invariant, run: RunFacts): string[] {
+  const { cluster, facts } = run
   const violations = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached' && fact.claim === id)
   const endMs = facts[facts.length - 1]?.atMs ?? 0
   // Compare without regard to key order, which a store may change.
@@ -154,10 +158,10 @@ export function complaints(id: string, invariant: Invariant, told: Told): string
       .map(text => `this is no sentence: ${text}`),
     ...(asInRound() ? [] : ['a fresh claim says something else of these facts']),
     ...(asInRound(cloneJson) ? [] : ['its state is no plain JSON: copied, it judges otherwise']),
-    ...violations.flatMap(violation => violationErrors(invariant, told, violation)),
+    ...violations.flatMap(violation => violationErrors(invariant, run, violation)),
     ...violations
       .slice(0, 1)
-      .flatMap(violation => (wasTried(invariant, told, violation) ? [] : ['it broke, and nothing had tried it'])),
+      .flatMap(violation => (wasTried(invariant, run, violation) ? [] : ['it broke, and nothing had tried it'])),
   ]
 }
 

@@ -38,14 +38,14 @@ function violationSentences<E>(
   { at = [], nodes = 3 }: { at?: readonly SimMs[]; nodes?: number } = {},
 ): string[] {
   const judge = invariant as Invariant
-  const told = laid(
+  const run = laid(
     'claim',
     judge,
     events.map((event, n) => ({ atMs: at[n] ?? 1_000 * (n + 1), node: 'A', event })),
     nodes,
   )
-  expect(complaints('claim', judge, told)).toEqual([])
-  return told.facts.flatMap(fact => (fact.kind === 'breached' ? [judge.sentence(fact.values)] : []))
+  expect(complaints('claim', judge, run)).toEqual([])
+  return run.facts.flatMap(fact => (fact.kind === 'breached' ? [judge.sentence(fact.values)] : []))
 }
 
 describe('one-holder', () => {
@@ -113,11 +113,11 @@ describe('writes-apart', () => {
         durationMs: 5_000,
       },
       { atMs: 1_000, fault: 'd', type: 'duplicate', params: { ...fromA, share: 100 }, durationMs: 5_000 },
-      { atMs: 2_000, at: 'A', tell: 'C', says: says('A', 1) },
+      { atMs: 2_000, at: 'A', sendTo: 'C', says: says('A', 1) },
       ...Array.from({ length: 20 }, (_, at): Step => ({
         atMs: 2_100 + 500 * at,
         at: 'B',
-        tell: 'C',
+        sendTo: 'C',
         says: says('B', 2),
       })),
     ]

@@ -4,7 +4,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { judged } from './contract.ts'
-import type { Told } from './stage.ts'
+import type { RunFacts } from './stage.ts'
 
 /** An event for an extractor, or the start or end of a fault. */
 export type Laid<E> = { atMs: SimMs } & ({ node: NodeId; event: E } | { fault: 'started' | 'ended' })
@@ -22,7 +22,7 @@ export function laid<E>(
   events: readonly Laid<E>[],
   nodes = 3,
   untilMs: SimMs = 1_000_000,
-): Told {
+): RunFacts {
   const cluster = { nodes: nodeIds(nodes), timings: {}, majority: (nodes >> 1) + 1 }
   const facts: Fact[] = events.map((one, n) => {
     const base = { n, atMs: one.atMs, before: [], because: [] }

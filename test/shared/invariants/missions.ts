@@ -3,10 +3,10 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { clusterOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Told } from './stage.ts'
+import type { RunFacts } from './stage.ts'
 
 /** Plays a round of a mission, and returns its facts and cluster. */
-export function toldBy(mission: Mission, plan: RoundPlan): Told {
+export function runMission(mission: Mission, plan: RoundPlan): RunFacts {
   const facts: Fact[] = []
   playRound(mission, plan, fact => facts.push(fact))
   return { cluster: clusterOf(mission, startOf(plan)), facts }

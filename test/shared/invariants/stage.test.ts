@@ -14,14 +14,14 @@ describe('scripted runs', () => {
       kinds(
         script({}, [
           { atMs: 1_000, at: 'A', note: { x: [1, null] } },
-          { atMs: 2_000, at: 'A', tell: 'B', says: 'hello' },
+          { atMs: 2_000, at: 'A', sendTo: 'B', says: 'hello' },
         ]),
       ),
     ).toEqual(['acted A', 'acted A', 'sent A', 'delivered B'])
   })
   test('delivers a payload unchanged', () => {
     const says = { deep: [1, { er: null }], text: '"quoted"' }
-    const { facts } = script({}, [{ atMs: 2_000, at: 'A', tell: 'B', says }])
+    const { facts } = script({}, [{ atMs: 2_000, at: 'A', sendTo: 'B', says }])
     expect(facts.flatMap(fact => (fact.kind === 'delivered' ? [fact.body] : []))).toEqual([{ kind: 'told', says }])
   })
   test('only a synced write survives a power failure', () => {
@@ -63,7 +63,7 @@ describe('scripted runs', () => {
     expect(facts.find(fact => fact.kind === 'acted')?.atMs).toBe(6_000)
   })
   test('throws with the number of a step that is refused', () => {
-    expect(() => script({}, [{ atMs: 1_000, at: 'A', tell: 'A', says: 1 }])).toThrow(
+    expect(() => script({}, [{ atMs: 1_000, at: 'A', sendTo: 'A', says: 1 }])).toThrow(
       'step 0 of the script cannot be done',
     )
     expect(() =>

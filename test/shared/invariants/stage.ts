@@ -12,13 +12,13 @@ import { start } from '#shared/sim/simulation.ts'
 import type { Json, NodeId, RequestId, Settings, SimMs, Timings } from '#shared/sim/model/types.ts'
 
 /** All facts of a run, and its cluster. */
-export interface Told {
+export interface RunFacts {
   cluster: ClusterInfo
   facts: readonly Fact[]
 }
 
 /** A run with its recording and its steps in order. */
-export interface Recorded extends Told {
+export interface Recorded extends RunFacts {
   recording: Recording
   mission: Mission
   steps: readonly object[]
@@ -48,7 +48,7 @@ export type Step = { atMs: SimMs } &
   /** The node performs an action that only carries an event. */
   (
     | { at: NodeId; note: Json }
-    | { at: NodeId; tell: NodeId; says: Json }
+    | { at: NodeId; sendTo: NodeId; says: Json }
     /** Writes to the disk. With `sync`, the write survives a power failure and produces a `stored` fact. */
     | { at: NodeId; write: Json; sync: boolean }
     | { answer: RequestId; says: Json }
@@ -155,8 +155,8 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     metrics: {},
     view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
     describeMessage: () => ({ text: '', why: null, stale: false }),
-    tellRequest: () => ({ command: '', hold: '' }),
-    tellReply: () => '',
+    describeRequest: () => ({ command: '', hold: '' }),
+    describeReply: () => '',
     badge: () => ({ fill: 'empty', pennant: false, tab: '', summary: '' }),
     bentClocks: true,
     chaos: [],
@@ -205,7 +205,7 @@ export function script(
     const waitsAt = (name: RequestId): number =>
       sim.world.nodes.findIndex(node => Object.values(node.requestIds).includes(name))
     if ('note' in step) act(seatOf(step.at), { kind: 'note', text: JSON.stringify(step.note) })
-    else if ('tell' in step) act(seatOf(step.at), { kind: 'tell', to: step.tell, text: JSON.stringify(step.says) })
+    else if ('sendTo' in step) act(seatOf(step.at), { kind: 'tell', to: step.sendTo, text: JSON.stringify(step.says) })
     else if ('write' in step)
       act(seatOf(step.at), { kind: 'write', text: JSON.stringify(step.write), durable: step.sync })
     else if ('answer' in step)

@@ -50,7 +50,7 @@ function said(mission: Mission, self: Self, { describeRefusal }: Refusing): stri
       return [text, why]
     }),
     ...self.requests.flatMap(request => {
-      const { command, hold } = mission.tellRequest(self, request)
+      const { command, hold } = mission.describeRequest(self, request)
       return [command, hold]
     }),
     ...keys,

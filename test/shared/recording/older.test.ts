@@ -100,9 +100,9 @@ test("the replay page uses the server's cached facts, and simulates if there are
         ? new Response(facts, { status: facts === null ? 404 : 200 })
         : new Response(refusedInSpanish),
     )
-    const told: Loading[] = []
-    await loadId('x', now => told.push(now), new AbortController().signal)
-    return told.at(-1)!
+    const states: Loading[] = []
+    await loadId('x', now => states.push(now), new AbortController().signal)
+    return states.at(-1)!
   }
   expect(await load(keptInSpanish)).toMatchObject({
     state: 'ready',

@@ -134,9 +134,9 @@ describe('name visibility in a report', () => {
     ['student', [null, 'Bo', null, null, null]],
     ['anyone', [null, null, null, null, null]],
   ] as const)('%s sees %j, regardless of what the server sent', (viewer, read) => {
-    const told = about(viewer, NAMES)
-    const named = { report, about: told }
-    expect(report.nodes.map(node => nameOf(told, node))).toEqual(read)
+    const visible = about(viewer, NAMES)
+    const named = { report, about: visible }
+    expect(report.nodes.map(node => nameOf(visible, node))).toEqual(read)
     for (const text of [csv([named]), reportJson(named), classJson([named])])
       for (const [at, name] of NAMES.entries()) expect(text.includes(name)).toBe(read[at] !== null)
   })
@@ -164,15 +164,15 @@ describe('name visibility in a report', () => {
     expect(namedSeats(own).map(({ seat, own: isOwn }) => [seat.node, isOwn])).toEqual([['B', true]])
     expect(namedSeats(teacher).map(({ seat }) => seat.node)).toEqual(['A', 'B', 'C', 'D', 'E'])
     const all = reportJson(teacher)
-    const told = reportJson(own)
+    const visible = reportJson(own)
     for (const node of report.nodes)
       expect([
         node,
         all.includes(`missed by ${node}`),
-        told.includes(`missed by ${node}`),
+        visible.includes(`missed by ${node}`),
         reportJson(elsewhere).includes(`missed by ${node}`),
       ]).toEqual([node, true, node === 'B', false])
-    expect((JSON.parse(told) as typeof judged).metrics).toEqual((JSON.parse(all) as typeof judged).metrics)
+    expect((JSON.parse(visible) as typeof judged).metrics).toEqual((JSON.parse(all) as typeof judged).metrics)
     const tables = (named: Named): string[][][] => files([named]).map(file => readCsv(file))
     const [clusters = [], seats = [], violations = []] = tables(own)
     const [allClusters = [], allSeats = [], allViolations = []] = tables(teacher)

@@ -128,14 +128,17 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     const { leading, ...mission } = scenarios[id]!
     const counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
     const { timeWithout, ...plain } = leading ?? {}
-    const told = reportOf(replayed, leading === undefined ? mission : { ...mission, leading: plain as typeof leading })
-    expect(told.metrics.leaderless).toEqual(leading === undefined ? null : counted)
+    const fallbackReport = reportOf(
+      replayed,
+      leading === undefined ? mission : { ...mission, leading: plain as typeof leading },
+    )
+    expect(fallbackReport.metrics.leaderless).toEqual(leading === undefined ? null : counted)
     // If the mission has its own leaderless metric, the report must agree with it. Otherwise it uses the generic
     // measure.
     const percentOf = (time: { share: number } | null) => (time === null ? undefined : Math.round(100 * time.share))
     expect(percentOf(metrics.leaderless)).toBe(
       timeWithout === undefined
-        ? percentOf(told.metrics.leaderless)
+        ? percentOf(fallbackReport.metrics.leaderless)
         : report.missionMetrics.find(one => one.id === timeWithout)?.value,
     )
   })

@@ -223,13 +223,13 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   const report = botRound(1)
   const [seat] = report.seats
   if (seat === undefined) throw new Error('no seat')
-  const told = (one: typeof seat): (string | number | null)[] =>
+  const latencyRows = (one: typeof seat): (string | number | null)[] =>
     seatLines(one, report, reportText)
       .filter(({ key }) => /^p\d/.test(key))
       .map(({ value, why }) => value ?? why)
-  expect(told(seat)).toEqual([seat.latencyMs['50'], seat.latencyMs['95'], seat.latencyMs['99']])
+  expect(latencyRows(seat)).toEqual([seat.latencyMs['50'], seat.latencyMs['95'], seat.latencyMs['99']])
   expect(seat.latencyMs['50']).toBeGreaterThan(0)
-  expect(told({ ...seat, latencyMs: { 50: null, 95: null, 99: null, 99.9: null } })).toEqual(
+  expect(latencyRows({ ...seat, latencyMs: { 50: null, 95: null, 99: null, 99.9: null } })).toEqual(
     Array.from({ length: 3 }, () => 'this node answered nobody'),
   )
   const heartbeat = botRound(1, 'heartbeat')

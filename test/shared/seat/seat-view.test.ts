@@ -43,7 +43,7 @@ class Seat implements SeatPage {
 
   turn(): void {
     this.isOpen = !this.isOpen
-    if (this.isOpen) this.view.tellAll(this)
+    if (this.isOpen) this.view.sendSnapshot(this)
     else this.view.forget()
   }
 }

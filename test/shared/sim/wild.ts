@@ -217,20 +217,20 @@ export function playWild(
   const settings = wildSettings(mission, seed, options)
   const facts: Fact[] = []
   const inputs: Input[] = []
-  let tell: (fact: Fact) => void = () => {}
+  let observe: (fact: Fact) => void = () => {}
   const sim = start(
     {
       mission,
       faults,
       sink: fact => {
         facts.push(fact)
-        tell(fact)
+        observe(fact)
       },
     },
     seed,
     settings,
   )
-  tell = watch(sim)
+  observe = watch(sim)
   const chance = chanceOf(seed, 'inputs')
   for (let n = 0; sim.world.nowMs < options.durationMs; n++) {
     const input = nextInput(mission, sim, chance, options, n)

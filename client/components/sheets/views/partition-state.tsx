@@ -41,7 +41,7 @@ export function GivenState({ state, t }: { state: State; t: PartitionText }) {
       </div>
       <p class="pt-told">
         {t
-          .tell(state, own)
+          .describeState(state, own)
           .split('*')
           .map((part, at) => (at % 2 === 0 ? part : <b key={at}>{part}</b>))}
       </p>

@@ -140,7 +140,7 @@ function Student({
       <p class="quiet">
         {lobby.clusters[cluster]?.name} {seat.node}, {stateOf(seat)}
       </p>
-      <Message session={session} student={seat.student} label={t.tell(seat.name)} />
+      <Message session={session} student={seat.student} label={t.messageTo(seat.name)} />
       <form
         class="person-line"
         onSubmit={event => {

@@ -67,7 +67,11 @@ export function Codes({ tray }: { tray: Tray }) {
           <li key={entry.n} class={entry.filed?.is === 'refused' ? 'is-refused' : undefined}>
             <Icon name={entry.filed === null ? 'dots' : icons[entry.filed.is]} />
             <small class="mono">{entry.from || texts.nth(entry.n)}</small>
-            {entry.filed === null ? <p>{texts.waits}</p> : <Told entry={entry} filed={entry.filed} tray={tray} />}
+            {entry.filed === null ? (
+              <p>{texts.waits}</p>
+            ) : (
+              <ImportOutcome entry={entry} filed={entry.filed} tray={tray} />
+            )}
           </li>
         ))}
       </ol>
@@ -84,7 +88,7 @@ const About = ({ name, parcel, statusText }: { name: string; parcel: Parcel; sta
   </p>
 )
 
-function Told({ entry, filed, tray }: { entry: Entry; filed: Filed; tray: Tray }) {
+function ImportOutcome({ entry, filed, tray }: { entry: Entry; filed: Filed; tray: Tray }) {
   const choice = (label: string, doing: Parameters<Tray['settle']>[1]) => (
     <Button onClick={() => void tray.settle(entry, doing)}>{label}</Button>
   )

@@ -25,8 +25,8 @@ export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
   const [day, setDay] = useState(dayOf(exercise.dueAtMs))
   const [isWithdrawing, setWithdrawing] = useState(false)
   const [refused, setRefused] = useState<string | null>(null)
-  const hear = async (told: Asked<unknown>): Promise<void> => {
-    setRefused(told.ok ? null : told.reason)
+  const hear = async (response: Asked<unknown>): Promise<void> => {
+    setRefused(response.ok ? null : response.reason)
     setWithdrawing(false)
     await refresh()
   }

@@ -85,10 +85,10 @@ async function newFor(
 ): Promise<Piece[]> {
   const differing: Piece[] = []
   for (const piece of pieces) {
-    const told = held.has(itemKey(piece.item))
+    const response = held.has(itemKey(piece.item))
       ? await insist(() => askPiece(access, { student: student.id, item: piece.item }))
       : null
-    if (told?.ok !== true || essenceOf(task, told.value.content) !== essenceOf(task, piece.content))
+    if (response?.ok !== true || essenceOf(task, response.value.content) !== essenceOf(task, piece.content))
       differing.push(piece)
   }
   return differing
@@ -102,9 +102,9 @@ export async function put(access: Access, parcel: Parcel, to: Listed | string, p
   const isNew = typeof to === 'string'
   let who: PutIn['who'] = isNew ? { name: to } : { student: to.id }
   for (const { item, content } of pieces) {
-    const told = await putIn(access, item, { who, content })
-    if (!told.ok) return { is: 'failed', parcel, reason: told.reason }
-    who = { student: told.value.student }
+    const response = await putIn(access, item, { who, content })
+    if (!response.ok) return { is: 'failed', parcel, reason: response.reason }
+    who = { student: response.value.student }
   }
   return { is: 'filed', parcel, name: isNew ? to : to.name, isNew }
 }

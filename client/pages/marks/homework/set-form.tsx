@@ -54,7 +54,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
   const set = async (): Promise<void> => {
     if (isBusy || !isSeed(seed)) return
     setBusy(true)
-    const told = await setExercise(access, {
+    const response = await setExercise(access, {
       mission: mission.id,
       level,
       nodes: mission.nodes.defaultCount,
@@ -64,10 +64,10 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
       sheets,
       dueAtMs: endOfDay(day),
     })
-    if (told.ok) await refresh()
+    if (response.ok) await refresh()
     setBusy(false)
-    if (told.ok) onSet(told.value.id)
-    else setRefused(told.reason)
+    if (response.ok) onSet(response.value.id)
+    else setRefused(response.reason)
   }
   return (
     <form

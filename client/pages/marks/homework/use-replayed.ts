@@ -26,10 +26,10 @@ export function useReplayed(
     if (next === undefined) return
     const mine = new AbortController()
     const play = async (): Promise<void> => {
-      const told = await askPiece(access, next)
+      const response = await askPiece(access, next)
       if (mine.signal.aborted) return
-      if (!told.ok) return void setTimeout(begin, ASK_AGAIN_MS)
-      const { content } = told.value
+      if (!response.ok) return void setTimeout(begin, ASK_AGAIN_MS)
+      const { content } = response.value
       const checked = await inSlices(
         checkSteps(typeof content === 'string' ? content : '', [task]),
         mine.signal,

@@ -26,8 +26,8 @@ export function useSheet(
   const [come, setCome] = useState<ReadonlyMap<string, Sheet | string>>(new Map())
   const fetchSheet = async (piece: HandedPiece | null): Promise<void> => {
     if (piece === null || typeof come.get(keyOf(piece)) === 'object') return
-    const told = await askPiece(access, piece)
-    const sheet = told.ok ? { n: told.value.handed.n, read: readWork(told.value.content) } : told.reason
+    const response = await askPiece(access, piece)
+    const sheet = response.ok ? { n: response.value.handed.n, read: readWork(response.value.content) } : response.reason
     setCome(before =>
       typeof before.get(keyOf(piece)) === 'object' ? before : new Map(before).set(keyOf(piece), sheet),
     )

@@ -71,10 +71,10 @@ function GiveBack({ access, student, onClose }: { access: Access; student: Stude
   const make = async (): Promise<void> => {
     if (busy) return
     setBusy(true)
-    const told = await renewSeat(access, student.id)
+    const response = await renewSeat(access, student.id)
     setBusy(false)
-    if (!told.ok) return setRefused(told.reason)
-    const path = addressOfSeat(access.code, { name: student.name, token: told.value.token })
+    if (!response.ok) return setRefused(response.reason)
+    const path = addressOfSeat(access.code, { name: student.name, token: response.value.token })
     setLink(new URL(path, joinUrl(access.code)).href)
   }
   return (

@@ -21,9 +21,9 @@ export function TakeOff({
   const remove = async (): Promise<void> => {
     if (busy) return
     setBusy(true)
-    const told = await takeOff(access, chosen)
+    const response = await takeOff(access, chosen)
     setBusy(false)
-    if (!told.ok) return setRefused(told.reason)
+    if (!response.ok) return setRefused(response.reason)
     onClose()
     await refresh()
   }

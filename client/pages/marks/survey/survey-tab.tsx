@@ -16,10 +16,10 @@ const ASK_EVERY_MS = 3_000
 
 /** Compares the pre- and post-course surveys: what the class has learnt, and which misconceptions remain. */
 export function SurveyTab({ access }: TabProps) {
-  const { value: told, trouble } = usePolled(askSittings, access, ASK_EVERY_MS)
-  if (told === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>
-  const results = resultsOf(told)
-  const { before, after } = told
+  const { value: surveys, trouble } = usePolled(askSittings, access, ASK_EVERY_MS)
+  if (surveys === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>
+  const results = resultsOf(surveys)
+  const { before, after } = surveys
   return (
     <div class="marks-plain marks-survey">
       <div class="survey-figures">
@@ -29,7 +29,7 @@ export function SurveyTab({ access }: TabProps) {
             <section key={time}>
               <h2>{all.times[time]}</h2>
               {right !== null && <b>{texts.right(percentOf(right))}</b>}
-              <p>{describeSurveyStatus(told[time])}</p>
+              <p>{describeSurveyStatus(surveys[time])}</p>
             </section>
           )
         })}

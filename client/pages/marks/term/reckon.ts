@@ -6,7 +6,7 @@ import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import type { Range } from '#shared/report/par.ts'
 import { recordingText } from '../../../link/api/recording-text.ts'
 import { watchWorker } from '../../../link/page/updates.ts'
-import type { TermAsked, TermTold } from '../../../workers/term-worker.ts'
+import type { TermAsked, TermResponse } from '../../../workers/term-worker.ts'
 
 /**
  * At most this many workers, and one core fewer than available: the instructor's laptop may also be running the class.
@@ -39,10 +39,10 @@ export function reckon(ids: readonly string[], into: Reckoning, onStep: () => vo
     )
     signal.addEventListener('abort', () => worker.terminate())
     for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
-      const told = await answerTo(job, worker, signal)
+      const response = await answerTo(job, worker, signal)
       if (signal.aborted) return
-      if (job.want === 'par') into.pars.set(job.id, told?.par ?? null)
-      else into.metrics.set(job.id, told?.metrics ?? null)
+      if (job.want === 'par') into.pars.set(job.id, response?.par ?? null)
+      else into.metrics.set(job.id, response?.metrics ?? null)
       onStep()
     }
     worker.terminate()
@@ -52,16 +52,16 @@ export function reckon(ids: readonly string[], into: Reckoning, onStep: () => vo
 }
 
 /** Runs one job in a worker. Resolves to null if the server does not have the data that it needs. */
-async function answerTo({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermTold | null> {
-  const ask = (asked: TermAsked): Promise<TermTold> =>
+async function answerTo({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermResponse | null> {
+  const ask = (asked: TermAsked): Promise<TermResponse> =>
     new Promise(done => {
-      worker.addEventListener('message', ({ data }: MessageEvent<TermTold>) => done(data), { once: true })
+      worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => done(data), { once: true })
       worker.postMessage(asked)
     })
   const text = await recordingText(id, signal)
   if (text === null) return null
-  const told = await ask({ want, text })
-  if (want === 'par' || told.metrics !== null) return told
+  const response = await ask({ want, text })
+  if (want === 'par' || response.metrics !== null) return response
   const keptFacts = await recordingText(id, signal, '/facts')
   return keptFacts === null ? null : ask({ want, text, keptFacts })
 }

@@ -97,7 +97,7 @@ function useLeft(crash: Crash | null, speed: number, now: number): number | null
     speed,
   })
   if (state.current.crash !== crash)
-    state.current = { crash, leftMs: crash?.backInMs ?? null, atMs: crash?.toldAtMs ?? now, speed }
+    state.current = { crash, leftMs: crash?.backInMs ?? null, atMs: crash?.receivedAtMs ?? now, speed }
   const last = state.current
   state.current = {
     crash,

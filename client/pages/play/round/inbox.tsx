@@ -28,11 +28,11 @@ function Slip({
   const answered = card.letter.handled ? game.student.answered.get(card.letter.n) : undefined
   const pickable = card.choices.length > 0 && card.state !== 'hot'
   const { glossary } = mission.lesson
-  const why = answered === undefined ? card.told.why : texts.youDid(answered)
+  const why = answered === undefined ? card.description.why : texts.youDid(answered)
   return (
     <Card
       packet={{ family: spec.family, letter: spec.letter, hollow: spec.hollow?.(card.letter.body) ?? false }}
-      sentence={<Glossed text={card.told.text} glossary={glossary} />}
+      sentence={<Glossed text={card.description.text} glossary={glossary} />}
       why={why && <Glossed text={why} glossary={glossary} />}
       kind={card.times > 1 ? texts.times(spec.name, card.times) : spec.name}
       age={texts.ago(secondsText(clockMs - card.letter.atMs, 'running'))}
@@ -50,7 +50,7 @@ function Slip({
         <Keys
           game={game}
           choices={card.choices}
-          hot={() => card.told.early !== true}
+          hot={() => card.description.early !== true}
           peers={Object.keys(desk.view.peers)}
         />
       )}
@@ -77,12 +77,12 @@ export function Inbox({
   // If no card has a button, the list itself must be focusable so that it can be scrolled by keyboard.
   const isBare = desk.cards.length > 0 && desk.cards.every(card => card.choices.length === 0)
   return (
-    <section class="side side-left" aria-label={texts.peersTell}>
+    <section class="side side-left" aria-label={texts.inboxTitle}>
       <h2 class="side-head">
-        {texts.peersTell}
+        {texts.inboxTitle}
         <span>{texts.waitsFirst}</span>
       </h2>
-      <div class="side-list" {...(isBare ? { tabIndex: 0, role: 'group', 'aria-label': texts.peersTell } : {})}>
+      <div class="side-list" {...(isBare ? { tabIndex: 0, role: 'group', 'aria-label': texts.inboxTitle } : {})}>
         {desk.cards.length === 0 && (
           <p class="side-empty">{game.student.crash.value === null ? texts.inboxEmpty : texts.inboxDown}</p>
         )}

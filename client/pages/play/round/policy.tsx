@@ -94,7 +94,7 @@ export const MetricsAside = ({ game, seat, children }: { game: Game; seat: Seat;
  * Side panel with the settings that the cluster has used before. Replaces the inbox at L3 in a mission with a chart.
  */
 export function TriedAside({ game, mission, onRules }: { game: Game; mission: Mission; onRules: () => void }) {
-  const told = game.student.chart.value
+  const chartData = game.student.chart.value
   return (
     <section class="side side-left" aria-label={texts.tried}>
       <h2 class="side-head">
@@ -102,7 +102,9 @@ export function TriedAside({ game, mission, onRules }: { game: Game; mission: Mi
         <span>{texts.newestFirst}</span>
       </h2>
       <div class="side-list" tabIndex={0} role="group" aria-label={texts.tried}>
-        {told !== undefined && mission.chart !== undefined && <ViewPanels panels={[mission.chart.tried(told)]} />}
+        {chartData !== undefined && mission.chart !== undefined && (
+          <ViewPanels panels={[mission.chart.tried(chartData)]} />
+        )}
       </div>
       <RuleCard mission={mission} level="L3" onOpen={onRules} />
     </section>

@@ -113,23 +113,23 @@ function Toast({ game }: { game: Game }) {
 }
 
 /** Shows the instructor's announcement until it is dismissed. */
-function ToldLine({ game }: { game: Game }) {
-  const { told } = game.student
+function Announcement({ game }: { game: Game }) {
+  const { announcement } = game.student
   return (
     <div class="told" role="status">
-      {told.value !== null && (
+      {announcement.value !== null && (
         <p>
           <Icon name="people" />
           <span>
             <small>{texts.instructorSays}</small>
-            {told.value.text}
+            {announcement.value.text}
           </span>
           <button
             type="button"
             class="sheet-close"
             aria-label={texts.putAway}
             onClick={() => {
-              told.value = null
+              announcement.value = null
             }}
           >
             <Icon name="cross" />
@@ -181,7 +181,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   const glossed = (text: string) => <Glossed text={text} glossary={glossary} />
   const nodes = self.peers.length + 1
   const asked = isAskedAt(seat.mission, nodes, self.id, self.roles)
-  const told = useMemo(() => inRole(seat.mission, self.role), [seat.mission, self.role])
+  const roleMission = useMemo(() => inRole(seat.mission, self.role), [seat.mission, self.role])
   const framed = seat.mission.drawing !== undefined
   const metricsAside = hasMetricsAside(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
@@ -225,10 +225,17 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
       <h1 class="sr-only">{texts.youAre(seat.self.id)}</h1>
       {isAsleep && <Asleep game={game} seat={seat} forMs={asleepMs} />}
       <div class="round">
-        {seat.level === 'L3' && told.chart !== undefined ? (
-          <TriedAside game={game} mission={told} onRules={openRules} />
+        {seat.level === 'L3' && roleMission.chart !== undefined ? (
+          <TriedAside game={game} mission={roleMission} onRules={openRules} />
         ) : (
-          <Inbox game={game} desk={desk} mission={told} level={seat.level} clockMs={self.clockMs} onRules={openRules} />
+          <Inbox
+            game={game}
+            desk={desk}
+            mission={roleMission}
+            level={seat.level}
+            clockMs={self.clockMs}
+            onRules={openRules}
+          />
         )}
         <main class="centre">
           <div class={framed ? 'world is-framed' : 'world'}>
@@ -251,7 +258,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
             )}
             {crashed ? <Crashed game={game} speed={lobby.paused ? 0 : lobby.speed} /> : <OwnClock game={game} />}
             <Toast game={game} />
-            <ToldLine game={game} />
+            <Announcement game={game} />
             {watched !== true && <StandIn game={game} />}
             <QuestionSheet game={game} />
             {coach}
@@ -291,7 +298,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
         )}
       </div>
       <LostBanner game={game} />
-      {rulesOpen && <RuleSheet mission={told} level={seat.level} asked={asked} onClose={() => setRulesOpen(false)} />}
+      {rulesOpen && (
+        <RuleSheet mission={roleMission} level={seat.level} asked={asked} onClose={() => setRulesOpen(false)} />
+      )}
       {watched !== true && <Meanings />}
     </div>
   )

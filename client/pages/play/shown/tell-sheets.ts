@@ -20,11 +20,11 @@ function newsOf({ link, student }: Game): ClassNews | null {
 }
 
 /** Broadcasts the class's status to worksheet tabs, even while this tab is hidden. Renders nothing. */
-export function TellSheets({ game, code }: { game: Game; code: string }): null {
+export function SheetNotifier({ game, code }: { game: Game; code: string }): null {
   useEffect(() => {
     const teller = classTeller(code)
-    const stop = effect(() => teller.tell(newsOf(game)))
-    const leave = (): void => teller.tell(null)
+    const stop = effect(() => teller.publish(newsOf(game)))
+    const leave = (): void => teller.publish(null)
     addEventListener('pagehide', leave)
     return () => {
       removeEventListener('pagehide', leave)

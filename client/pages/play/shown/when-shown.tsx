@@ -16,7 +16,7 @@ export function WhenShown({ game }: { game: Game }) {
   return (
     <>
       {part && lobby && shown && <part.ShownToStudent game={game} lobby={lobby} shown={shown} />}
-      {teller && lobby && <teller.TellSheets game={game} code={lobby.code} />}
+      {teller && lobby && <teller.SheetNotifier game={game} code={lobby.code} />}
     </>
   )
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
-import type { SurveyTold } from '#shared/wire/survey.ts'
+import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { Sheet } from '../../../components/sheet.tsx'
@@ -18,14 +18,14 @@ const texts = all.student
  * Shows the pre- or post-course survey over the page. Once dismissed, it can be reopened with a button above the page.
  * A student who has answered is not asked again.
  */
-export function Survey({ game, told }: { game: Game; told: SurveyTold }) {
-  const occasion = `${game.student.studentId.value} ${told.stage === 'open' ? told.time : told.stage}`
-  return <Occasion key={occasion} game={game} told={told} occasion={occasion} />
+export function Survey({ game, survey }: { game: Game; survey: StudentSurveyView }) {
+  const occasion = `${game.student.studentId.value} ${survey.stage === 'open' ? survey.time : survey.stage}`
+  return <Occasion key={occasion} game={game} survey={survey} occasion={occasion} />
 }
 
 /** `occasion` identifies both the student and the survey stage, since two students may share a laptop. */
-function Occasion({ game, told, occasion }: { game: Game; told: SurveyTold; occasion: string }) {
-  const isDone = told.stage === 'open' && told.hasAnswered
+function Occasion({ game, survey, occasion }: { game: Game; survey: StudentSurveyView; occasion: string }) {
+  const isDone = survey.stage === 'open' && survey.hasAnswered
   const [isShown, setIsShown] = useState(() => !isDone && keptInTab('survey-put-away') !== occasion)
   useEffect(() => {
     isSurveyOnScreen.value = isShown
@@ -34,7 +34,7 @@ function Occasion({ game, told, occasion }: { game: Game; told: SurveyTold; occa
     }
   }, [isShown])
   const title =
-    told.stage === 'open' ? `${all.times[told.time]}: ${texts.title(SURVEY_QUESTIONS.length)}` : texts.solved
+    survey.stage === 'open' ? `${all.times[survey.time]}: ${texts.title(SURVEY_QUESTIONS.length)}` : texts.solved
   const putAway = (): void => {
     keepInTab('survey-put-away', occasion)
     setIsShown(false)
@@ -42,19 +42,19 @@ function Occasion({ game, told, occasion }: { game: Game; told: SurveyTold; occa
   if (!isShown)
     return isDone ? null : (
       <aside class="survey-key" aria-label={title}>
-        <Button kind={told.stage === 'open' ? 'primary' : 'plain'} icon="help" onClick={() => setIsShown(true)}>
+        <Button kind={survey.stage === 'open' ? 'primary' : 'plain'} icon="help" onClick={() => setIsShown(true)}>
           {title}
         </Button>
       </aside>
     )
   return (
     <Sheet title={title} closeLabel={all.close} onClose={putAway}>
-      {told.stage === 'solved' ? (
-        <Solved right={told.right} />
+      {survey.stage === 'solved' ? (
+        <Solved right={survey.right} />
       ) : isDone ? (
         <Counted onClose={putAway} />
       ) : (
-        <SurveyForm game={game} time={told.time} occasion={occasion} onLater={putAway} />
+        <SurveyForm game={game} time={survey.time} occasion={occasion} onLater={putAway} />
       )}
     </Sheet>
   )

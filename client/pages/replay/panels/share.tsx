@@ -69,19 +69,19 @@ function Links({ id }: { id: string }) {
       else setRefused(listed.reason)
     })
   }, [id])
-  const tell = (done: { ok: true } | { ok: false; reason: string }, successText: string): void => {
+  const showResult = (done: { ok: true } | { ok: false; reason: string }, successText: string): void => {
     setStatusText(done.ok ? successText : '')
     setRefused(done.ok ? '' : done.reason)
   }
   const make = async (): Promise<void> => {
     const made = await makeShare(id, { names: names === 'with', days })
     if (made.ok) setLinks(before => [made.value, ...before])
-    tell(made, texts.made)
+    showResult(made, texts.made)
   }
   const revoke = async (link: RecordingShare): Promise<void> => {
     const revoked = await revokeShare(id, link.id)
     if (revoked.ok) setLinks(before => before.filter(one => one.id !== link.id))
-    tell(revoked, texts.revoked)
+    showResult(revoked, texts.revoked)
     // The pressed button is gone, so move focus to the status line.
     if (revoked.ok) status.current?.focus()
   }

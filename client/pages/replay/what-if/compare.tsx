@@ -29,7 +29,7 @@ export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
     if (found.ok) onBeside(found.beside)
     else setStatusText(found.error)
   }
-  const load = (begin: (tell: (now: Loading) => void, signal: AbortSignal) => Promise<void>): void => {
+  const load = (begin: (onState: (now: Loading) => void, signal: AbortSignal) => Promise<void>): void => {
     running.current.abort()
     running.current = new AbortController()
     void begin(take, running.current.signal)
@@ -44,7 +44,7 @@ export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
         <ul class="compare-list">
           {others.map(one => (
             <li key={one.id}>
-              <Button onClick={() => load((tell, signal) => loadId(one.id, tell, signal))}>{one.name}</Button>
+              <Button onClick={() => load((onState, signal) => loadId(one.id, onState, signal))}>{one.name}</Button>
               <span class="quiet">{one.sameSeed ? texts.same : texts.differs}</span>
             </li>
           ))}
@@ -53,7 +53,7 @@ export function Compare({ round, id, about, onBeside, onClose }: CompareProps) {
       <FilePick
         label={texts.file}
         kind="button"
-        onFile={file => load((tell, signal) => loadFile(file, tell, signal))}
+        onFile={file => load((onState, signal) => loadFile(file, onState, signal))}
       />
       <p role="status">{statusText}</p>
     </Sheet>

@@ -209,10 +209,10 @@ export function reportLines(report: FileReport, title: string): string[] {
 
 /** Formats a list of states, e.g. `null, 4 or 2`. */
 function formatStates(states: readonly Json[]): string {
-  const told = states.slice(0, STATES_PRINTED_MAX).map(formatValue)
-  const more = states.length - told.length
-  if (told.length === 1 && more === 0) return told.join('')
-  return `${told.slice(0, -1).join(', ')}${more > 0 ? `, ${told.at(-1)}, or one of ${more} more, which --json lists` : ` or ${told.at(-1)}`}`
+  const formatted = states.slice(0, STATES_PRINTED_MAX).map(formatValue)
+  const more = states.length - formatted.length
+  if (formatted.length === 1 && more === 0) return formatted.join('')
+  return `${formatted.slice(0, -1).join(', ')}${more > 0 ? `, ${formatted.at(-1)}, or one of ${more} more, which --json lists` : ` or ${formatted.at(-1)}`}`
 }
 
 /** Formats a position in the event order, with its time if known. */

@@ -2,7 +2,7 @@ import { and, capital } from '../../../i18n/format.ts'
 import { grouped } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
 import { answered, firstOf } from './scene.ts'
-import type { Scene, Shape, Telling } from './scene.ts'
+import type { Scene, Shape, Explanation } from './scene.ts'
 import {
   countJump,
   countTooHigh,
@@ -127,7 +127,7 @@ const shapesOf = (type: string): { readonly [name: string]: Shape } =>
   Object.hasOwn(shapes, type) ? shapes[type]! : {}
 
 /** Returns the explanation of the named anomaly, or null if the subhistory does not show it. */
-export function find(shape: string, type: string, scene: Scene): Telling | null {
+export function find(shape: string, type: string, scene: Scene): Explanation | null {
   const known = shapesOf(type)
   return Object.hasOwn(known, shape) ? firstOf(scenesOf(scene), part => known[shape]!.find(part)) : null
 }
@@ -155,7 +155,7 @@ export function holds(shape: string, type: string, scene: Scene): boolean {
 
 const LISTED_MAX = 8
 
-const STATES_TOLD_MAX = 5
+const STATES_LISTED_MAX = 5
 
 /** The name of an anomaly, its explanation, and the operations that the explanation mentions. */
 export interface Explained {
@@ -166,8 +166,8 @@ export interface Explained {
 
 /** Lists the possible initial states, or returns a generic phrase if there are too many. */
 function describeStartStates({ from }: Scene): string {
-  const told = from.map(formatValue)
-  return told.length > STATES_TOLD_MAX ? ', whatever came before' : ` (at the start: ${and(told, 'or')})`
+  const listed = from.map(formatValue)
+  return listed.length > STATES_LISTED_MAX ? ', whatever came before' : ` (at the start: ${and(listed, 'or')})`
 }
 
 /**
@@ -177,13 +177,13 @@ function describeStartStates({ from }: Scene): string {
  */
 export function explain(type: string, scene: Scene, naming: ClientNaming = defaultNaming): Explained {
   for (const shape of namesOf(type, scene)) {
-    const telling = find(shape, type, scene)
-    if (telling !== null) return { shape, sentence: telling.sentence(naming), cast: telling.cast }
+    const explanation = find(shape, type, scene)
+    if (explanation !== null) return { shape, sentence: explanation.sentence(naming), cast: explanation.cast }
   }
   const { operations } = scene
-  const told = operations.slice(0, LISTED_MAX)
-  const more = operations.length - told.length
-  const list = told.map(one => `${describeOperation(one, naming)}${formatReturnTime(one)}`).join('; ')
+  const listed = operations.slice(0, LISTED_MAX)
+  const more = operations.length - listed.length
+  const list = listed.map(one => `${describeOperation(one, naming)}${formatReturnTime(one)}`).join('; ')
   return {
     shape: 'no-order',
     cast: operations,

@@ -12,7 +12,7 @@ export interface Scene {
 }
 
 /** The explanation of an anomaly. `mentioned` lists the operations that the sentence mentions. */
-export interface Telling {
+export interface Explanation {
   cast: readonly Operation[]
   sentence(naming: ClientNaming): string
 }
@@ -22,7 +22,7 @@ export interface Telling {
  * and must imply that no order explains the subhistory.
  */
 export interface Shape {
-  find(scene: Scene): Telling | null
+  find(scene: Scene): Explanation | null
 }
 
 export const answered = ({ operations }: Scene): readonly Operation[] =>

@@ -7,7 +7,7 @@ import type { Operation } from '../../history.ts'
 import { identityOf } from '../../json.ts'
 import { elementsOf, has } from '../../models/set.ts'
 import { answered, firstOf } from './scene.ts'
-import type { Scene, Shape, Telling } from './scene.ts'
+import type { Scene, Shape, Explanation } from './scene.ts'
 import { formatCallTime, describeAsNoun, formatReturnTime, place, formatValue } from './words.ts'
 import type { ClientNaming } from './words.ts'
 
@@ -24,8 +24,8 @@ const onlyIn = (one: Operation, other: Operation): Json | undefined =>
 
 /** Describes a read by selected elements, such as `client 3 read the set with 4 and without 5`. */
 function describeRead(read: Operation, naming: ClientNaming, ...elements: readonly Json[]): string {
-  const told = elements.map(element => `${has(read.result, element) ? 'with' : 'without'} ${formatValue(element)}`)
-  return `${naming.client(read.client)} read the set${place('at', read)} ${told.join(' and ')}${formatCallTime(read)}`
+  const parts = elements.map(element => `${has(read.result, element) ? 'with' : 'without'} ${formatValue(element)}`)
+  return `${naming.client(read.client)} read the set${place('at', read)} ${parts.join(' and ')}${formatCallTime(read)}`
 }
 
 /**
@@ -34,8 +34,8 @@ function describeRead(read: Operation, naming: ClientNaming, ...elements: readon
  */
 function firstOfAdded(
   scene: Scene,
-  lookAt: (read: Operation) => (element: Json, adds: readonly Operation[]) => Telling | null,
-): Telling | null {
+  lookAt: (read: Operation) => (element: Json, adds: readonly Operation[]) => Explanation | null,
+): Explanation | null {
   const addsOf = grouped(
     scene.operations.filter(({ f }) => f === 'add'),
     ({ arg }) => identityOf(arg),

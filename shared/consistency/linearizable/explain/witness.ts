@@ -68,14 +68,14 @@ export function witnessOf(subject: Subject): Witness {
     from: states,
     before,
   })
-  const toldAs = (scene: Scene, as: Explained): Witness => {
+  const toWitnessAs = (scene: Scene, as: Explained): Witness => {
     const both = as.shape === 'thin-air' ? withLaterWrite(subject, scene) : null
-    return both === null ? tell(subject, scene, as) : tell(subject, both)
+    return both === null ? buildExplainedWitness(subject, scene, as) : buildExplainedWitness(subject, both)
   }
-  const told = (scene: Scene): Witness => toldAs(scene, explain(type, scene, naming))
-  const toldByName = (scene: Scene): Witness | null => {
+  const toWitness = (scene: Scene): Witness => toWitnessAs(scene, explain(type, scene, naming))
+  const toNamedWitness = (scene: Scene): Witness | null => {
     const as = explain(type, scene, naming)
-    return as.shape === 'no-order' ? null : toldAs(scene, as)
+    return as.shape === 'no-order' ? null : toWitnessAs(scene, as)
   }
 
   const all = sceneOf(
@@ -83,7 +83,7 @@ export function witnessOf(subject: Subject): Witness {
     from,
   )
   // Strings and sets reveal their own past, so try them before the slower search for the first violation.
-  const text = type === 'kv' || type === 'set' ? toldByName(all) : null
+  const text = type === 'kv' || type === 'set' ? toNamedWitness(all) : null
   const known =
     text !== null || before !== inTime
       ? all
@@ -91,7 +91,7 @@ export function witnessOf(subject: Subject): Witness {
           firstBreak(operations, some => breaks(some, from), rules),
           from,
         )
-  const named = text ?? toldByName(known)
+  const named = text ?? toNamedWitness(known)
   if (named !== null && named.operations.length <= PLAIN_MAX) return named
 
   const smallest = (scene: Scene, tries?: number): Scene =>
@@ -102,14 +102,14 @@ export function witnessOf(subject: Subject): Witness {
   const whole =
     named ??
     (known.operations.length <= PLAIN_HISTORY_MAX || before !== inTime
-      ? told(smallest(known, before === inTime ? 1 : undefined))
+      ? toWitness(smallest(known, before === inTime ? 1 : undefined))
       : null)
   if (whole !== null && whole.shape !== 'no-order' && whole.operations.length <= PLAIN_MAX) return whole
   const end =
     before === inTime && subject.fromStart !== true ? cutOff(type, known.operations, from, breaks, rules) : null
-  if (end === null) return whole ?? told(smallest(known))
+  if (end === null) return whole ?? toWitness(smallest(known))
   const rest = sceneOf(end.operations, end.from)
-  const short = toldByName(rest) ?? told(smallest(rest))
+  const short = toNamedWitness(rest) ?? toWitness(smallest(rest))
   return whole === null ? short : plainer(whole, short)
 }
 
@@ -156,7 +156,7 @@ function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Sce
  * the same, starting with all those that it does not mention. Only the steps of `relax` are used, so any order that
  * explains the subhistory would also explain the witness.
  */
-export function tell(
+export function buildExplainedWitness(
   { type, model, partition, naming = defaultNaming }: Pick<Subject, 'type' | 'model' | 'partition' | 'naming'>,
   scene: Scene,
   as: Explained = explain(type, scene, naming),

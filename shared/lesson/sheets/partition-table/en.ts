@@ -42,7 +42,7 @@ const common: SheetText<Answers, Code> = {
 }
 
 /** Describes a row's state in a sentence or two, with emphasis between asterisks. `own` is the reader's node. */
-function tell(state: State, own: string | null): string {
+function describeState(state: State, own: string | null): string {
   const name = (node = ''): string => (node === own ? 'you' : node)
   const names = (nodes: readonly string[]): string => and(nodes.map(name))
   const { about, other, isRefused } = state
@@ -85,7 +85,7 @@ const model: { [kind in Kind]: string } = {
 
 export const text = {
   ...common,
-  tell,
+  describeState,
   model,
   modelTitle: 'A good answer:',
   valuesOf: 'values of',

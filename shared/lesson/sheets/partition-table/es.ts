@@ -3,7 +3,7 @@ import type { PartitionText } from './en.ts'
 import { holdersOf } from './shape.ts'
 import type { Kind, State } from './shape.ts'
 
-function tell(state: State, own: string | null): string {
+function describeState(state: State, own: string | null): string {
   const name = (node = ''): string => (node === own ? 'tu nodo' : node)
   const names = (nodes: readonly string[]): string => and(nodes.map(name), 'y')
   const { about, other, isRefused } = state
@@ -68,7 +68,7 @@ export const text: PartitionText = {
       },
     ],
   },
-  tell,
+  describeState,
   model: {
     behind:
       'Puede quedar así si R + W > N: toda lectura da con el valor nuevo. Tras el corte, la reparación en lectura o la antientropía actualiza el resto.',

@@ -65,12 +65,12 @@ export function stampsOf({ nodes, events }: History, instead: readonly (WrittenS
   const stamps: Stamp[] = []
   for (const { lane, request } of events) {
     const own = latest[lane] ?? zero
-    const told = stamps[request]
-    const written = told === undefined ? instead[request] : null
+    const received = stamps[request]
+    const written = received === undefined ? instead[request] : null
     const next = {
-      clock: written?.clock ?? Math.max(own.clock, told?.clock ?? 0) + 1,
+      clock: written?.clock ?? Math.max(own.clock, received?.clock ?? 0) + 1,
       vector: own.vector.map(
-        (count, at) => written?.vector[at] ?? Math.max(count, told?.vector[at] ?? 0) + (at === lane ? 1 : 0),
+        (count, at) => written?.vector[at] ?? Math.max(count, received?.vector[at] ?? 0) + (at === lane ? 1 : 0),
       ),
     }
     latest[lane] = next

@@ -155,7 +155,7 @@ export const chartIn = (say: Say): Chart<TailState, Tail> => ({
   task: say.task(inSeconds(BUDGET_MS)),
   init: newTail,
   fold: foldTail,
-  told: tailOf,
+  data: tailOf,
   draw: (tail, canvas) => draw(tail, canvas, say),
   tried: tail => triedOf(tail, say),
 })

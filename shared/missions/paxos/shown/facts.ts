@@ -5,7 +5,7 @@ import type { Disk } from '../types.ts'
 import type { FactWords } from '../words/facts-en.ts'
 
 /** Facts in words. A write holds all flights: in a witness it tells of the one that the breach is about. */
-export function tellFactIn(say: FactWords): NonNullable<Mission['tellFact']> {
+export function tellFactIn(say: FactWords): NonNullable<Mission['describeFact']> {
   const usual = factsIn(say)
   return (fact, violation) =>
     fact.kind === 'stored' && violation !== undefined

@@ -35,7 +35,7 @@ export function cornerOf(index: number, count: number): Corner {
 export type Point = readonly [x: number, y: number]
 
 /**
- * The style of a box, which shows the status of its content. `own`: this node's (solid yellow). `told`: learned from
+ * The style of a box, which shows the status of its content. `own`: this node's (solid yellow). `data`: learned from
  * other nodes (solid ink). `unknown`: not knowable by the node (dotted). `quiet`: one of many. `empty`: a placeholder.
  * `leaving`: in transit (dashed).
  */
@@ -93,14 +93,14 @@ export interface Drawing {
  * A chart of the whole cluster's behaviour, computed as a fold over its facts. It reveals what a node cannot know, so
  * it is sent with the cluster's metrics and, like them, shown only at L3. There it replaces the node's own drawing.
  */
-export interface Chart<State extends object = object, Told = Json> {
+export interface Chart<State extends object = object, Data = Json> {
   /** The goal for students, shown in one line above their sliders. */
   task: string
   init(): State
   fold(state: State, fact: Fact): void
   /** Returns the data sent to the pages a few times a second. It must be small, plain JSON and contain no text. */
-  told(state: State): Told
-  draw(told: Told, canvas: Canvas): Drawing
+  data(state: State): Data
+  draw(data: Data, canvas: Canvas): Drawing
   /** Returns a panel of earlier settings and their results. It replaces the inbox, which is too fast to read at L3. */
-  tried(told: Told): Panel
+  tried(data: Data): Panel
 }

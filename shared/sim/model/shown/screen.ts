@@ -5,7 +5,7 @@ import type { FactOf } from '../facts.ts'
 import type { ClockMs, NodeId, Self, Shape } from '../types.ts'
 
 /** The text of an inbox card. */
-export interface Told {
+export interface MessageCardText {
   text: string
   /** What the message means for the node in its current state. */
   why: string | null
@@ -101,7 +101,7 @@ export interface StudentView {
 }
 
 /** The text of a pending request: the operation (`command`) and the reason why it is waiting. */
-export interface ToldRequest {
+export interface RequestCardText {
   command: string
   hold: string
   /**

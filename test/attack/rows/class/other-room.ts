@@ -27,10 +27,10 @@ export const otherRoom: Attack = {
     const { recordings } = await instructor.first('recordings')
     const id = recordings[0]?.id ?? ''
     // Anybody with a recording's URL may watch it, but gets no names.
-    const told = await ask<RecordingAbout>(url, `/api/recordings/${id}/about`, { keys })
+    const response = await ask<RecordingAbout>(url, `/api/recordings/${id}/about`, { keys })
     foiled(
-      told.body.viewer === 'anyone' && namesIn(told).every(name => name === null),
-      `a stranger was told ${told.text}`,
+      response.body.viewer === 'anyone' && namesIn(response).every(name => name === null),
+      `a stranger was told ${response.text}`,
     )
     const text = (await ask(url, `/api/recordings/${id}`)).text + (await ask(url, `/api/recordings/${id}/facts`)).text
     foiled(

@@ -25,11 +25,11 @@ export const fullReplay: Attack = {
     // Disconnect the instructor, who would be sent every fact.
     await instructor.leave()
     let moves = 0
-    let isTold = false
-    for (; moves < MOVES_MAX && !isTold; moves += AT_ONCE) {
+    let isThrottled = false
+    for (; moves < MOVES_MAX && !isThrottled; moves += AT_ONCE) {
       eve!.forget()
       const answers = await Promise.all(Array.from({ length: AT_ONCE }, () => eve!.act({ kind: 'stand' })))
-      isTold = answers.some(answer => !answer.ok && answer.reason.startsWith('The replay is nearly full'))
+      isThrottled = answers.some(answer => !answer.ok && answer.reason.startsWith('The replay is nearly full'))
     }
     await done(ada!.act({ kind: 'stand' }))
     const back = await joinAt(url, code, { role: 'host', secret })
@@ -39,7 +39,7 @@ export const fullReplay: Attack = {
     foiled(recording !== null, 'the recording cannot be read')
     const replayed = replay(recording)
     foiled(isVouched(replayed), `the replay is cut short: ${replayed.damage}`)
-    foiled(isTold, `nobody stopped ${moves} moves`)
+    foiled(isThrottled, `nobody stopped ${moves} moves`)
     return `told to wait after ${moves} moves; a classmate played on, and all ${replayed.facts.length} facts replay`
   },
 }

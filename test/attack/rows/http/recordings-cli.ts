@@ -13,7 +13,7 @@ const CLI = join(top, 'server/cli.ts')
 const HEAP_MB = 1_500
 const CPU_S_MAX = 90
 const GIVEN_UP_MS = 600_000
-const TELL_CPU = `data:text/javascript,${encodeURIComponent('process.on("exit", () => process.stderr.write(`cpu ${process.cpuUsage().user}\\n`))')}`
+const REPORT_CPU_MODULE = `data:text/javascript,${encodeURIComponent('process.on("exit", () => process.stderr.write(`cpu ${process.cpuUsage().user}\\n`))')}`
 
 export const recordingsCli: Attack = {
   tried: 'huge and hostile recordings, for the command line',
@@ -27,7 +27,7 @@ export const recordingsCli: Attack = {
         writeFileSync(file, bytes)
         const child = spawn(
           process.execPath,
-          [`--max-old-space-size=${HEAP_MB}`, '--import', TELL_CPU, CLI, 'replay', file],
+          [`--max-old-space-size=${HEAP_MB}`, '--import', REPORT_CPU_MODULE, CLI, 'replay', file],
           { stdio: ['ignore', 'ignore', 'pipe'], timeout: GIVEN_UP_MS },
         )
         let stderr = ''

@@ -22,7 +22,7 @@ export const nextRound: Attack = {
       const times = new Set<string>()
       for (let round = 1; round <= ROUNDS; round++) {
         await startRound(instructor, 5, true, { mission, level: 'L2', sameLuck: true })
-        const { seed, plans } = (await instructor.first('cockpit', told => told.round === round)).clusters[0]!
+        const { seed, plans } = (await instructor.first('cockpit', message => message.round === round)).clusters[0]!
         seeds.push(seed)
         times.add(plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)).join())
         const asked = [
@@ -31,7 +31,7 @@ export const nextRound: Attack = {
         ]
         const known = JSON.stringify([eve!.heard, eve!.lobby, asked])
         await done(instructor.command({ kind: 'end' }))
-        const { id } = (await instructor.first('recordings', told => told.round === round)).recordings[0]!
+        const { id } = (await instructor.first('recordings', message => message.round === round)).recordings[0]!
         foiled(!known.includes(String(seed)), `${mission} tells its seed while it is played`)
         foiled(!known.includes(id), `${mission} tells where its recording is while it is played`)
       }

@@ -55,7 +55,7 @@ export const leftRunning: Attack = {
     )
     await until('the lesson', () => Boolean(teacher.lobby.whyPaused))
     await done(teacher.command({ kind: 'resume' }))
-    const told = instructors.filter(({ lobby }) => lobby.readback === 'no-room').length
-    return `the server held ${peakMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${told} of ${CLASSES} were told to wait`
+    const deferredCount = instructors.filter(({ lobby }) => lobby.readback === 'no-room').length
+    return `the server held ${peakMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${deferredCount} of ${CLASSES} were told to wait`
   },
 }

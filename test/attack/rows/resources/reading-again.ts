@@ -47,7 +47,7 @@ export const readingAgain: Attack = {
     }
     try {
       const [text = ''] = await Promise.all(['', '', '/about', '/facts', '/shares'].map(askOn))
-      const { p99Ms } = await others.tell()
+      const { p99Ms } = await others.collectStats()
       foiled(text.split('\n').length > ENTRIES, 'the recording did not come whole')
       foiled(p99Ms < WAITED_MS_MAX, `another class waited ${p99Ms.toFixed(0)} ms for its answers`)
       return `it came whole; a class on that server had 99 of 100 answers within ${p99Ms.toFixed(0)} ms`

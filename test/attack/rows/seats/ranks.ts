@@ -21,7 +21,7 @@ export const ranks: Attack = {
       foiled((await co.first('hosts')).pages === 2, "the host's page was put out")
       await startRound(instructor, 3)
       for (const page of [co, instructor]) await done(page.command(runPlan, 100))
-      const { plans } = await instructor.first('plans', told => told.plans.length === 2)
+      const { plans } = await instructor.first('plans', message => message.plans.length === 2)
       foiled(plans[0]?.name !== plans[1]?.name, 'the plans of both have one name')
       await done(instructor.command({ kind: 'end' }))
     }

@@ -36,9 +36,11 @@ export const frames: Attack = {
       await done(instructor.command({ kind: 'brief' }))
       await done(instructor.command({ kind: 'start', chaos: true }))
       for (let n = 0; n < each && performance.now() < endMs; n += PER_LINE * LINES) {
-        const told = await Promise.all(Array.from({ length: LINES }, (_, at) => flood(victim, opened, at, lines + at)))
+        const responseCounts = await Promise.all(
+          Array.from({ length: LINES }, (_, at) => flood(victim, opened, at, lines + at)),
+        )
         lines += LINES
-        answered += told.reduce((sum, now) => sum + now, 0)
+        answered += responseCounts.reduce((sum, now) => sum + now, 0)
       }
       await instructor.leave()
       // An open class may retain memory. A closed one must retain none.

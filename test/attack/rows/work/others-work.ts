@@ -23,9 +23,11 @@ export const othersWork: Attack = {
       }
       foiled((await at(key, 'POST', `/students/${id}/seat`)).status === 403, "Ada's seat was given away")
     }
-    const told = (await Promise.all(paths.map(path => at(secret, 'GET', path)))).map(({ text }) => text).join()
-    foiled(told.includes('Zebulon'), 'not even the instructor could read what was handed in')
-    foiled(!told.includes('Quartermain'), 'the instructor read a draft')
+    const instructorText = (await Promise.all(paths.map(path => at(secret, 'GET', path))))
+      .map(({ text }) => text)
+      .join()
+    foiled(instructorText.includes('Zebulon'), 'not even the instructor could read what was handed in')
+    foiled(!instructorText.includes('Quartermain'), 'the instructor read a draft')
     return 'no key but hers opened her draft, and none but the instructor’s what she handed in'
   },
 }

@@ -123,7 +123,7 @@ describe('InstructorModel', () => {
   })
 
   test('shows invariant status and safety only once they are exercised', () => {
-    const told = (facts: Fact[]): { lamps: { [invariant: string]: string }; safety: string } => {
+    const actual = (facts: Fact[]): { lamps: { [invariant: string]: string }; safety: string } => {
       const cluster = opened(facts).clusters[0]!
       return {
         lamps: Object.fromEntries(
@@ -132,13 +132,13 @@ describe('InstructorModel', () => {
         safety: safetyText(cluster.score().safety),
       }
     }
-    expect(told([])).toMatchObject({
+    expect(actual([])).toMatchObject({
       lamps: { 'one-vote': 'not tried', 'quorum-to-lead': 'not tried', 'leader-returns': 'due in 3:00' },
       safety: 'not tried',
     })
     const ended: Fact = { n: 0, atMs: 5, kind: 'ended', node: null, before: [], because: [] }
-    expect(told([ended])).toMatchObject({ lamps: { 'leader-returns': 'not due yet' }, safety: 'not tried' })
-    expect(told(round(1))).toMatchObject({
+    expect(actual([ended])).toMatchObject({ lamps: { 'leader-returns': 'not due yet' }, safety: 'not tried' })
+    expect(actual(round(1))).toMatchObject({
       lamps: { 'quorum-to-lead': expect.stringMatching(/^kept (once|twice|\d+ times)$/) as string },
       safety: '100',
     })
@@ -159,17 +159,17 @@ describe('InstructorModel', () => {
   test('derives the leader from facts, not from badges', () => {
     const made = opened()
     const beats: Fact[] = []
-    const told: (readonly string[] | undefined)[] = []
+    const actual: (readonly string[] | undefined)[] = []
     const due: (string | null)[][] = []
     for (const fact of round(3)) {
       made.facts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leads } }, 0)
       if (fact.kind === 'sent' && fact.body.kind === 'beat') beats.push(fact)
       // There is a single leader until the mission's plan partitions it at 60 s.
       if (fact.atMs >= 60_000) continue
-      told.push(made.clusters[0]?.leaders())
+      actual.push(made.clusters[0]?.leaders())
       due.push(beats.slice(0, 1).map(({ node }) => node))
     }
-    expect(told).toEqual(due)
+    expect(actual).toEqual(due)
     expect(new Set(beats.map(({ node }) => node)).size).toBeGreaterThan(1)
     expect(made.clusters[0]?.leaders()[0]).toBe(beats.at(-1)?.node)
   })

@@ -29,10 +29,10 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
     }) as unknown as ClusterSeen
   const clusters = [clusterOf(0, false), clusterOf(1, true), clusterOf(2, false)]
   const idle = [{ cluster: 2, seat: 4, forMs: 10_000, letters: 0, requests: 0, rule: 'stand', isStoodIn: false }]
-  const told = (atMs: number) =>
+  const attentionAt = (atMs: number) =>
     needsOf(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(({ cluster, kind }) => `${cluster} ${kind}`)
-  expect(told(1_000)).toEqual([])
-  expect(told(60_000)).toEqual(['2 held-up', '0 awaits'])
+  expect(attentionAt(1_000)).toEqual([])
+  expect(attentionAt(60_000)).toEqual(['2 held-up', '0 awaits'])
 })
 
 test('has a text for every milestone', () => {

@@ -73,7 +73,7 @@ function shown({ student }: Watched): unknown {
     level: seat?.level,
     clockMs: crash === null ? student.clockMs() : null,
     frozen: student.frozen.value,
-    crash: crash === null || crash.backInMs === null ? crash : { backAtMs: crash.toldAtMs + crash.backInMs },
+    crash: crash === null || crash.backInMs === null ? crash : { backAtMs: crash.receivedAtMs + crash.backInMs },
     outcomes: student.outcomes.value.map(unkeyed),
     answered: crash === null ? [...student.answered].filter(([message]) => here.has(message)) : null,
     flights: crash === null ? student.flights().map(unkeyed) : null,
@@ -104,7 +104,7 @@ function live(
     header.settings,
   )
   const view = new SeatView({ header, mission, sim }, seat)
-  view.tellAll(watched.page)
+  view.sendSnapshot(watched.page)
   const times = [...new Set([...facts.flatMap(fact => (fact.node === id ? [fact.atMs] : [])), ...atMs])].toSorted(
     (a, b) => a - b,
   )

@@ -146,7 +146,7 @@ describe('StudentModel', () => {
     student.hear.crashed({ backInMs: 9_000 })
     nowMs += 5_000
     expect(student.clockMs()).toBe(24_000)
-    expect(student.crash.value).toEqual({ backInMs: 9_000, toldAtMs: 3_000 })
+    expect(student.crash.value).toEqual({ backInMs: 9_000, receivedAtMs: 3_000 })
     student.hear.self(snapshot({ self: self(33_000) }))
     expect(student.crash.value).toBeNull()
     expect(student.notice.value?.text).toContain('You restarted.')

@@ -149,10 +149,10 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
         one.every((value, at) => value <= (other[at] ?? 0))
       /** Answers the active question by its digit shortcut, and returns the reply sent to the client. */
       const answer = async (page: Page, right: boolean): Promise<string> => {
-        const told = (await page.locator('.ticket-hot .ticket-hold').innerText())
+        const vectors = (await page.locator('.ticket-hot .ticket-hold').innerText())
           .split('\n')
           .map(line => (/\[([\d ]+)\]/.exec(line)?.[1] ?? '').split(' ').map(Number))
-        const [first = [], second = []] = told
+        const [first = [], second = []] = vectors
         const place = below(first, second) ? 0 : below(second, first) ? 1 : 2
         const key = row(page).nth(right ? place : (place + 1) % 3)
         const before = await page

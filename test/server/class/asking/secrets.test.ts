@@ -105,7 +105,7 @@ test('counts each survey response once across a restart, discloses nothing early
   const { opened, instructor, students } = await classOf(served.url, 5)
   const [ann] = students as [TestPage]
   const { token } = await ann.first('welcome')
-  const told = (key: string) => ask(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
+  const fetchSurvey = (key: string) => ask(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
   const before = (choices: readonly number[]) => ({ time: 'before', choices })
   await done(instructor.command({ kind: 'survey', time: 'before', open: true }))
   await Promise.all([...students, ann].map(page => done(send(page, 'survey', before(RIGHT_OPTIONS)))))
@@ -114,7 +114,7 @@ test('counts each survey response once across a restart, discloses nothing early
     reason: 'Only students answer.',
   })
   expect(instructor.all('sittings').map(one => one.before?.sums)).toEqual(Array(6).fill(null))
-  expect(JSON.parse((await told(opened.secret)).text)).toEqual({
+  expect(JSON.parse((await fetchSurvey(opened.secret)).text)).toEqual({
     before: { open: true, answered: 5, sums: null },
     after: null,
   })
@@ -124,7 +124,7 @@ test('counts each survey response once across a restart, discloses nothing early
   await done(send(annAgain, 'survey', before(RIGHT_OPTIONS.map(() => 0))))
   await done(instructorAgain.command({ kind: 'survey', time: 'before', open: false }))
   expect(instructorAgain.all('sittings').at(-1)?.before?.sums?.[0]).toEqual([0, 0, 5, 0, 0])
-  expect((await told(token)).status).toBe(403)
+  expect((await fetchSurvey(token)).status).toBe(403)
 
   await done(instructorAgain.command({ kind: 'survey', time: 'after', open: true }))
   await done(send(annAgain, 'survey', { time: 'after', choices: RIGHT_OPTIONS }))

@@ -61,7 +61,7 @@ const lock = (client: number, span: Span): Operation => op(client, 'acquire', cl
 const unlock = (client: number, span: Span): Operation => op(client, 'release', client, span)
 
 /** A violation for each anomaly with its sentence, followed by similar histories that are valid. */
-const told: [
+const cases: [
   type: string,
   shape: string,
   from: readonly Json[],
@@ -440,7 +440,7 @@ const told: [
 ]
 
 describe('violation explanations', () => {
-  test.each(told)('%s: %s', (type, shape, from, operations, sentence, ...nearly) => {
+  test.each(cases)('%s: %s', (type, shape, from, operations, sentence, ...nearly) => {
     const scene = { operations, from, before: inTime }
     expect(hasOrder(models[type]!.make(from[0]!), operations, from, inTime)).toBe(false)
     expect(explain(type, scene)).toMatchObject({ shape, sentence })
@@ -452,7 +452,7 @@ describe('violation explanations', () => {
   })
 
   test('every anomaly has an example', () => {
-    const shown = new Set(told.map(([type, shape]) => `${type} ${shape}`))
+    const shown = new Set(cases.map(([type, shape]) => `${type} ${shape}`))
     const all = types.flatMap(type => Object.keys(shapes[type]!).map(shape => `${type} ${shape}`))
     // Compare-and-set registers, and key-value stores without appends, share the register's explanations.
     const plainer = (name: string): string =>

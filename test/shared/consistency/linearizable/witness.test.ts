@@ -7,7 +7,7 @@ import type { Before } from '#shared/consistency/linearizable/order.ts'
 import { firstBreak, unanswered } from '#shared/consistency/linearizable/relax.ts'
 import { holds } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { rulesFor } from '#shared/consistency/linearizable/useless.ts'
-import { tell } from '#shared/consistency/linearizable/explain/witness.ts'
+import { buildExplainedWitness } from '#shared/consistency/linearizable/explain/witness.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { largeHistory } from '../large.ts'
 import { hasOrder } from '../orders/orders.ts'
@@ -211,7 +211,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
     'texts-disagree': 0,
   }
   test.each(types)('its anomaly also holds for the whole history: %s', type => {
-    let told = 0
+    let explained = 0
     for (const seed of seedsTo(COUNT, [9480, 13_241, 82_633])) {
       const { model, operations: all } = part(type, seed)
       // A put that is no prefix of any result is omitted from the witness, but a detector would have to consider it.
@@ -220,7 +220,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
       const { shape } = makeOf(type, model, operations, inTime)
       // Useless appends are omitted from the witness, and the string is then explained as a register.
       if (!ofAll.includes(shape) || (type === 'kv' && !Object.hasOwn(ofText, shape))) continue
-      told++
+      explained++
       const scene = {
         operations: operations.filter(({ status }) => status !== 'fail'),
         from: [model.init],
@@ -228,7 +228,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
       }
       if (!holds(shape, type, scene)) throw new Error(`${shape} of ${type} ${seed} does not hold in the history`)
     }
-    expect(told > 0).toBe(type !== 'counter')
+    expect(explained > 0).toBe(type !== 'counter')
   })
 
   test.each([9480, 13_241, 82_633])('a compare-and-set cannot observe a value written after its response: %i', seed => {
@@ -243,9 +243,9 @@ describe('a witness is a minimal part of the history and a violation on its own'
     type: string,
     count: number,
     change: (sentence: string) => string = same => same,
-  ): { told: number; cut: number; wrong: string[] } => {
+  ): { explained: number; cut: number; wrong: string[] } => {
     const wrong: string[] = []
-    let told = 0
+    let explained = 0
     let cut = 0
     for (let seed = 1; seed <= count; seed++) {
       const { init, operations } = brokenHistory(type, seed)
@@ -253,17 +253,17 @@ describe('a witness is a minimal part of the history and a violation on its own'
       if (verdict.verdict !== 'violated' || verdict.witness.shape === 'no-order') continue
       const { witness } = verdict
       const sentence = change(witness.sentence)
-      told++
+      explained++
       if (witness.from.length > 1) cut++
       if (isTrue({ ...witness, sentence }, init, operations) !== true) wrong.push(`${type} ${seed}: ${sentence}`)
     }
-    return { told, cut, wrong }
+    return { explained, cut, wrong }
   }
   test.each(types)('its sentence is true of the whole history, for up to 45 operations: %s', type => {
     // Queue witnesses are the slowest to minimise.
-    const { told, wrong } = sentences(type, type.endsWith('queue') ? LONG / 4 : LONG)
+    const { explained, wrong } = sentences(type, type.endsWith('queue') ? LONG / 4 : LONG)
     expect(wrong).toEqual([])
-    expect(told).toBeGreaterThan(LONG / 20)
+    expect(explained).toBeGreaterThan(LONG / 20)
   })
 
   test('sentences about a suffix are true, and a wrong count is detected', () => {
@@ -364,7 +364,7 @@ test('explains a violation of hundreds of operations with a bounded number of co
   }).slice(1_201 - 901)
   let compared = 0
   const before: Before = (a, b) => (compared++, inTime(a, b))
-  const { shape, operations: shown } = tell(
+  const { shape, operations: shown } = buildExplainedWitness(
     { type: 'counter', model, partition: null },
     { operations, from: [300 / 2], before },
   )

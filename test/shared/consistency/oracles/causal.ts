@@ -52,11 +52,11 @@ type ReadFrom = ReadonlyMap<number, number | null>
 function explains(
   operations: readonly Operation[],
   order: readonly number[],
-  told: number,
+  toExplain: number,
   readFrom: ReadFrom,
 ): boolean {
   return order.every((one, at) => {
-    if (!has(told, one) || !readFrom.has(one)) return true
+    if (!has(toExplain, one) || !readFrom.has(one)) return true
     const last = order
       .slice(0, at)
       .findLast(other => operations[other]!.f === 'write' && operations[other]!.key === operations[one]!.key)
@@ -69,7 +69,7 @@ function someOrder(
   operations: readonly Operation[],
   causal: Partial,
   one: number,
-  told: number,
+  toExplain: number,
   readFrom: ReadFrom,
 ): boolean {
   const past = [...operations.keys()].filter(other => other === one || has(causal[one]!, other))
@@ -77,7 +77,7 @@ function someOrder(
     const order = permutation.map(at => past[at]!)
     return (
       order.every((a, at) => order.slice(at + 1).every(b => !has(causal[a]!, b))) &&
-      explains(operations, order, told, readFrom)
+      explains(operations, order, toExplain, readFrom)
     )
   })
 }

@@ -332,7 +332,7 @@ test('an exported round is parsed back with the same operations and verdict', ()
     const round = wildRound(shop, seed, seed % 2 === 0 ? 1_000 : 10_000)
     const { history: spec } = shop
     if (spec === undefined) throw new Error('the shop has lost its history')
-    const told = historyOf(round.facts, spec)
+    const original = historyOf(round.facts, spec)
     const back = read(textOf(jepsen.write(round, { key: null })))
     if (!back.ok) throw new Error(`seed ${seed}, line ${back.line}: ${back.error}`)
     // The export writes null as :null, and an extra client first writes it to each register.
@@ -344,10 +344,10 @@ test('an exported round is parsed back with the same operations and verdict', ()
         status,
         f === 'read' && status === 'ok' && result === null ? literal(':null') : result,
       ])
-    const setUp = new Set(told.operations.map(({ key }) => key)).size
-    expect(back.history.operations.slice(setUp).map(parts)).toEqual(asJepsenSays(told, false).operations.map(parts))
-    expect(`seed ${seed}: ${verdictOf(back.history)}`).toBe(`seed ${seed}: ${verdictOf(told)}`)
-    verdicts.add(verdictOf(told))
+    const setUp = new Set(original.operations.map(({ key }) => key)).size
+    expect(back.history.operations.slice(setUp).map(parts)).toEqual(asJepsenSays(original, false).operations.map(parts))
+    expect(`seed ${seed}: ${verdictOf(back.history)}`).toBe(`seed ${seed}: ${verdictOf(original)}`)
+    verdicts.add(verdictOf(original))
   }
   expect(verdicts.size).toBe(2)
 })

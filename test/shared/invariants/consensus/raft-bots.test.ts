@@ -5,8 +5,8 @@ import { integer } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playWild } from '../../sim/wild.ts'
-import { toldBy } from '../missions.ts'
-import type { Told } from '../stage.ts'
+import { runMission } from '../missions.ts'
+import type { RunFacts } from '../stage.ts'
 import { keeps } from './dumb.ts'
 import { mission, violations, witnessErrors } from './raft-mission.ts'
 
@@ -17,8 +17,11 @@ const RANDOM_ACTION_SEEDS = seedsTo(draws({ test: 40, soak: 5_000 }))
 const nodesFor = (seed: number): number => 3 + (seed % 5)
 
 /** Plays five minutes with bots under random faults. `rules` is `good` or a misconception. */
-const botRun = (rules: string, seed: number, scenario = mission): Told =>
-  toldBy(scenario, whereItShows(scenario, { seed, nodes: nodesFor(seed), rules, chaos: 'monkey', durationMs: 300_000 }))
+const botRun = (rules: string, seed: number, scenario = mission): RunFacts =>
+  runMission(
+    scenario,
+    whereItShows(scenario, { seed, nodes: nodesFor(seed), rules, chaos: 'monkey', durationMs: 300_000 }),
+  )
 
 /** The mission accepts a commit index up to a million, so a random one would never name an entry. */
 const withSmallCommitIndex = {
@@ -30,7 +33,7 @@ const withSmallCommitIndex = {
 } as Mission
 
 /** Plays two minutes in which students perform random actions beside correct bots. Two seeds in three add faults. */
-function randomActionRun(seed: number): Told {
+function randomActionRun(seed: number): RunFacts {
   const { facts, settings } = playWild(withSmallCommitIndex, seed, {
     nodes: nodesFor(seed),
     durationMs: 120_000,
@@ -42,7 +45,7 @@ function randomActionRun(seed: number): Told {
   return { facts, cluster: clusterOf(mission, { seed, settings }) }
 }
 
-const violatedIn = (run: Told): Set<string> => new Set(violations(run).map(({ claim: invariant }) => invariant))
+const violatedIn = (run: RunFacts): Set<string> => new Set(violations(run).map(({ claim: invariant }) => invariant))
 
 /**
  * Lists the invariants on which the checkers and the oracle disagree. Two checkers rely on Log Matching, so they may
@@ -51,7 +54,7 @@ const violatedIn = (run: Told): Set<string> => new Set(violations(run).map(({ cl
  * `leaderCompleteness` also relies on no commit being lost. Runs with `arbitraryCommits` allow for that; runs of bots
  * are held to the stricter comparison.
  */
-function disagreements(run: Told, { arbitraryCommits = false } = {}): string[] {
+function disagreements(run: RunFacts, { arbitraryCommits = false } = {}): string[] {
   const violated = violatedIn(run)
   const oracle = keeps(run.facts, run.cluster.nodes)
   return Object.entries(oracle).flatMap(([id, holds]) => {

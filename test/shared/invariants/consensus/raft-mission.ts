@@ -8,7 +8,7 @@ import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { violationErrors } from '../contract.ts'
-import type { Told } from '../stage.ts'
+import type { RunFacts } from '../stage.ts'
 
 const { linearizable: _linearizable, ...raftInvariants } = invariants
 
@@ -34,13 +34,13 @@ export const violations = ({ facts }: { facts: readonly Fact[] }): FactOf<'breac
   facts.filter(fact => fact.kind === 'breached')
 
 /** Describes each violation of a run as `INVARIANT: SENTENCE`. */
-export const sentences = (run: Told): string[] =>
+export const sentences = (run: RunFacts): string[] =>
   violations(run).map(
     ({ claim: invariant, values }) => `${invariant}: ${mission.invariants[invariant]!.sentence(values)}`,
   )
 
 /** Lists what is wrong with the sentences and witnesses of a run's violations. */
-export const witnessErrors = (run: Told): string[] =>
+export const witnessErrors = (run: RunFacts): string[] =>
   violations(run).flatMap(violation =>
     violationErrors(mission.invariants[violation.claim]!, run, violation).map(error => `${violation.claim}: ${error}`),
   )

@@ -31,11 +31,11 @@ const plain: Step[] = [
 const write = (holder: string, grant: number) => ({ shows: 'write', resource: 'the ledger', holder, grant })
 /** A is paused while it holds the lock, and sends one more write when it resumes. */
 const asleep: Step[] = [
-  { atMs: 1_000, at: 'A', tell: 'C', says: write('A', 33) },
+  { atMs: 1_000, at: 'A', sendTo: 'C', says: write('A', 33) },
   { atMs: 2_000, fault: 'f', type: 'pause', params: { nodes: ['A'] }, durationMs: 30_000 },
-  { atMs: 3_000, at: 'A', tell: 'C', says: write('A', 33) },
-  { atMs: 25_000, at: 'B', tell: 'C', says: write('B', 34) },
-  { atMs: 40_000, at: 'B', tell: 'C', says: write('B', 34) },
+  { atMs: 3_000, at: 'A', sendTo: 'C', says: write('A', 33) },
+  { atMs: 25_000, at: 'B', sendTo: 'C', says: write('B', 34) },
+  { atMs: 40_000, at: 'B', sendTo: 'C', says: write('B', 34) },
 ]
 
 export const mutualExclusion = [

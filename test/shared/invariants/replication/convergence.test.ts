@@ -9,12 +9,12 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { chanceOf } from '../../sim/wild.ts'
 import type { Chance } from '../../sim/wild.ts'
 import { complaints } from '../contract.ts'
-import type { Told } from '../stage.ts'
+import type { RunFacts } from '../stage.ts'
 import { laid, shown } from '../laid.ts'
 import type { Laid } from '../laid.ts'
 
 const WITHIN_MS = 4_000
-const violationsOf = ({ facts }: Told): FactOf<'breached'>[] => facts.filter(fact => fact.kind === 'breached')
+const violationsOf = ({ facts }: RunFacts): FactOf<'breached'>[] => facts.filter(fact => fact.kind === 'breached')
 const ids = nodeIds(3)
 
 /** Generates random creations and applications of updates, one per second, while a fault starts and ends. */
@@ -79,11 +79,11 @@ describe('applied-everywhere', () => {
     let broken = 0
     for (let seed = 1; seed <= 300; seed++) {
       const events = spread(chanceOf(seed, 'spread'))
-      const told = laid('applied-everywhere', invariant, events)
-      const nodes = [...new Set(violationsOf(told).map(one => String(one.values['node'])))].toSorted()
+      const run = laid('applied-everywhere', invariant, events)
+      const nodes = [...new Set(violationsOf(run).map(one => String(one.values['node'])))].toSorted()
       if (nodes.join() !== lateBy(events).join())
         return { wrong: `seed ${seed}: late are ${nodes.join()}, by definition ${lateBy(events).join()}`, broken }
-      const [complaint] = complaints('applied-everywhere', invariant, told)
+      const [complaint] = complaints('applied-everywhere', invariant, run)
       if (complaint !== undefined) return { wrong: `seed ${seed}: ${complaint}`, broken }
       if (nodes.length > 0) broken++
     }
@@ -200,7 +200,7 @@ describe('merge-laws', () => {
       const chance = chanceOf(seed, 'many merges')
       const op = opOf(chance)
       const invariant = invariantOf(op)
-      const told = laid(
+      const run = laid(
         'merge-laws',
         invariant,
         Array.from({ length: 40 }, (_, at) => ({
@@ -209,8 +209,8 @@ describe('merge-laws', () => {
           event: { node: 'A', by: 'op', left: chance(0, 2), right: chance(0, 2) },
         })),
       )
-      for (const { values } of violationsOf(told)) expect(brokenIn(op), `seed ${seed}`).toContain(values['law'])
-      expect(complaints('merge-laws', invariant, told), `seed ${seed}`).toEqual([])
+      for (const { values } of violationsOf(run)) expect(brokenIn(op), `seed ${seed}`).toContain(values['law'])
+      expect(complaints('merge-laws', invariant, run), `seed ${seed}`).toEqual([])
     }
   })
   test('samples at most eight of 1,000 states', () => {

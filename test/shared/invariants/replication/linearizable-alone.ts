@@ -9,11 +9,11 @@ import type { HistorySpec } from '#shared/sim/model/scenario.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 import type { Event } from '../../consistency/online/events.ts'
 import { judged, violationErrors } from '../contract.ts'
-import type { Told } from '../stage.ts'
+import type { RunFacts } from '../stage.ts'
 
 interface Any extends Shape {
   operation: { kind: 'any'; asked: Pick<Operation, 'f' | 'key' | 'arg'> }
-  reply: { kind: 'any'; told: Pick<Operation, 'status' | 'result'> }
+  reply: { kind: 'any'; response: Pick<Operation, 'status' | 'result'> }
 }
 
 /** Creates the linearizability invariant for clients that send a model's operations directly. */
@@ -22,7 +22,7 @@ export function genericInvariant(type: string, init: Json, limits: OnlineLimits 
     model: type,
     init,
     call: ({ asked }) => asked,
-    answer: (_operation, { told }) => told,
+    answer: (_operation, { response }) => response,
   }
   return linearizable(spec, {}, limits) as unknown as Invariant
 }
@@ -50,7 +50,7 @@ function factsOf(events: readonly Event[]): Fact[] {
               ...head,
               kind: 'replied',
               tookMs: 0,
-              reply: { kind: 'any', told: { status: event.status, result: event.result } },
+              reply: { kind: 'any', response: { status: event.status, result: event.result } },
             }
     return fact as unknown as Fact
   })
@@ -61,12 +61,12 @@ export function aloneOf(
   invariant: Invariant,
   events: readonly Event[],
 ): { sizes: number[]; complaints: string[]; sentences: string[] } {
-  const told: Told = { cluster: { nodes: ['A'], timings: {}, majority: 1 }, facts: factsOf(events) }
-  const reported = judged(invariant, told.cluster, told.facts, 0)
+  const run: RunFacts = { cluster: { nodes: ['A'], timings: {}, majority: 1 }, facts: factsOf(events) }
+  const reported = judged(invariant, run.cluster, run.facts, 0)
   const complaints = reported.flatMap(({ key, atMs, witness, values }) =>
-    violationErrors(invariant, told, {
+    violationErrors(invariant, run, {
       kind: 'breached',
-      n: told.facts.length,
+      n: run.facts.length,
       atMs,
       key,
       because: witness,

@@ -62,7 +62,7 @@ function requests(court: Court) {
       asks(atMs, client, n, { kind: 'put', key: 'x', value }, hop),
     gets: (atMs: number, client: number, n: number, hop = 0, key = 'x') =>
       asks(atMs, client, n, { kind: 'get', key }, hop),
-    told: (atMs: number, client: number, n: number, reply: Store['reply']) =>
+    replied: (atMs: number, client: number, n: number, reply: Store['reply']) =>
       court.lay(atMs, { ...of(client, n), kind: 'replied', node: 'A', reply, tookMs: 0 }),
     expires: (atMs: number, client: number, n: number) =>
       court.lay(atMs, { ...of(client, n), kind: 'expired', node: null }),
@@ -76,12 +76,12 @@ const value = (of: number): Store['reply'] => ({ kind: 'value', value: of })
 describe('linearizable', () => {
   test('is violated when a read after a completed write returns the old value', () => {
     const one = court()
-    const { puts, gets, told } = requests(one)
+    const { puts, gets, replied } = requests(one)
     const facts = [
       puts(1_000, 0, 1, 3),
-      told(2_000, 0, 1, { kind: 'stored' }),
+      replied(2_000, 0, 1, { kind: 'stored' }),
       gets(3_000, 1, 1),
-      told(4_000, 1, 1, value(0)),
+      replied(4_000, 1, 1, value(0)),
     ]
     expect(one.verdicts).toMatchObject([{ witness: facts, atMs: 4_000 }])
     // Clients are numbered from 1, as in the descriptions of facts.
@@ -90,22 +90,22 @@ describe('linearizable', () => {
 
   test('holds when the read is concurrent with the write', () => {
     const one = court()
-    const { puts, gets, told } = requests(one)
+    const { puts, gets, replied } = requests(one)
     puts(1_000, 0, 1, 3)
     gets(1_900, 1, 1)
-    told(2_000, 0, 1, { kind: 'stored' })
-    told(4_000, 1, 1, value(0))
+    replied(2_000, 0, 1, { kind: 'stored' })
+    replied(4_000, 1, 1, value(0))
     gets(5_000, 1, 2)
-    told(6_000, 1, 2, value(3))
+    replied(6_000, 1, 2, value(3))
     expect(one.verdicts).toEqual([])
   })
 
   test('is violated by a new-old inversion during a pending write', () => {
     const one = court()
-    const { puts, gets, told } = requests(one)
+    const { puts, gets, replied } = requests(one)
     const write = puts(1_000, 0, 1, 3)
-    const newer = [gets(1_500, 1, 1), told(2_000, 1, 1, value(3))]
-    const older = [gets(2_500, 2, 1), told(3_000, 2, 1, value(0))]
+    const newer = [gets(1_500, 1, 1), replied(2_000, 1, 1, value(3))]
+    const older = [gets(2_500, 2, 1), replied(3_000, 2, 1, value(0))]
     expect(one.verdicts.map(({ witness }) => witness)).toEqual([
       [write, ...newer, ...older].filter(fact => one.verdicts[0]!.witness.includes(fact)),
     ])
@@ -114,103 +114,103 @@ describe('linearizable', () => {
 
   test('allows an expired write to take effect much later, but not the old value to return', () => {
     const one = court()
-    const { puts, gets, told, expires } = requests(one)
+    const { puts, gets, replied, expires } = requests(one)
     puts(1_000, 0, 1, 3)
     expires(6_000, 0, 1)
     gets(60_000, 1, 1)
-    told(61_000, 1, 1, value(0))
+    replied(61_000, 1, 1, value(0))
     gets(62_000, 1, 2)
-    told(63_000, 1, 2, value(3))
+    replied(63_000, 1, 2, value(3))
     expect(one.verdicts).toEqual([])
     gets(64_000, 1, 3)
-    told(65_000, 1, 3, value(0))
+    replied(65_000, 1, 3, value(0))
     expect(one.verdicts).toHaveLength(1)
   })
 
   test('treats an uncertain reply as indeterminate, and a rejection as having no effect', () => {
     const one = court()
-    const { puts, gets, told } = requests(one)
+    const { puts, gets, replied } = requests(one)
     puts(1_000, 0, 1, 3)
-    told(2_000, 0, 1, { kind: 'unsure' })
+    replied(2_000, 0, 1, { kind: 'unsure' })
     puts(3_000, 0, 2, 4)
-    told(4_000, 0, 2, { kind: 'refused' })
+    replied(4_000, 0, 2, { kind: 'refused' })
     gets(5_000, 1, 1)
-    told(6_000, 1, 1, value(3))
+    replied(6_000, 1, 1, value(3))
     expect(one.verdicts).toEqual([])
     gets(7_000, 1, 2)
-    told(8_000, 1, 2, value(4))
+    replied(8_000, 1, 2, value(4))
     expect(one.verdicts).toHaveLength(1)
   })
 
   test('is violated when a write is rejected after its value was read', () => {
     const one = court()
-    const { puts, gets, told } = requests(one)
+    const { puts, gets, replied } = requests(one)
     puts(1_000, 0, 1, 3)
     gets(1_200, 1, 1)
-    told(1_500, 1, 1, value(3))
+    replied(1_500, 1, 1, value(3))
     expect(one.verdicts).toEqual([])
-    told(2_000, 0, 1, { kind: 'refused' })
+    replied(2_000, 0, 1, { kind: 'refused' })
     expect(one.verdicts).toHaveLength(1)
   })
 
   test('treats a redirected request as one operation, indeterminate if the target is unreachable', () => {
     const one = court()
-    const { puts, gets, told, unreached } = requests(one)
+    const { puts, gets, replied, unreached } = requests(one)
     puts(1_000, 0, 1, 3)
     gets(1_100, 1, 1)
     puts(1_200, 0, 1, 3, 1)
-    told(1_500, 1, 1, value(3))
+    replied(1_500, 1, 1, value(3))
     unreached(1_800, 0, 1)
     gets(2_000, 1, 2)
-    told(3_000, 1, 2, value(3))
+    replied(3_000, 1, 2, value(3))
     expect(one.verdicts).toEqual([])
   })
 
   test('ignores a request that never arrived', () => {
     const one = court()
-    const { gets, told, unreached, expires } = requests(one)
+    const { gets, replied, unreached, expires } = requests(one)
     unreached(1_000, 0, 1)
     expires(1_500, 0, 2)
     gets(2_000, 1, 1)
-    told(3_000, 1, 1, value(0))
+    replied(3_000, 1, 1, value(0))
     expect(one.verdicts).toEqual([])
   })
 
   test('dates a request to a paused node from its arrival', () => {
     const one = court()
-    const { waits, puts, gets, told } = requests(one)
+    const { waits, puts, gets, replied } = requests(one)
     waits(1_000, 0, 1, { kind: 'get', key: 'x' })
     puts(2_000, 1, 1, 3)
-    told(3_000, 1, 1, { kind: 'stored' })
+    replied(3_000, 1, 1, { kind: 'stored' })
     gets(4_000, 0, 1)
-    told(5_000, 0, 1, value(0))
+    replied(5_000, 0, 1, value(0))
     expect(one.verdicts).toEqual([])
     const late = waits(6_000, 0, 2, { kind: 'get', key: 'x' })
     gets(7_000, 0, 2)
-    const answer = told(8_000, 0, 2, value(0))
+    const answer = replied(8_000, 0, 2, value(0))
     expect(one.verdicts[0]?.witness).toEqual(expect.arrayContaining([late, answer]))
   })
 
   test.each(['expires', 'unreached'] as const)('a request that no node accepted has no effect: %s', end => {
     const one = court()
-    const { waits, gets, told, [end]: ends } = requests(one)
+    const { waits, gets, replied, [end]: ends } = requests(one)
     waits(1_000, 0, 1, { kind: 'put', key: 'x', value: 3 })
     ends(2_000, 0, 1)
     gets(3_000, 1, 1)
-    told(4_000, 1, 1, value(3))
+    replied(4_000, 1, 1, value(3))
     expect(one.verdicts).toHaveLength(1)
   })
 
   test('reports the effects of one fault once, and checks each object separately', () => {
     const one = court()
-    const { puts, gets, told } = requests(one)
+    const { puts, gets, replied } = requests(one)
     puts(1_000, 0, 1, 3)
-    told(2_000, 0, 1, { kind: 'stored' })
+    replied(2_000, 0, 1, { kind: 'stored' })
     for (const [n, atMs] of [3_000, 5_000].entries()) {
       gets(atMs, 1, 2 * n + 1)
-      told(atMs + 500, 1, 2 * n + 1, value(0))
+      replied(atMs + 500, 1, 2 * n + 1, value(0))
       gets(atMs + 1_000, 1, 2 * n + 2, 0, 'y')
-      told(atMs + 1_500, 1, 2 * n + 2, value(0))
+      replied(atMs + 1_500, 1, 2 * n + 2, value(0))
     }
     expect(one.verdicts.map(({ atMs }) => atMs)).toEqual([3_500])
   })
@@ -223,10 +223,10 @@ describe('linearizable', () => {
       },
     } as unknown as Mission
     const one = courtOf(small, 'linearizable', 3)
-    const { puts, gets, told } = requests(one)
+    const { puts, gets, replied } = requests(one)
     for (let client = 0; client < 3; client++) puts(1_000, client, 1, client + 1)
     gets(2_000, 3, 1)
-    told(3_000, 3, 1, value(99))
+    replied(3_000, 3, 1, value(99))
     expect(one.verdicts).toEqual([])
   })
 
@@ -237,7 +237,7 @@ describe('linearizable', () => {
 describe('random client histories with minimal retention', () => {
   interface Any extends Shape {
     operation: { kind: 'any'; asked: Pick<Operation, 'f' | 'key' | 'arg'> }
-    reply: { kind: 'any'; told: Pick<Operation, 'status' | 'result'> }
+    reply: { kind: 'any'; replied: Pick<Operation, 'status' | 'result'> }
   }
 
   test.each(Object.keys(models))('every violation is real, and has a witness or is marked too-far: %s', type => {
@@ -255,14 +255,14 @@ describe('random client histories with minimal retention', () => {
         model: type,
         init,
         call: ({ asked }) => asked,
-        answer: (_operation, { told }) => told,
+        answer: (_operation, { replied }) => replied,
       }
       const one = linearizable(history, {}, { ...ONLINE_LIMITS, kept: 2 })
-      const told: { key: string; values: { readonly [name: string]: Json } }[] = []
+      const replied: { key: string; values: { readonly [name: string]: Json } }[] = []
       const judge = {
         nowMs: 0,
         reportViolation: (key: string, _witness: readonly number[], values: { readonly [name: string]: Json }) => {
-          told.push({ key, values })
+          replied.push({ key, values })
         },
         checkAt: () => undefined,
       }
@@ -294,12 +294,12 @@ describe('random client histories with minimal retention', () => {
                   ...head,
                   kind: 'replied',
                   tookMs: 0,
-                  reply: { kind: 'any', told: { status: event.status, result: event.result } },
+                  reply: { kind: 'any', replied: { status: event.status, result: event.result } },
                 }
         foldInto(one, state, fact as unknown as Fact, judge)
       }
-      if (told.length > 0 && bruteLinearizable(model, operations)) wrong.push(`seed ${seed}: nothing is broken`)
-      for (const { values } of told) {
+      if (replied.length > 0 && bruteLinearizable(model, operations)) wrong.push(`seed ${seed}: nothing is broken`)
+      for (const { values } of replied) {
         const {
           operations: witness,
           from,

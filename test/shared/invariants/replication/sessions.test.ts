@@ -27,14 +27,14 @@ const step = (session: string, kind: SessionStep['kind'], version: Version, key 
   version,
   key,
 })
-const told = (id: Id, steps: readonly SessionStep[]) =>
+const runSteps = (id: Id, steps: readonly SessionStep[]) =>
   laid(
     id,
     invariantOf(id),
     steps.map((event, at) => ({ atMs: 1_000 * (at + 1), node: 'A', event })),
   )
 const violations = (id: Id, steps: readonly SessionStep[]): string[] =>
-  told(id, steps).facts.flatMap(fact => (fact.kind === 'breached' ? [fact.key] : []))
+  runSteps(id, steps).facts.flatMap(fact => (fact.kind === 'breached' ? [fact.key] : []))
 
 /** The cross-object definition, checked naively over every four steps. */
 const breaksAcross = (round: readonly SessionStep[], first: SessionStep['kind']): boolean =>
@@ -84,7 +84,7 @@ describe.each(['monotonic-writes', 'writes-follow-reads'] as const)('%s, across 
     ]) {
       const steps = order.map(at => chain[at]!)
       expect(violations(id, steps)).toEqual(['ben x 1 after y 1'])
-      expect(complaints(id, invariantOf(id), told(id, steps))).toEqual([])
+      expect(complaints(id, invariantOf(id), runSteps(id, steps))).toEqual([])
     }
   })
 
@@ -106,7 +106,7 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
   ]
 
   test('is violated when a session goes back, with a minimal witness of two facts', () => {
-    const round = told(id, steps)
+    const round = runSteps(id, steps)
     const violated = round.facts.filter(fact => fact.kind === 'breached')
     expect(violated.map(({ key, because }) => [key, because])).toEqual([['customer c1 x 2-c9/1 after 3-c1/1', [0, 3]]])
     expect(complaints(id, invariantOf(id), round)).toEqual([])
@@ -126,7 +126,7 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
   })
 
   test('uses the first of equal versions as the witness, despite an older one in between', () => {
-    const round = told(id, [step('s', first, 5), step('s', first, 5), step('s', first, 4), step('s', then, 3)])
+    const round = runSteps(id, [step('s', first, 5), step('s', first, 5), step('s', first, 4), step('s', then, 3)])
     expect(round.facts.findLast(fact => fact.kind === 'breached')?.because).toEqual([0, 3])
     expect(complaints(id, invariantOf(id), round)).toEqual([])
   })
@@ -157,7 +157,7 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
                   (then === 'wrote' && compareVersions(a.version, b.version) === 0)),
             ),
       )
-      const facts = told(id, round)
+      const facts = runSteps(id, round)
       const violated = facts.facts.filter(fact => fact.kind === 'breached')
       expect(violated.length > 0, `seed ${seed}`).toBe(
         wrong.length > 0 || (then === 'wrote' && breaksAcross(round, first)),

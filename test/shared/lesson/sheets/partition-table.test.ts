@@ -136,7 +136,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
     (state.kind === 'healed' || state.atMs < (cut?.endsAtMs ?? 0)) &&
     [...state.far, ...state.near].every(({ node, value }) => on(node) === value) &&
     text
-      .tell(state, null)
+      .describeState(state, null)
       .replaceAll('*', '')
       .split(/\. ?/)
       .slice(0, -1)
@@ -157,7 +157,7 @@ describe('the partition table', () => {
         const isTrue = facts.some(
           ({ atMs, n }) => atMs === state.atMs && holds(state, facts.slice(0, n + 1), header.nodes),
         )
-        expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${text.tell(state, null)}`).toBe(true)
+        expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${text.describeState(state, null)}`).toBe(true)
       }
     expect(KINDS.filter(kind => !kinds.has(kind))).toEqual([])
   })

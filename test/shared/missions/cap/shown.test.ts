@@ -48,7 +48,7 @@ test('while all may answer, the ticket and the end say “wait”; in a cut neit
   const said = (link: ReturnType<Truth['link']>) => {
     const truth: Truth<Cap> = { nodes: all.map(({ self }) => ({ self, state: 'ok' })), link: () => link }
     return [
-      cap.tellRequest(a.self, request).hold,
+      cap.describeRequest(a.self, request).hold,
       cap.view(a.self).now,
       cap.debrief?.review(a.self, { kind: 'say-so-far', request: request.n }, truth)?.was,
     ]

@@ -58,7 +58,7 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
             if (self === null || !up) throw new Error(`${fact.node} acted and is not there`)
             mission.view(self)
             for (const message of self.inbox) mission.describeMessage(self, message)
-            for (const request of self.requests) mission.tellRequest(self, request)
+            for (const request of self.requests) mission.describeRequest(self, request)
             mission.badge(self, self)
           }
         },

@@ -12,8 +12,8 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws } from '../../../draws.ts'
 import { englishIn, putIn } from '../../../english.ts'
 import { complaints } from '../../invariants/contract.ts'
-import type { Told } from '../../invariants/stage.ts'
-import { toldBy } from '../../invariants/missions.ts'
+import type { RunFacts } from '../../invariants/stage.ts'
+import { runMission } from '../../invariants/missions.ts'
 import { court } from '../court.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { possible } from '../kinds.ts'
@@ -34,7 +34,7 @@ const plansOf = (mission: Mission): RoundPlan[] =>
   ])
 
 /** What the contract of claims has against a round. Where nothing broke only the state can be wrong. */
-const invariantsAgainst = ({ invariants }: Mission, told: Told, whole: boolean): string[] => {
+const invariantsAgainst = ({ invariants }: Mission, told: RunFacts, whole: boolean): string[] => {
   const broken = new Set(told.facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
   return Object.entries(invariants).flatMap(([id, invariant]) =>
     broken.has(id) || whole ? complaints(id, invariant, told).map(one => `${id}: ${one}`) : [],
@@ -69,7 +69,7 @@ interface Seen {
 function look(mission: Mission, spanish: Mission): Seen {
   const seen: Seen = { invariants: [], words: new Set(), broken: new Set(), kinds: new Set(), unexercised: [] }
   for (const [at, plan] of plansOf(mission).entries()) {
-    const told = toldBy(mission, plan)
+    const told = runMission(mission, plan)
     for (const one of invariantsAgainst(mission, told, at % WHOLE_EVERY === 0))
       seen.invariants.push(`${one}\n${repeat(mission.id, plan)}`)
     const trials = watchTrials(mission, startOf(plan))
@@ -133,13 +133,13 @@ describe('in as many rounds is found', () => {
       Object.entries(election.invariants).map(([id, invariant]) => [id, forgetful(invariant)]),
     )
     const wrong = { ...election, invariants }
-    expect(plansOf(wrong).some(plan => invariantsAgainst(wrong, toldBy(wrong, plan), false).length > 0)).toBe(true)
+    expect(plansOf(wrong).some(plan => invariantsAgainst(wrong, runMission(wrong, plan), false).length > 0)).toBe(true)
   })
 
   test('a mission whose breaches have no Spanish', () => {
     const half = { ...inSpanish['election']!, invariants: election.invariants }
     const isFound = (plan: RoundPlan): boolean =>
-      toldBy(election, plan).facts.some(fact => untranslated(fact, election, half) !== null)
+      runMission(election, plan).facts.some(fact => untranslated(fact, election, half) !== null)
     expect(plansOf(election).some(isFound)).toBe(true)
   })
 })

@@ -90,10 +90,15 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
   test('a card that was dealt with says the same for ever, or that it is over', () => {
     const said = new Map<string, Set<string>>()
     for (const { desk, boots } of snapshots) {
-      for (const { letter: message, told, choices } of desk.cards) {
+      for (const { letter: message, description, choices } of desk.cards) {
         if (!message.handled || choices.length > 0) continue
         const name = `${boots} ${message.n}`
-        said.set(name, (said.get(name) ?? new Set()).add(told.stale ? 'over' : `${told.text} ${told.why ?? ''}`))
+        said.set(
+          name,
+          (said.get(name) ?? new Set()).add(
+            description.stale ? 'over' : `${description.text} ${description.why ?? ''}`,
+          ),
+        )
       }
     }
     const changed = [...said.values()].filter(words => new Set([...words].filter(word => word !== 'over')).size > 1)

@@ -80,9 +80,9 @@ test('what was heard before a suspicion says nothing against it; the next heartb
   const offers = (): string[] =>
     deskOf(heartbeat, sim.self(0), 'L1', { letter: null, request: null, taken: null, last: null }, null)
       .cards.filter(({ letter: message }) => message.from === 'B')
-      .flatMap(({ choices, told }) => [
+      .flatMap(({ choices, description }) => [
         ...choices.map(({ action }) => action.kind),
-        ...(told.why === null ? [] : ['?']),
+        ...(description.why === null ? [] : ['?']),
       ])
   sim.runUntil(60_000)
   sim.submit({ kind: 'act', atMs: 60_000, seat: 0, action: { kind: 'suspect', peer: 'B' } })

@@ -121,7 +121,7 @@ describe('a page', () => {
 
   test('leaves the keys to other customers until a part is late', () => {
     const { self, does } = nodeAt(0)
-    const isEarlyAt = (clockMs: number) => mission.tellRequest({ ...self, clockMs }, self.requests[0]!).early
+    const isEarlyAt = (clockMs: number) => mission.describeRequest({ ...self, clockMs }, self.requests[0]!).early
     expect(isEarlyAt(0)).toBe(false)
     does({ kind: 'ask', request: 1 })
     expect([11_999, 12_000].map(isEarlyAt)).toEqual([true, false])
@@ -180,7 +180,7 @@ describe('the screen', () => {
 
   test('tells a page that was just answered from the same page for the next customer', () => {
     const { self, does } = nodeAt(0)
-    const holdOf = (): string => mission.tellRequest(self, self.requests[0]!).hold
+    const holdOf = (): string => mission.describeRequest(self, self.requests[0]!).hold
     expect(holdOf()).toBe('Nobody was asked yet.')
     does({ kind: 'degrade', request: 1 })
     self.requests[0] = { ...self.requests[0]!, n: 2 }

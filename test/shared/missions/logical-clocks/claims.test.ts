@@ -6,7 +6,7 @@ import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { complaints } from '../../invariants/contract.ts'
-import { toldBy } from '../../invariants/missions.ts'
+import { runMission } from '../../invariants/missions.ts'
 import { court as courtOf } from '../court.ts'
 import type { Court } from '../court.ts'
 import { entry } from './laid.ts'
@@ -220,7 +220,7 @@ describe('right-answer', () => {
       } as unknown as Mission
       let violations = 0
       for (let seed = 1; seed <= 2; seed++) {
-        const told = toldBy(always, { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'default' })
+        const told = runMission(always, { seed, nodes: 5, durationMs: 240_000, rules: 'good', chaos: 'default' })
         violations += told.facts.filter(fact => fact.kind === 'breached' && fact.claim === 'right-answer').length
         expect(complaints('right-answer', always.invariants['right-answer'] as Invariant, told)).toEqual([])
       }

@@ -14,7 +14,7 @@ test('"which came first?" keeps its two operations while the book grows', () => 
       const request = self.requests.find(({ operation }) => operation.kind === 'compare')
       if (request === undefined || atMs < 30_000 || sim.world.nodes[0]?.up !== true) return
       const seen = asked.get(request.n) ?? { commands: new Set(), books: new Set() }
-      seen.commands.add(mission.tellRequest(self, request).command)
+      seen.commands.add(mission.describeRequest(self, request).command)
       seen.books.add(mission.view(self).role)
       asked.set(request.n, seen)
     },

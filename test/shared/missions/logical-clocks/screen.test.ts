@@ -107,7 +107,7 @@ describe('a card', () => {
 })
 
 describe('a request', () => {
-  const told = (self: Self, of: ReturnType<typeof place>): object => logicalClocks.tellRequest(self, of)
+  const told = (self: Self, of: ReturnType<typeof place>): object => logicalClocks.describeRequest(self, of)
   test('has the stamp that its customer brings along, or says that it is not known here', () => {
     expect(told(node(), place(1))).toEqual({ command: 'pay order 2', hold: 'It depends on nothing before it.' })
     expect(told(node({ log: [B1] }), place(1, before))).toEqual({

@@ -58,7 +58,10 @@ test('the screen states the reports, and no key gives the gate away', () => {
   gets('A', { kind: 'promise', flight, number: 13, accepted: { number: 11, gate: 'south' } })
   gets('E', { kind: 'promise', flight, number: 13, accepted: null })
   const { tickets, cards } = deskOf(mission, self, 'L2', { letter: null, request: null, taken: null, last: null }, null)
-  expect(cards.map(({ told }) => told.why)).toEqual(['It had accepted nothing.', 'It had accepted south #11.'])
+  expect(cards.map(({ description }) => description.why)).toEqual([
+    'It had accepted nothing.',
+    'It had accepted south #11.',
+  ])
   expect(tickets[0]?.choices.map(({ number, label, warning }) => [number, label, warning])).toEqual([
     [3, 'Propose north', null],
     [4, 'Propose south', null],
@@ -88,7 +91,7 @@ test.each([
   expect(paxos.drawing?.(self, CANVASES[0], null).summary).toContain(words)
 })
 
-const ticketOf = (self: Self) => paxos.tellRequest(self, self.requests[0]!)
+const ticketOf = (self: Self) => paxos.describeRequest(self, self.requests[0]!)
 
 test('a ticket says to wait, then who beat it, and whether its customer outlasts the rest', () => {
   const { self, gets } = proposer()

@@ -17,7 +17,7 @@ const cast: NonNullable<Mission['cast']> = (nodes, turn) =>
 
 describe('a cluster', () => {
   test('draws its roles from the seed; each node knows its own, and invariants know all', () => {
-    let told: ClusterInfo | null = null
+    let received: ClusterInfo | null = null
     const invariant = {
       statement: '',
       severity: 'minor',
@@ -25,7 +25,7 @@ describe('a cluster', () => {
       prevention: '',
       sentence: () => '',
       init: (cluster: ClusterInfo) => {
-        told = cluster
+        received = cluster
         return {}
       },
       folds: {},
@@ -34,7 +34,7 @@ describe('a cluster', () => {
     const dealt = (seed: number) =>
       bench({ seed, mission: { cast, invariants: { invariant } } }).sim.world.nodes.map(({ self }) => self.role ?? '')
     expect(dealt(1).toSorted()).toEqual(['lock', 'worker', 'worker'])
-    expect(told).toMatchObject({ roles: Object.fromEntries(dealt(1).map((role, at) => ['ABC'[at], role])) })
+    expect(received).toMatchObject({ roles: Object.fromEntries(dealt(1).map((role, at) => ['ABC'[at], role])) })
     expect(dealt(1)).toEqual(dealt(1))
     expect(new Set(Array.from({ length: 20 }, (_, seed) => dealt(seed + 1).indexOf('lock')))).toEqual(
       new Set([0, 1, 2]),

@@ -45,7 +45,7 @@ function ArrowDrawn({ arrow: { side, lines, fromY, toY, laneX, labelY } }: { arr
 export function MachineDrawing({ machine, text, hint }: { machine: Answers; text: DetectorText; hint: string }) {
   const { height, states, arrows } = layOut(machine)
   const nameOf = (state: number): string => machine.states[state]?.trim() ?? ''
-  const told = [
+  const descriptions = [
     states.map(({ state }) => nameOf(state)).join(', '),
     ...arrows.map(({ from, to, when }) => text.arrow(nameOf(from), nameOf(to), when)),
   ]
@@ -55,7 +55,7 @@ export function MachineDrawing({ machine, text, hint }: { machine: Answers; text
       class="detector-machine"
       viewBox={`${-HALF_WIDTH} -2 ${2 * HALF_WIDTH} ${height + 4}`}
       role="img"
-      aria-label={told.join('. ')}
+      aria-label={descriptions.join('. ')}
     >
       {arrows.map((arrow, place) => (
         <ArrowDrawn key={place} arrow={arrow} />

@@ -61,7 +61,7 @@ export function Diagram({ given, t }: { given: Given; t: TimestampsText }) {
   const spots = spotsOf(given)
   const stamps = spots.filter(({ isStamp }) => isStamp)
   const width = (spots.at(-1)?.right ?? 0) + 12
-  const told = spots.map(({ lane, request, isStamp }) =>
+  const descriptions = spots.map(({ lane, request, isStamp }) =>
     t[isStamp ? 'stamped' : 'applied'](given.nodes[lane] ?? '', names[request] ?? ''),
   )
   return (
@@ -74,7 +74,7 @@ export function Diagram({ given, t }: { given: Given; t: TimestampsText }) {
         viewBox={`0 0 ${width} ${2 * (LANES_TOP + LANE_HEIGHT)}`}
         style={{ maxWidth: 1.25 * width }}
         role="img"
-        aria-label={told.join(' ')}
+        aria-label={descriptions.join(' ')}
       >
         <marker id={tip} orient="auto" overflow="visible" markerUnits="userSpaceOnUse">
           <path class="stamps-tip" d="M-18-5L-6 0L-18 5z" />

@@ -39,21 +39,21 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
     unfinished?.first === JSON.stringify(first) ? unfinished.plan : { ...first, title: planName(first) },
   )
   const [index, setIndex] = useState(0)
-  const [told, setTold] = useState<{ text: string } | { link: string } | null>(null)
+  const [feedback, setFeedback] = useState<{ text: string } | { link: string } | null>(null)
   /** State before the latest change, if that change removed something. Used for undo. */
   const [removedFrom, setRemovedFrom] = useState<{ plan: SessionPlan; index: number } | null>(null)
-  const toldBox = useRef<HTMLDivElement>(null)
+  const feedbackRef = useRef<HTMLDivElement>(null)
   const { steps } = plan
   const step = steps[index]
   const read = readSession(JSON.stringify(plan))
   const refusal = read.ok ? null : formatSessionError(read.error)
   useLayoutEffect(() => {
-    if (told !== null) toldBox.current?.scrollIntoView({ block: 'nearest' })
-  }, [told])
+    if (feedback !== null) feedbackRef.current?.scrollIntoView({ block: 'nearest' })
+  }, [feedback])
   const change = (part: Partial<SessionPlan>): void => {
     unfinished = { first: JSON.stringify(first), plan: { ...plan, ...part } }
     setPlan(unfinished.plan)
-    setTold(null)
+    setFeedback(null)
     setRemovedFrom(placesOf(unfinished.plan).length < placesOf(plan).length ? { plan, index } : null)
   }
   const reorder = (next: SessionPlan['steps'], at: number): void => {
@@ -66,11 +66,11 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
   const save = (valid: SessionPlan): void => {
     const isKept = keepPlan(valid)
     if (isKept) unfinished = null
-    setTold({ text: isKept ? t.saved : t.notSaved })
+    setFeedback({ text: isKept ? t.saved : t.notSaved })
   }
   const share = async (valid: SessionPlan): Promise<void> => {
     const fragment = await sessionFragment(valid)
-    setTold(fragment === null ? { text: t.tooLong } : { link: `${ownAddress()}/host${fragment}` })
+    setFeedback(fragment === null ? { text: t.tooLong } : { link: `${ownAddress()}/host${fragment}` })
   }
   return (
     <div class="plan-editor">
@@ -141,9 +141,9 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
           {t.back}
         </Button>
       </div>
-      <div ref={toldBox}>
-        <p role="status">{told !== null && 'text' in told && told.text}</p>
-        {told !== null && 'link' in told && <CopyLink label={t.linkLabel} url={told.link} />}
+      <div ref={feedbackRef}>
+        <p role="status">{feedback !== null && 'text' in feedback && feedback.text}</p>
+        {feedback !== null && 'link' in feedback && <CopyLink label={t.linkLabel} url={feedback.link} />}
       </div>
     </div>
   )

@@ -97,8 +97,8 @@ function paintFlags(
     if (fact?.kind !== 'requested' && fact?.kind !== 'replied') continue
     const label =
       fact.kind === 'replied'
-        ? round.mission.tellReply(fact.reply as never)
-        : (round.mission.tellOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
+        ? round.mission.describeReply(fact.reply as never)
+        : (round.mission.describeOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
     if (label === '') continue
     const text = label.length > flagCharsMax ? `${label.slice(0, flagCharsMax - 1)}…` : label
     const wide = context.measureText(text).width + 10
